@@ -51,6 +51,8 @@ pub(crate) enum Kind {
     ConfigCalls,
     /// The effect of a changed file that a service mounts, or that the deploy loads in an unknown way.
     ChangedFiles,
+    /// The parts of scripts, env files and mounts that a reader gave up. The names are places, each with the reason.
+    UnreadParts,
 }
 
 impl Kind {
@@ -76,6 +78,7 @@ impl Kind {
             Self::RefusedStacks => "see `swarm-plan check`",
             Self::ConfigCalls => "check the host or the syntax there",
             Self::ChangedFiles => "check by hand which services need it",
+            Self::UnreadParts => "check by hand, or list the stack under `[[stacks]]`",
             Self::Ports => "set the values, or use --env-file",
         }
     }
@@ -94,6 +97,22 @@ pub(crate) struct Gap {
     pub name: String,
     /// The cause, if the kind does not imply it. Advice can follow after `; `.
     pub reason: Option<String>,
+}
+
+/// A part of a file that its reader does not follow. Every reader's result has these.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct GivenUp {
+    pub path: String,
+    /// The one-based line, unless it is the whole file.
+    pub line: Option<usize>,
+    pub reason: &'static str,
+}
+
+impl From<GivenUp> for Gap {
+    fn from(GivenUp { path, line, reason }: GivenUp) -> Self {
+        let name = line.map_or_else(|| path.clone(), |line| format!("{path}:{line}"));
+        Self { is_minor: false, name, reason: Some(reason.to_owned()) }
+    }
 }
 
 impl<T: Into<String>> From<T> for Gap {

@@ -155,6 +155,7 @@ fn read_surroundings(stack: &mut Stack, sources: &mut Sources, context: &Context
         nodes: context.inventory().nodes_of(stack),
         shared_paths: context.shared_paths.clone(),
         built_images: Arc::clone(&context.method.built_images),
+        reads_secret_paths: context.method.reads_secret_paths,
         neighborhood: context.neighbors.clone().into(),
         ..beside::StackContext::read(stack, request.stack_name, request.disk)
     };

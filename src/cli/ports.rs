@@ -277,7 +277,9 @@ fn skipped_files(args: &Arguments, projects: &mut Projects) -> Result<NotChecked
         return Ok(NotChecked::default());
     }
     let here = projects.here.clone();
-    Ok(check::skipped_files(&projects.left_out(&here)?))
+    Ok([check::skipped_files(&projects.left_out(&here)?), projects.given_up(&here)?]
+        .iter()
+        .collect())
 }
 
 /// Returns the command that writes firewall rules for the same ports, or `None` if a node has no

@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 use rustc_hash::FxHashMap;
 
+use crate::analysis::not_checked::{GivenUp, Kind, NotChecked};
 use crate::cli::args::Global;
 use crate::cli::error::Error;
 use crate::cli::terminal;
@@ -139,6 +140,19 @@ impl<'a> Projects<'a> {
             reason: reason.clone(),
         });
         Ok(left_out.collect())
+    }
+
+    /// Returns the scripts and deploy commands under `folder` that the search for stacks did not follow.
+    pub(super) fn given_up(&mut self, folder: &Path) -> Result<NotChecked, Error> {
+        let project = self.around(folder, Reach::Whole)?;
+        let below = project.given_up.iter().filter(|it| project.path(&it.path).starts_with(folder));
+        let shown = |it: &GivenUp| GivenUp {
+            path: deploy::relative(project.path(&it.path)).display().to_string(),
+            ..*it
+        };
+        let mut gaps = NotChecked::default();
+        gaps.add(Kind::UnreadParts, below.map(shown));
+        Ok(gaps)
     }
 
     /// Returns the settings of a directory. If they have mistakes, prints them and fails.

@@ -99,6 +99,7 @@ pub(crate) fn not_checked(
         }
     }
     if let Some(files) = old.stack.as_ref().and_then(OldStack::files) {
+        gaps.add(Kind::UnreadParts, inputs.large_mounts(stack, files, &|it| changed.contains(it)));
         gaps.add(
             Kind::ChangedFiles,
             inputs.unfollowed_changes(stack, files, &|it| changed.contains(it)),

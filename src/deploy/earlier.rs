@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use rustc_hash::FxHashMap;
 
+use crate::deploy::departed;
 use crate::deploy::{Error, StackDeploy, Texts};
 use crate::disk::revision::Revision;
 use crate::project::{Deployment, Project, Tree, name_of};
@@ -116,7 +117,24 @@ impl EarlierProject {
             }
             versions.push(old.map(|it| it.before(new, &new.stack_name())));
         }
+        self.add_departed(deploys);
         Ok(versions)
+    }
+
+    /// Tells each of today's deploys which services have left the other stacks of its swarm.
+    fn add_departed(&mut self, deploys: &mut [StackDeploy]) {
+        for index in 0..self.project.stacks.len() {
+            let Ok(old) = self.deploy(index) else { continue };
+            let name = old.stack_name();
+            let is_other = |it: &StackDeploy| it.stack_name() != name && !it.is_apart_from(&old);
+            if !deploys.iter().any(is_other) {
+                continue;
+            }
+            for service in departed::services(&old, &self.texts()) {
+                let others = deploys.iter_mut().filter(|it| is_other(it));
+                others.for_each(|it| it.departed.push(service.clone()));
+            }
+        }
     }
 
     /// Returns the index of the earlier stack for each of today's, and marks these stacks as matched.

@@ -5,6 +5,7 @@ use std::fmt;
 use std::path::PathBuf;
 use std::sync::Arc;
 
+use crate::analysis::not_checked::GivenUp;
 use crate::analysis::{self, Analysis, Contents, Context, Request};
 use crate::cluster::{self, Cluster};
 use crate::deploy::{StackDeploy, Texts};
@@ -52,6 +53,8 @@ pub(crate) struct Inputs {
     pub inventory: Vec<cluster::Problem>,
     /// The networks, secrets and configs that exist when the deploy starts.
     pub existing: Existing,
+    /// The lines of the deploy's env files that are not followed.
+    pub given_up: Vec<GivenUp>,
     /// Whether the language server reads the deploy. It does not have the variables of the deploy.
     pub in_editor: bool,
 }

@@ -8,6 +8,7 @@
 //! so they cannot disagree.
 
 pub(crate) mod compare;
+mod departed;
 pub(crate) mod digests;
 pub(crate) mod drift;
 pub(crate) mod earlier;
@@ -106,6 +107,8 @@ pub(crate) struct StackDeploy {
     pub neighbors: Neighborhood,
     /// What the deploys of those stacks create before this one runs.
     pub created_earlier: Arc<Created>,
+    /// The services that have left those stacks since the revision that this deploy is compared with.
+    pub departed: Vec<departed::Departed>,
     /// Its place among them, if they share an inventory.
     pub seat: Option<Seat>,
     /// The signs of a second node in the repository.

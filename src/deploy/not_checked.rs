@@ -48,6 +48,9 @@ impl Inputs {
             Kind::ConfigCalls,
             configs.map(|(path, line)| format!("{}:{line}", self.shown_path(path.into()))),
         );
+        if !stack.variables.is_empty() {
+            gaps.add(Kind::UnreadParts, self.given_up.iter().cloned());
+        }
         if stack.unknown.name {
             gaps.add(Kind::StackName, [&self.name]);
         }

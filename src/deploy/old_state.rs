@@ -124,7 +124,14 @@ impl OldState {
             if let Some(stack) = self.stack.as_ref().filter(|_| inputs.cluster.is_some()) {
                 cluster = swarm::before_deploy(&stack.specs, inputs.deploy.seat.as_ref(), cluster);
             }
-            Cluster { running: Some(Box::new(self.running.clone())), ..cluster }
+            let mut running = self.running.clone();
+            for service in inputs.deploy.departed.iter().map(|it| &*it.0) {
+                running
+                    .services
+                    .entry(service.spec.name.clone())
+                    .or_insert_with(|| service.clone());
+            }
+            Cluster { running: Some(Box::new(running)), ..cluster }
         })
     }
 }

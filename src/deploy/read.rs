@@ -114,7 +114,7 @@ impl StackDeploy {
     pub(crate) fn read_from(mut self, workspace: &Workspace) -> Result<Inputs, Error> {
         let working_dir = workspace.directory(&self)?;
         let name = self.name.clone().unwrap_or_else(|| disk::stack_name(&working_dir));
-        let environment = variables::of_deploy(&self, &name, workspace)?;
+        let (environment, given_up) = variables::of_deploy(&self, &name, workspace)?;
         let mut sources = Sources::default();
         let mut files = Vec::new();
         for path in &self.files {
@@ -143,6 +143,7 @@ impl StackDeploy {
             cluster,
             inventory: inventory.unwrap_or_default(),
             existing,
+            given_up,
             in_editor: workspace.editor.is_some(),
             deploy: self,
         };

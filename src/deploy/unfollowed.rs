@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
+use crate::analysis::not_checked::GivenUp;
 use crate::deploy::Inputs;
 use crate::disk::Disk;
 use crate::source::{Files, clean};
@@ -22,13 +23,21 @@ impl Inputs {
         old: &dyn Files,
         restarts: &dyn Fn(&str) -> bool,
     ) -> Vec<String> {
-        let services = stack.services.iter().filter(|it| !restarts(&it.name.value));
-        let binds =
-            services.flat_map(|it| &it.volumes).filter(|it| text(it.kind.as_ref()) == "bind");
-        let sources: BTreeSet<&String> =
-            binds.flat_map(|it| known_items(&it.source)).map(|it| &it.value).collect();
-        let mounted = sources.into_iter().filter_map(|it| first_change(Path::new(it), old));
+        let mounted = mounted(stack, restarts).into_iter().filter_map(|it| first_change(it, old));
         mounted.chain(self.changed_env_files(stack, old)).map(|it| self.shown_path(it)).collect()
+    }
+
+    /// Returns the mounts that have too many files for [`Self::unfollowed_changes`].
+    pub(super) fn large_mounts(
+        &self,
+        stack: &Stack,
+        old: &dyn Files,
+        restarts: &dyn Fn(&str) -> bool,
+    ) -> Vec<GivenUp> {
+        let large =
+            mounted(stack, restarts).into_iter().filter(|it| old.committed(it).len() > MAX_FILES);
+        let reason = "the mount has too many files to compare";
+        large.map(|it| GivenUp { path: self.shown_path(it.into()), line: None, reason }).collect()
     }
 
     /// Returns the env files in which a variable has changed that the stack needs and that has no known value.
@@ -66,6 +75,13 @@ impl Inputs {
         let files = old.committed(root).into_iter().filter(may_be_loaded);
         files.filter(|it| lines(old, it) != lines(&Disk, it)).collect()
     }
+}
+
+/// Returns the sources of the bind mounts, except those of the services that `restarts` accepts.
+fn mounted<'a>(stack: &'a Stack, restarts: &dyn Fn(&str) -> bool) -> BTreeSet<&'a Path> {
+    let services = stack.services.iter().filter(|it| !restarts(&it.name.value));
+    let binds = services.flat_map(|it| &it.volumes).filter(|it| text(it.kind.as_ref()) == "bind");
+    binds.flat_map(|it| known_items(&it.source)).map(|it| Path::new(&it.value)).collect()
 }
 
 /// Returns a file at or below `source` that was changed, added or removed since the commit `old`.

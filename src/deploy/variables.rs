@@ -7,6 +7,7 @@ use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 
+use crate::analysis::not_checked::GivenUp;
 use crate::deploy::{Error, StackDeploy, Workspace};
 use crate::disk::decode::decode;
 use crate::disk::{self, Disk, env_file, shown};
@@ -17,19 +18,24 @@ use crate::stack::unknown::Unknown;
 
 /// The variables that Docker would see. The shell wins over the env files that the user names,
 /// these over the values that a script exports, and those over the env files that it sources.
+///
+/// Also returns the first line of each sourced file that may set a variable in a way that is not followed.
 pub(super) fn of_deploy(
     deploy: &StackDeploy,
     name: &str,
     workspace: &Workspace,
-) -> Result<Environment, Error> {
-    let mut environment = merged(&deploy.sourced, deploy, workspace)?;
+) -> Result<(Environment, Vec<GivenUp>), Error> {
+    let mut given_up = Vec::new();
+    let mut environment = merged(&deploy.sourced, deploy, workspace, &mut given_up)?;
     // No deploy command was found, so nothing says that the `.env` next to the stack is read.
     if deploy.from == Some(Origin::Look) && !deploy.sourced.is_empty() {
-        environment = environment.assuming_more_than(&merged(&[], deploy, workspace)?);
+        environment =
+            environment.assuming_more_than(&merged(&[], deploy, workspace, &mut Vec::new())?);
     }
     let strict = deploy.strict.then(|| Unknown { is_strict: true, ..Unknown::default() });
     environment = environment.with_unknown(strict.unwrap_or_else(|| deploy.unknown.clone()));
-    Ok(deploy.method.environment(environment.with(deploy.given.clone()), &deploy.root, name))
+    let environment = environment.with(deploy.given.clone());
+    Ok((deploy.method.environment(environment, &deploy.root, name), given_up))
 }
 
 /// The variables of this process.
@@ -44,42 +50,54 @@ fn merged(
     sourced: &[PathBuf],
     deploy: &StackDeploy,
     workspace: &Workspace,
+    given_up: &mut Vec<GivenUp>,
 ) -> Result<Environment, Error> {
     if sourced.is_empty() && deploy.env_files.is_empty() {
         return Ok(workspace.variables.clone());
     }
     let mut variables = BTreeMap::new();
     for path in sourced {
-        variables.extend(read(path, true, workspace)?);
+        variables.extend(read(path, Some(given_up), workspace)?);
     }
     variables.extend(deploy.method.variables.clone());
     for path in &deploy.env_files {
-        variables.extend(read(path, workspace.editor.is_some(), workspace)?);
+        variables.extend(read(path, workspace.editor.is_some().then_some(given_up), workspace)?);
     }
     variables.extend(workspace.variables.iter().map(|(name, value)| (name.clone(), value.clone())));
     Ok(variables.into())
 }
 
+/// Returns the variables of a file. Any other line is an error, unless there is a list to record it in.
 fn read(
     path: &Path,
-    skips_bad_lines: bool,
+    given_up: Option<&mut Vec<GivenUp>>,
     workspace: &Workspace,
 ) -> Result<Vec<(String, String)>, Error> {
     let text = match text(path, &*workspace.files) {
         Err(_) if workspace.editor.is_some() => return Ok(Vec::new()),
         other => other?,
     };
-    let mut variables = Vec::new();
-    for (index, line) in env_file::lines(&text).enumerate() {
-        match env_file::parse(line) {
-            Ok(variable) => variables.extend(variable),
-            Err(_) if skips_bad_lines => {}
-            Err(reason) => {
-                return Err(Error::Invalid(format!("{}:{}: {reason}", shown(path), index + 1)));
-            }
-        }
+    let reading = env_file::read_all(&text);
+    let mut bad_lines = reading.given_up.iter().copied();
+    if let Some(given_up) = given_up {
+        let lines: Vec<&str> = env_file::lines(&text).collect();
+        let first = bad_lines.find(|it| may_set_variables(lines[it.0 - 1]));
+        given_up.extend(first.map(|(line, _)| GivenUp {
+            path: shown(path),
+            line: Some(line),
+            reason: "only lines with `NAME=value` are read",
+        }));
+    } else if let Some((line, reason)) = bad_lines.next() {
+        return Err(Error::Invalid(format!("{}:{line}: {reason}", shown(path))));
     }
-    Ok(variables)
+    Ok(reading.variables)
+}
+
+/// Whether a line that is no plain assignment can decide the value of a variable in a shell.
+fn may_set_variables(line: &str) -> bool {
+    let command = line.split_whitespace().next().unwrap_or_default();
+    line.contains('=') && !line.trim_end().ends_with(['=', '"', '\''])
+        || matches!(command, "." | "source" | "eval" | "if" | "case" | "for" | "read" | "unset")
 }
 
 fn text(path: &Path, files: &dyn Files) -> Result<String, Error> {

@@ -152,6 +152,8 @@ pub(crate) struct Method {
     pub(crate) compose_use: ComposeUse,
     /// The images that scripts of the repository build, without their tags.
     pub(crate) built_images: Arc<BTreeSet<String>>,
+    /// Whether their source code reads the paths of secrets, if it was searched.
+    pub(crate) reads_secret_paths: Option<bool>,
 }
 
 impl Method {

@@ -85,7 +85,11 @@ fn rank(kind: Kind) -> u8 {
         | Kind::HiddenObjects
         | Kind::PruneSwitch => 1,
         Kind::Placement | Kind::ImageLookups | Kind::Ports => 2,
-        Kind::Variables | Kind::Files | Kind::PullSwitch | Kind::ConfigCalls => 3,
+        Kind::Variables
+        | Kind::Files
+        | Kind::PullSwitch
+        | Kind::ConfigCalls
+        | Kind::UnreadParts => 3,
         Kind::Images | Kind::StackName | Kind::AssumedNodes => 4,
     }
 }
@@ -119,6 +123,7 @@ impl Line<'_> {
             }
             Kind::RefusedStacks => noun("refused stack"),
             Kind::ConfigCalls => format!("calls in {names}"),
+            Kind::UnreadParts => names.to_owned(),
             Kind::ChangedFiles => noun("changed file"),
             Kind::Ports => format!("ports that depend on {names}"),
         }

@@ -33,24 +33,70 @@ fn plan_50_stacks_on_100_nodes(bencher: Bencher) {
     });
 }
 
-/// Commits stacks of 4 services that one script deploys, and then edits the first.
-fn repository_with_one_edit(stacks: usize) -> TempDir {
-    let directory = tempfile::tempdir().unwrap();
+/// The ways in which the stacks of a repository relate to each other.
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Shape {
+    /// One script deploys all stacks to the nodes of an inventory.
+    Swarm,
+    /// All stacks publish the same port, as in a collection of templates.
+    Conflicts,
+    /// The stacks are deployed by hand, and a script raises the versions in all files.
+    Updater,
+}
+
+const STACK: &str = "services:
+  app:
+    image: example/NAME:TAG
+    environment: {DATABASE_URL: 'postgres://app@db/app', SMTP_HOST: app0_app}
+    networks: [inner, proxy]
+    ports: [PORTS]
+    deploy:
+      labels:
+        - traefik.http.routers.NAME.rule=Host(`NAME.example.org`)
+        - traefik.http.services.NAME.loadbalancer.server.port=8000
+  db:
+    image: postgres:17.2
+    environment: {POSTGRES_PASSWORD_FILE: /run/secrets/db}
+    secrets: [db]
+    networks: [inner]
+    volumes: ['data:/var/lib/postgresql/data']
+    deploy: {placement: {constraints: [node.hostname == NODE]}}
+  cache:
+    image: redis:7.4
+    networks: [inner]
+networks: {inner: {}, proxy: {external: true}}
+volumes: {data: {}}
+secrets: {db: {external: true, name: NAME_db}}
+";
+
+const DEPLOY: &str =
+    "for name in app*; do docker stack deploy -c \"$name/stack.yml\" \"$name\"; done\n";
+const UPDATER: &str = "for file in */stack.yml; do sed -i \"s|:$1|:$2|\" \"$file\"; done\n";
+
+/// Commits stacks of 3 services, and then edits the first.
+fn repository_with_one_edit(shape: Shape, stacks: usize) -> TempDir {
+    let (directory, nodes) = (tempfile::tempdir().unwrap(), stacks / 5);
+    let put = |path: &str, text: &str| {
+        let path = directory.path().join(path);
+        fs::create_dir_all(path.parent().unwrap()).unwrap();
+        fs::write(path, text).unwrap();
+    };
     let write = |stack: usize, tag: &str| {
-        let mut text = "services:\n".to_owned();
-        for service in 0..4 {
-            writeln!(text, "  s{service}:\n    image: example/app-{stack}-{service}:{tag}")
-                .unwrap();
-            writeln!(text, "    ports: ['{}:80']", 10_000 + 4 * stack + service).unwrap();
-            text += "    deploy: {replicas: 2, resources: {limits: {memory: 512M}}}\n";
-        }
-        fs::create_dir_all(directory.path().join(format!("stack{stack}"))).unwrap();
-        fs::write(directory.path().join(format!("stack{stack}/stack.yml")), text).unwrap();
+        let text = (STACK.replace("NAME", &format!("app{stack}")).replace("TAG", tag))
+            .replace("NODE", &format!("n{}", stack % nodes))
+            .replace("PORTS", if shape == Shape::Conflicts { "'8080:8000'" } else { "" });
+        put(&format!("app{stack}/stack.yml"), &text);
     };
     (0..stacks).for_each(|it| write(it, "1.0"));
-    let script =
-        "for name in stack*; do docker stack deploy -c \"$name/stack.yml\" \"$name\"; done\n";
-    fs::write(directory.path().join("deploy.sh"), script).unwrap();
+    put("run.sh", if shape == Shape::Updater { UPDATER } else { DEPLOY });
+    if shape == Shape::Swarm {
+        let mut text = "networks: {proxy: {subnet: 10.200.0.0/16}}\nnodes:\n".to_owned();
+        for node in 0..nodes {
+            let role = if node < 3 { "manager" } else { "worker" };
+            writeln!(text, "  n{node}: {{role: {role}, cpus: 16, memory: 64GiB}}").unwrap();
+        }
+        put("nodes.yml", &text);
+    }
     let commit = "git init -q && git add . && git -c user.name=a -c user.email=a@example.org commit -qm first";
     assert!(
         Command::new("sh").args(["-c", commit]).current_dir(&directory).status().unwrap().success()
@@ -59,27 +105,39 @@ fn repository_with_one_edit(stacks: usize) -> TempDir {
     directory
 }
 
-fn bench_command(bencher: Bencher, directory: &TempDir, words: &str) {
+fn bench_command(bencher: Bencher, Repository(shape, stacks): Repository, words: &str) {
+    let directory = repository_with_one_edit(shape, stacks);
     bencher.bench(|| {
         let mut command = Command::new(env!("CARGO_BIN_EXE_swarm-plan"));
-        assert!(
-            command
-                .args(words.split(' '))
-                .current_dir(directory)
-                .output()
-                .unwrap()
-                .status
-                .success()
-        );
+        let output = command.args(words.split(' ')).current_dir(&directory).output().unwrap();
+        assert_eq!(output.status.code(), Some(i32::from(shape == Shape::Conflicts)));
     });
 }
 
-#[divan::bench(args = ["check", "diff --git HEAD"], sample_count = 5, sample_size = 1)]
-fn one_edit_among_1000_stacks(bencher: Bencher, words: &str) {
-    bench_command(bencher, &repository_with_one_edit(1000), words);
+/// Each shape with its number of stacks.
+#[derive(Clone, Copy, Debug)]
+struct Repository(Shape, usize);
+
+const REPOSITORIES: [Repository; 6] = [
+    Repository(Shape::Swarm, 200),
+    Repository(Shape::Swarm, 1000),
+    Repository(Shape::Conflicts, 200),
+    Repository(Shape::Conflicts, 1000),
+    Repository(Shape::Updater, 200),
+    Repository(Shape::Updater, 1000),
+];
+
+#[divan::bench(args = REPOSITORIES, sample_count = 5, sample_size = 1)]
+fn many_stacks_check(bencher: Bencher, repository: Repository) {
+    bench_command(bencher, repository, "check");
 }
 
-#[divan::bench(sample_count = 5, sample_size = 1)]
-fn check_one_changed_file_among_100_stacks(bencher: Bencher) {
-    bench_command(bencher, &repository_with_one_edit(100), "check --changed stack0/stack.yml");
+#[divan::bench(args = REPOSITORIES, sample_count = 5, sample_size = 1)]
+fn many_stacks_hook(bencher: Bencher, repository: Repository) {
+    bench_command(bencher, repository, "check --changed app0/stack.yml");
+}
+
+#[divan::bench(args = REPOSITORIES, sample_count = 5, sample_size = 1)]
+fn many_stacks_diff(bencher: Bencher, repository: Repository) {
+    bench_command(bencher, repository, "diff --git HEAD");
 }

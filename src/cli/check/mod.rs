@@ -105,7 +105,8 @@ pub(super) fn run(
         again: (!global.quiet && fixer.is_none()).then_some(&again),
         ..CheckView::of(&stacks)
     };
-    let skipped = left_out::not_checked(&selection.left_out);
+    let mut skipped = left_out::not_checked(&selection.left_out);
+    skipped.extend(&selection.given_up);
     let silent = stacks.is_empty() || (global.quiet && !fails);
     if !silent || (!failed && CheckFormat::from(args.format).is_document()) {
         write(report, &checked, &skipped, args, fixer.as_ref(), global, terminal)?;

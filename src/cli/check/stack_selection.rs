@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 use rustc_hash::FxHashSet;
 
+use crate::analysis::not_checked::NotChecked;
 use crate::cli::args::Global;
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::deleted::staged_deletions;
@@ -39,6 +40,8 @@ pub(super) struct StackSelection {
     pub failed: bool,
     /// The files that the search skipped, with paths relative to the current directory.
     pub left_out: Vec<LeftOut>,
+    /// The scripts and deploy commands that the search did not follow.
+    pub given_up: NotChecked,
     /// The stacks that were already added, to avoid checking one twice.
     added: FxHashSet<StackKey>,
 }
@@ -137,6 +140,7 @@ impl StackSelection {
     ) -> Result<(), Error> {
         choose::below_directory(folder, name, projects)?.into_iter().for_each(|it| self.push(it));
         self.left_out.extend(projects.left_out(folder)?);
+        self.given_up.extend(&projects.given_up(folder)?);
         Ok(())
     }
 

@@ -74,9 +74,12 @@ pub(super) fn sides(
     if let Some(revision) = &args.git {
         let loaded = neighbors::introduce(&mut deploys, &others, &Workspace::disk());
         let mut pairs = at_revision(revision, deploys, is_named, args, projects)?;
-        for (at, loaded) in loaded {
+        for (at, mut loaded) in loaded {
             // A stack can have got its name from the revision.
-            if pairs[at].new.as_ref().is_some_and(|it| it.name == loaded.inputs.deploy.name) {
+            if let Some(new) =
+                pairs[at].new.as_ref().filter(|it| it.name == loaded.inputs.deploy.name)
+            {
+                loaded.inputs.deploy.departed.clone_from(&new.departed);
                 pairs[at].loaded = Some(Box::new(loaded));
             }
         }

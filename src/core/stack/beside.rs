@@ -59,6 +59,8 @@ pub struct StackContext {
     pub shared_paths: SharedPaths,
     /// The images that scripts of the repository build, without their tags.
     pub built_images: Arc<BTreeSet<String>>,
+    /// Whether their source code reads the paths of secrets, if it was searched.
+    pub reads_secret_paths: Option<bool>,
     /// The other stacks of the swarm. If it is not set, it follows from [`Stack::neighbors`].
     pub neighborhood: OnceLock<Neighborhood>,
 }

@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use crate::source::Named;
+use crate::source::{Named, Place};
 use crate::stack::model::{Text, is_true, text};
 use crate::stack::{Network, Service, Stack};
 
@@ -97,7 +97,7 @@ pub fn of_stack(stack: &Stack, name: &str, file: &str) -> NeighborStack {
         };
         let prefixed = stack.networks.iter().filter(is_prefixed);
         let prefixed = prefixed.map(|network| (network.real_name(name), it.name.value.clone()));
-        NeighborService { service: it.clone(), names: names.chain(prefixed).collect() }
+        NeighborService { service: settled(it, stack), names: names.chain(prefixed).collect() }
     };
     let is_created = |it: &&Named<Network>| {
         it.external.is_none() && it.driver.as_ref().is_none_or(|it| it.value == "overlay")
@@ -114,6 +114,28 @@ pub fn of_stack(stack: &Stack, name: &str, file: &str) -> NeighborStack {
         networks: created(stack).map(|it| it.value.clone()).collect(),
         subnets: subnets.collect(),
     }
+}
+
+/// Whether a value is written out, or all of its variables have known values. A default is not certain,
+/// because the deploy may set the variable.
+#[doc(hidden)]
+pub fn is_certain(place: Place, stack: &Stack) -> bool {
+    let mut uses = stack.variables.iter().filter(|it| it.place.span == place.span).peekable();
+    !place.is_interpolated()
+        || !place.is_unset() && uses.peek().is_some() && uses.all(|it| it.is_set)
+}
+
+/// Returns a copy of a service in which the certain ports and labels count as written out.
+fn settled(service: &Named<Service>, stack: &Stack) -> Named<Service> {
+    let mut service = service.clone();
+    let Service { ports, deploy, .. } = &mut service.value;
+    let ports = ports.iter_mut().flat_map(|it| &mut it.published).map(|it| &mut it.place);
+    let labels = deploy.iter_mut().flat_map(|it| &mut it.labels);
+    let labels = labels.flat_map(|it| [&mut it.name.place, &mut it.value.place]);
+    for place in ports.chain(labels).filter(|it| it.is_interpolated() && is_certain(**it, stack)) {
+        *place = Place::at(place.span);
+    }
+    service
 }
 
 /// Returns the names of the networks that a deploy creates with an explicit `name`.

@@ -8,6 +8,26 @@ pub(crate) fn lines(text: &str) -> impl DoubleEndedIterator<Item = &str> {
     text.split(if text.trim_end().contains('\n') { '\n' } else { '\r' })
 }
 
+/// The lines of a file that set a variable, and those that do something else.
+#[derive(Debug, Default)]
+pub(crate) struct Reading {
+    pub variables: Vec<(String, String)>,
+    /// The lines that are no assignment, each with its one-based number and the reason.
+    pub given_up: Vec<(usize, &'static str)>,
+}
+
+/// Parses all lines of a file.
+pub(crate) fn read_all(text: &str) -> Reading {
+    let mut reading = Reading::default();
+    for (line, number) in lines(text).zip(1..) {
+        match parse(line) {
+            Ok(variable) => reading.variables.extend(variable),
+            Err(reason) => reading.given_up.push((number, reason)),
+        }
+    }
+    reading
+}
+
 /// Parses a line as a shell would when sourcing the file, but without expansions. Returns `None`
 /// for a comment or an empty line.
 pub fn parse(line: &str) -> Result<Option<(String, String)>, &'static str> {

@@ -38,6 +38,7 @@ mod script;
 mod script_facts;
 mod settings;
 mod shell;
+mod source_code;
 mod stack_file;
 mod tree;
 mod unknown;
@@ -62,6 +63,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use rustc_hash::FxHashSet;
 
+use crate::analysis::not_checked::GivenUp;
 use crate::deployers::Tool;
 use crate::project::facts::Discovered;
 use crate::project::heuristics::RepositoryContext;
@@ -84,6 +86,8 @@ struct Discovery {
     left_out: Vec<LeftOut>,
     /// Whether a stack or a script shows that the swarm has a second node.
     has_second_node: bool,
+    /// The scripts and deploy commands that are not followed.
+    given_up: Vec<GivenUp>,
 }
 
 fn discover(tree: &Tree) -> Discovery {
@@ -93,7 +97,8 @@ fn discover(tree: &Tree) -> Discovery {
 
     let facts = interpret_scripts(&world, &scripts, &possible_callers);
 
-    let (commands, missing_bases) = resolve_deploys(&world, &facts);
+    let (commands, missing_bases, mut given_up) = resolve_deploys(&world, &facts);
+    given_up.extend(facts.given_up.iter().cloned());
 
     let (mut context, mut left_out) = Default::default();
     let mut stacks = evidence::choose(&mut world, commands, |world, chosen| {
@@ -123,7 +128,7 @@ fn discover(tree: &Tree) -> Discovery {
         it.kind != Kind::Document && it.text.contains("swarm join") && !evidence::is_test(&it.path)
     };
     let has_second_node = world.stack_files.iter().any(is_sign) || all_scripts.iter().any(joins);
-    Discovery { stacks, left_out, has_second_node }
+    Discovery { stacks, left_out, has_second_node, given_up }
 }
 
 /// Returns the contents of the shell scripts and Makefiles that deploy, remove or edit a stack, or call one that
@@ -167,17 +172,31 @@ fn interpret_scripts(
 /// Maps each file that cannot be checked to the missing or generated file that it is deployed with.
 type MissingBases = BTreeMap<String, String>;
 
-/// Resolves the deploy commands to candidates for stacks.
-fn resolve_deploys(world: &World, facts: &ScriptFacts) -> (Vec<Discovered>, MissingBases) {
+/// Resolves the deploy commands to candidates for stacks. Also returns the commands that lead to no file.
+fn resolve_deploys(
+    world: &World,
+    facts: &ScriptFacts,
+) -> (Vec<Discovered>, MissingBases, Vec<GivenUp>) {
     let (mut stacks, mut missing_bases) = (Vec::new(), MissingBases::new());
+    // A command can be reached in several ways.
+    let mut is_lost = BTreeMap::new();
     for deploy in &facts.deploys {
         let resolved = resolve::resolve(world, facts, deploy);
+        let has_files = !resolved.deployments.is_empty()
+            || resolved.incomplete.iter().any(|it| !it.0.is_empty());
+        *is_lost.entry((&deploy.path, deploy.line)).or_insert(true) &=
+            !has_files && deploy.evidence == Evidence::Deployed;
         stacks.extend(resolved.deployments);
         for (files, missing) in resolved.incomplete {
             missing_bases.extend(files.into_iter().map(|it| (it, missing.clone())));
         }
     }
-    (stacks, missing_bases)
+    let given_up = is_lost.into_iter().filter(|it| it.1).map(|((path, line), _)| GivenUp {
+        path: path.clone(),
+        line: Some(line),
+        reason: "the file that it deploys was not found",
+    });
+    (stacks, missing_bases, given_up.collect())
 }
 
 /// Collects the facts about the repository that the heuristics need.
@@ -278,7 +297,12 @@ fn complete_stacks(
 ) {
     let with_examples = gather::with_examples(world.tree);
     let built_images = std::sync::Arc::new(facts.built_images.clone());
+    let reads_secrets = std::cell::OnceCell::new();
     for Discovered { stack, facts: own, .. } in stacks {
+        if !built_images.is_empty() && source_code::passes_secret_path(world, stack) {
+            own.method.reads_secret_paths =
+                *reads_secrets.get_or_init(|| source_code::reads_secret_paths(world.tree));
+        }
         own.method.built_images.clone_from(&built_images);
         gather::complete(world, facts, &own.method, &with_examples, stack);
         own.method.compose_use = heuristics::compose_use(stack, context);

@@ -9,6 +9,7 @@ use std::sync::Arc;
 
 use globset::GlobSet;
 
+use crate::analysis::not_checked::GivenUp;
 use crate::disk::{base, below, clean, is_tidy, stack_name};
 use crate::project::facts::Discovered;
 use crate::project::settings::{
@@ -35,6 +36,8 @@ pub struct Project {
     facts: Vec<DeployFacts>,
     /// Whether a stack or a script shows that the swarm has a second node.
     pub(crate) has_second_node: bool,
+    /// The scripts and deploy commands that are not followed.
+    pub(crate) given_up: Vec<GivenUp>,
     settings: SettingsCache,
     /// The directories that were searched, relative to the root. Empty if all were searched.
     asked: BTreeSet<String>,
@@ -104,8 +107,12 @@ impl Project {
                 listed.push(file);
             }
         }
-        let Discovery { stacks: found, left_out, has_second_node } = discover(tree);
+        let Discovery { stacks: found, left_out, has_second_node, given_up } = discover(tree);
         project.has_second_node = has_second_node;
+        // The settings may list what such a command deploys.
+        if listed.iter().all(|it| it.settings.stacks.is_empty()) {
+            project.given_up = given_up;
+        }
         let named = listed
             .iter()
             .flat_map(|it| it.settings.stacks.iter().map(|stack| project.listed(stack, it)));

@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use rustc_hash::FxHashMap;
 
+use crate::analysis::not_checked::GivenUp;
 use crate::deployers::{Login, Method, Removal};
 use crate::project::Evidence;
 use crate::project::path;
@@ -40,6 +41,8 @@ pub(super) struct ScriptFacts {
     pub(super) logins: Vec<Login>,
     /// The files of deploy tools that have a mistake, so that their deploys are unknown.
     pub(super) unreadable: Vec<String>,
+    /// The scripts that were not followed to their end.
+    pub(super) given_up: Vec<GivenUp>,
     pub(super) budget: Rc<Budget>,
 }
 

@@ -38,8 +38,8 @@
 //! ```
 //!
 //! For an image that swarm-plan does not know, this is only a warning, and a name that asks for a path,
-//! such as `TLS_KEY`, is accepted. It is info for an image that the repository builds, because that program
-//! can read the file.
+//! such as `TLS_KEY`, is accepted. So is the path for an image that the repository builds, if its source code
+//! mentions the files of secrets. Without source code to search, this is info.
 //!
 //! ## Source
 //!
@@ -106,8 +106,12 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
                     "{} is set to a path, which most programs use as the {what}",
                     code(name)
                 );
-                let level =
-                    if is_built(service, stack) { Severity::Info } else { Severity::Warning };
+                let level = match (is_built(service, stack), stack.surroundings.reads_secret_paths)
+                {
+                    (true, Some(true)) => continue,
+                    (true, None) => Severity::Info,
+                    (true, Some(false)) | (false, _) => Severity::Warning,
+                };
                 found.report(value, message).at_most(level).help(format!(
                     "use {file} if the image supports it, or read the file in an entrypoint script"
                 ));

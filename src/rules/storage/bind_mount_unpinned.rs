@@ -86,7 +86,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         return;
     }
     let mut needed: Vec<(&Text, &str)> =
-        service.volumes.iter().filter_map(|it| in_variable(it, found)).collect();
+        service.volumes.iter().filter_map(|it| in_variable(it, stack, found)).collect();
     for source in service.volumes.iter().filter_map(|it| host_path(it, stack)) {
         let written = found.text(source.span()).trim_start_matches(['"', '\'']);
         let is_system = SYSTEM.iter().any(|it| holds(it, &source.value)) || source.value == "/";
@@ -120,13 +120,18 @@ fn label(path: &str) -> &str {
     if name.is_empty() || name.len() > 30 || !name.chars().all(fits) { "data" } else { name }
 }
 
-/// Returns the source of a bind mount under an unset variable, such as `${DATA}/shop`. It is a
-/// directory on the node whatever the variable's value is.
-fn in_variable<'a>(mount: &'a Mount, found: &Findings<'a>) -> Option<(&'a Text, &'a str)> {
+/// Returns the source of a bind mount under an unset variable, such as `${DATA}/shop`, as it is written. It is
+/// a directory on the node whatever the variable's value is.
+fn in_variable<'a>(
+    mount: &'a Mount,
+    stack: &Stack,
+    found: &Findings<'a>,
+) -> Option<(&'a Text, &'a str)> {
     let source = mount.source.as_ref().filter(|it| Field::of(*it).is_unknown())?;
     let written = found.text(source.span()).trim_start_matches(['"', '\'', '-', ' ']);
-    let end = written.strip_prefix("${")?.find('}')? + 3;
-    let rest = written.get(end..).filter(|it| it.starts_with('/'))?;
+    let uses = stack.variables.iter().filter(|it| it.place.span.contains(source.span()));
+    let variable = uses.map(|it| found.text(it.span)).find(|it| written.starts_with(it))?;
+    let rest = written.get(variable.len()..).filter(|it| it.starts_with('/'))?;
     let length = rest.find(['"', '\'', ':']).unwrap_or(rest.len());
-    (text(mount.kind.as_ref()) == "bind").then_some((source, &written[..end + length]))
+    (text(mount.kind.as_ref()) == "bind").then_some((source, &written[..variable.len() + length]))
 }

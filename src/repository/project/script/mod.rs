@@ -23,6 +23,7 @@ use memchr::memmem;
 
 pub(super) use text::read_script;
 
+use crate::analysis::not_checked::GivenUp;
 use crate::project::kind::{Kind, kind};
 use crate::project::path;
 use crate::project::script_facts::{DeployCommand, Place, ScriptFacts};
@@ -134,6 +135,10 @@ pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFac
     if facts.budget.is_exceeded() {
         facts.deploys[first..].iter_mut().for_each(|it| it.others = true);
         find_plain_deploys(world, script, facts);
+        if script.kind != Kind::Document && mentions_deploy(&script.text) {
+            let reason = "it is too long to follow, so only plain deploy commands are read";
+            facts.given_up.push(GivenUp { path: script.path.clone(), line: None, reason });
+        }
     }
 }
 

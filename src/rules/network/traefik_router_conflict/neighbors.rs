@@ -6,11 +6,11 @@ use rustc_hash::FxHashSet;
 use crate::rule::Findings;
 use crate::rules::traefik::{of_service, router};
 use crate::rules::words::code;
-use crate::source::Named;
+use crate::source::{Named, Place};
 use crate::stack::field::Field;
 use crate::stack::model::Text;
 use crate::stack::neighborhood::Key;
-use crate::stack::neighbors::{NeighborService, NeighborStack};
+use crate::stack::neighbors::{NeighborService, NeighborStack, is_certain};
 use crate::stack::{Service, Stack};
 
 /// Something that only one stack can define.
@@ -24,8 +24,12 @@ enum Claim {
     Rule([String; 3]),
 }
 
-/// Returns what the labels of a service define, each with its label.
-fn claims(service: &Service) -> Vec<(Claim, &Named<Text>)> {
+/// Returns what the labels of a service define, each with its label. `is_certain` says whether the
+/// variables of a value are known.
+fn claims<'a>(
+    service: &'a Service,
+    is_certain: &dyn Fn(Place) -> bool,
+) -> Vec<(Claim, &'a Named<Text>)> {
     let labels = of_service(service);
     let mut found = Vec::new();
     for label in labels.iter().filter(|it| !Field::of(&it.name).is_unknown()) {
@@ -41,19 +45,18 @@ fn claims(service: &Service) -> Vec<(Claim, &Named<Text>)> {
                 let label = labels.iter().find(|it| it.name.eq_ignore_ascii_case(&key));
                 label.map(|it| it.value.value.clone()).unwrap_or_default()
             };
-            // Each deploy may give a variable another value.
-            if !label.value.place.is_interpolated() && label.value.contains("Host(") {
+            if is_certain(label.value.place) && label.value.contains("Host(") {
                 found.push((Claim::Rule(["rule", "entrypoints", "priority"].map(option)), *label));
             }
         }
     }
-    found.retain(|it| !it.1.name.place.is_interpolated());
+    found.retain(|it| is_certain(it.1.name.place));
     found
 }
 
 impl Key for Claim {
     fn of_service(_: &NeighborStack, it: &NeighborService) -> Vec<Self> {
-        claims(&it.service).into_iter().map(|it| it.0).collect()
+        claims(&it.service, &|it| !it.is_interpolated()).into_iter().map(|it| it.0).collect()
     }
 }
 
@@ -65,7 +68,7 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
     for service in &stack.services {
         // One copied block of labels is one mistake.
         let mut reported = FxHashSet::default();
-        for (claim, label) in claims(service) {
+        for (claim, label) in claims(service, &|it| is_certain(it, stack)) {
             let other = others.services(claim.clone()).next().map(|it| it.stack.name.as_str());
             let Some(other) = other.filter(|it| reported.insert(*it)) else {
                 continue;

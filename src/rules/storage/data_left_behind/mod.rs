@@ -3,7 +3,7 @@
 //! ## Why
 //!
 //! A volume is known by its name, and a local volume exists on one node. After a rename or a move
-//! to another node, Docker creates a new, empty volume, and a database starts as if it were new.
+//! to another node or stack, Docker creates a new, empty volume, and a database starts as if it were new.
 //!
 //! Every restart can be such a move: the old task still counts on its node, so another node that
 //! matches the constraints looks emptier to Swarm.
@@ -51,6 +51,7 @@ mod restart;
 mod returns;
 
 use crate::diagnostic::Severity;
+use crate::image::repository;
 use crate::plan::diff::{Change, Diff, FieldNote, Object, Outcome, Remark};
 use crate::plan::host_directory;
 use crate::plan::local_volumes;
@@ -62,7 +63,9 @@ use crate::rules::words::code;
 use crate::source::{Named, Spanned};
 use crate::stack::field::Field;
 use crate::stack::model::text;
+use crate::stack::neighborhood::StackName;
 use crate::stack::{Service, Stack};
+use crate::swarm::convert::NAMESPACE_LABEL;
 use crate::swarm::spec::{Mode, Mount, ServiceSpec};
 use crate::value::constraint::{self, Constraint, Operator};
 
@@ -87,7 +90,8 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         if change.outcome == Outcome::Fails {
             continue;
         }
-        let own = predecessor(change, diff);
+        let own =
+            predecessor(change, diff).or_else(|| in_other_stack(key, new, diff, deployment.stack));
         if let Some(old) = own {
             replaced_mounts(old, new, service, found);
         }
@@ -114,6 +118,31 @@ fn predecessor<'a>(change: &Change, diff: &Diff<'a>) -> Option<&'a ServiceSpec> 
         _ => None,
     });
     diff.running.services.get(renamed.unwrap_or(&change.name)).map(|it| &it.spec)
+}
+
+/// Returns the service with the same key and program that has left another stack.
+fn in_other_stack<'a>(
+    key: &str,
+    new: &ServiceSpec,
+    diff: &Diff<'a>,
+    stack: &Stack,
+) -> Option<&'a ServiceSpec> {
+    let program = |it: &ServiceSpec| repository(&it.task_template.container_spec.image).to_owned();
+    diff.running.services.values().map(|it| &it.spec).find(|old| {
+        let Some(owner) = old.name.strip_suffix(key).and_then(|it| it.strip_suffix('_')) else {
+            return false;
+        };
+        // Of other stacks, a revision has only the services that have left them.
+        let has_left = || {
+            let mut files = stack.neighborhood().stacks(StackName(owner.to_owned())).peekable();
+            !diff.running.is_whole
+                || files.peek().is_some()
+                    && files.flat_map(|it| &it.0.services).all(|it| it.service.name.value != key)
+        };
+        old.labels.get(NAMESPACE_LABEL).is_some_and(|it| it == owner && owner != diff.name)
+            && program(old) == program(new)
+            && has_left()
+    })
 }
 
 fn mounts(spec: &ServiceSpec) -> &[Mount] {
