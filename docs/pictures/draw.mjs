@@ -4,7 +4,7 @@
 
 import assert from "node:assert/strict";
 import { execFileSync, spawnSync } from "node:child_process";
-import { cpSync, mkdtempSync, rmSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
@@ -19,6 +19,27 @@ const work = mkdtempSync(join(tmpdir(), "swarm-plan-pictures-"));
 function copy(fixture, name) {
   cpSync(join(here, "../../fixtures", fixture), join(work, name), { recursive: true });
   return join(work, name);
+}
+
+/** Writes the files of the tutorial as they are at its end, and returns their directory. */
+function tutorial() {
+  const directory = join(work, "tutorial");
+  mkdirSync(directory, { recursive: true });
+  const page = readFileSync(join(here, "../tutorial.md"), "utf8");
+  // `tests/manual/examples.rs` describes the blocks.
+  for (const [, language, name, text] of page.matchAll(/^```(\w+) (\S+)\n([^]*?)^```$/gm)) {
+    const file = join(directory, name);
+    writeFileSync(file, language === "diff" ? text.split("@@\n").reduce(patch, readFileSync(file, "utf8")) : text);
+  }
+  return directory;
+}
+
+/** Applies one hunk of a diff to a text. */
+function patch(text, hunk) {
+  const lines = hunk.split(/(?<=\n)/);
+  const without = (sign) => lines.filter((it) => it[0] !== sign).map((it) => it.slice(1)).join("");
+  assert.ok(text.includes(without("+")), hunk);
+  return text.replace(without("+"), () => without("-"));
 }
 
 function run(directory, ...args) {
@@ -60,19 +81,26 @@ async function terminal(name, directory, ...args) {
 const pictures = {
   check: () => terminal("check", copy("readme/first", "first"), "check"),
   diff() {
-    const shop = copy("readme/shop/1", "shop");
+    const shop = copy("readme/upgrade", "shop");
     const git = (...args) => execFileSync("git", ["-c", "user.name=test", "-c", "user.email=test@example.org", ...args], { cwd: shop });
+    writeFileSync(join(shop, "deploy.sh"), "docker stack deploy -c stack.yml shop\n");
+    renameSync(join(shop, "old.yml"), join(shop, "stack.yml"));
     git("init", "--quiet", "--initial-branch", "main");
-    git("add", ".");
+    git("add", "deploy.sh", "nodes.yml", "stack.yml");
     git("commit", "--quiet", "--message", "first");
-    return terminal("diff", copy("readme/shop/2", "shop"), "diff", "--git", "main");
+    renameSync(join(shop, "new.yml"), join(shop, "stack.yml"));
+    return terminal("diff", shop, "diff", "--git", "main");
   },
+  // The top of the page, down to the end of the map.
   async plan() {
-    await page.setContent(run(copy("plan/healthy", "plan"), "plan", "-c", "stack.yml", "-n", "nodes.yml", "-s", "shop", "--format", "html"));
-    await page.screenshot({ path: join(here, "plan.png"), fullPage: true, clip: { x: 0, y: 0, width: 1100, height: 1275 } });
+    await page.setContent(run(tutorial(), "plan", "--format", "html"));
+    const height = await page.locator("#map").evaluate((it) => it.getBoundingClientRect().bottom + scrollY + 16);
+    await page.screenshot({ path: join(here, "plan.png"), fullPage: true, clip: { x: 0, y: 0, width: 1100, height } });
   },
   async map() {
-    await page.setContent(run(copy("plan/connected", "map"), "plan", "-c", "stack.yml", "-n", "nodes.yml", "-s", "shop", "--format", "html"));
+    await page.setContent(run(tutorial(), "plan", "--format", "html"));
+    const failure = page.locator("#map option", { hasText: /\bw1\b/ }).first();
+    await page.locator("#map select").selectOption(await failure.getAttribute("value"));
     await page.addStyleTag({ content: "#map { margin-top: 16px; padding: 1px 16px 16px } #map h2 { margin-top: 12px }" });
     await page.locator("#map").screenshot({ path: join(here, "map.png") });
   },

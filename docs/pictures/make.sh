@@ -1,12 +1,13 @@
 #!/usr/bin/env bash
 # Redraws the pictures in this directory from the real output of the program.
 #
-# Usage: make.sh PROGRAM [NAME…], with the names check, diff, plan, map and editor; all by default.
+# Usage: make.sh PROGRAM [NAME…], with the names check, diff, plan, map and editor. The default is all but
+# editor, which installs and starts VS Code. plan and map show the stack of the tutorial.
 # Needs Chromium and npm.
 set -euo pipefail
 program=$(realpath "$1")
 shift
-[ $# -gt 0 ] || set -- check diff plan map editor
+[ $# -gt 0 ] || set -- check diff plan map
 here=$(cd "$(dirname "$0")" && pwd)
 project=$(cd "$here/../.." && pwd)
 tools="$project/target/tools/browser"
