@@ -4,7 +4,7 @@
 
 import assert from "node:assert/strict";
 import { execFileSync, spawnSync } from "node:child_process";
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
@@ -21,11 +21,10 @@ function copy(fixture, name) {
   return join(work, name);
 }
 
-/** Writes the files of the tutorial as they are at its end, and returns their directory. */
-function tutorial() {
-  const directory = join(work, "tutorial");
-  mkdirSync(directory, { recursive: true });
-  const page = readFileSync(join(here, "../tutorial.md"), "utf8");
+/** Writes the files of the tutorial as they are before the text `end`, or at its end. Returns their directory. */
+function tutorial(end) {
+  const directory = mkdtempSync(join(work, "tutorial-"));
+  const [page] = readFileSync(join(here, "../tutorial.md"), "utf8").split(end);
   // `tests/manual/examples.rs` describes the blocks.
   for (const [, language, name, text] of page.matchAll(/^```(\w+) (\S+)\n([^]*?)^```$/gm)) {
     const file = join(directory, name);
@@ -79,7 +78,7 @@ async function terminal(name, directory, ...args) {
 }
 
 const pictures = {
-  check: () => terminal("check", copy("readme/first", "first"), "check"),
+  check: () => terminal("check", tutorial("$ swarm-plan check"), "check"),
   diff() {
     const shop = copy("readme/upgrade", "shop");
     const git = (...args) => execFileSync("git", ["-c", "user.name=test", "-c", "user.email=test@example.org", ...args], { cwd: shop });

@@ -2,7 +2,7 @@
 # Redraws the pictures in this directory from the real output of the program.
 #
 # Usage: make.sh PROGRAM [NAME…], with the names check, diff, plan, map and editor. The default is all but
-# editor, which installs and starts VS Code. plan and map show the stack of the tutorial.
+# editor, which installs and starts VS Code. check, plan and map show the stack of the tutorial.
 # Needs Chromium and npm.
 set -euo pipefail
 program=$(realpath "$1")
