@@ -50,6 +50,8 @@ pub(crate) struct Context<'a> {
     pub earlier: &'a SpecFacts,
     /// Whether the file only describes a running stack, so that nothing is deployed.
     pub is_export: bool,
+    /// Whether rules will read the stack. Otherwise only its specs are needed.
+    pub is_judged: bool,
 }
 
 /// A deploy that is ready to be judged.
@@ -83,7 +85,9 @@ pub(crate) fn prepare<'a>(sources: &mut Sources, context: Context<'a>) -> Prepar
     let mut facts = SpecFacts::default();
     facts.shared_paths.clone_from(context.shared_paths);
     let (mut specs, verdict) = convert(&mut stack, &mut facts, &context);
-    read_surroundings(&mut stack, sources, &context);
+    if context.is_judged {
+        read_surroundings(&mut stack, sources, &context);
+    }
     adapt::adapt(&mut specs, &mut facts, &stack, &context);
     let names = &stack.unknown_values.names;
     let assumed = context.running().filter(|_| !names.is_empty()).map(|running| {
@@ -181,6 +185,7 @@ impl<'a> Context<'a> {
             node_signs: NodeSigns::default(),
             loaded: None,
             is_export: false,
+            is_judged: true,
         }
     }
 

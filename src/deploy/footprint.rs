@@ -139,7 +139,10 @@ impl Loaded {
 
 fn member(inputs: &Inputs, mut sources: Sources, stack: Stack) -> Member {
     let stack = Mutex::new(Some(stack));
-    let prepared = prepare(&mut sources, Context { loaded: Some(&stack), ..inputs.context() });
+    let prepared = prepare(
+        &mut sources,
+        Context { loaded: Some(&stack), is_judged: false, ..inputs.context() },
+    );
     Member::of(&prepared, &sources)
 }
 

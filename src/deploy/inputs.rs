@@ -111,6 +111,7 @@ impl Inputs {
             node_signs: deploy.node_signs,
             loaded: None,
             is_export: deploy.exported.is_some(),
+            is_judged: true,
         }
     }
 

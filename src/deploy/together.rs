@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use crate::analysis::inventory::{Inventory, assume};
-use crate::analysis::prepare;
 use crate::analysis::swarm::{Entry, Member, Seat, Swarm};
+use crate::analysis::{Context, prepare};
 use crate::cluster::Cluster;
 use crate::deploy::{StackDeploy, Workspace, is_stdin};
 use crate::disk::is_handed_over;
@@ -29,7 +29,8 @@ impl StackDeploy {
         let mut inputs =
             self.is_repeatable().then(|| self.clone().read_for(cluster, workspace))?.ok()?;
         let mut sources = std::mem::take(&mut inputs.sources);
-        let prepared = prepare(&mut sources, inputs.context_on(cluster));
+        let prepared =
+            prepare(&mut sources, Context { is_judged: false, ..inputs.context_on(cluster) });
         Some(Member::of(&prepared, &sources))
     }
 }

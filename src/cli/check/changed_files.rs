@@ -33,18 +33,34 @@ pub(super) fn affects_stack(
     }
     // A read error is ignored here. If the unreadable file itself changed, the stack was selected
     // above, and checking it reports the error.
-    Ok(referenced_files(&deploy).is_ok_and(|it| !it.is_disjoint(changed)))
+    Ok(referenced_files(&deploy, changed).is_ok_and(|it| !it.is_disjoint(changed)))
 }
 
-/// Returns the absolute paths of the config, secret and env files that the stack refers to.
-fn referenced_files(deploy: &StackDeploy) -> Result<BTreeSet<PathBuf>, Error> {
+/// Returns the absolute paths of the config, secret and env files that the stack refers to, or nothing if
+/// none of them can be among the `changed` files.
+fn referenced_files(
+    deploy: &StackDeploy,
+    changed: &BTreeSet<PathBuf>,
+) -> Result<BTreeSet<PathBuf>, Error> {
     let mut inputs = deploy.without_nodes().read()?;
-    // Most stacks name no file, and need not be parsed.
-    if !inputs.files.iter().any(|it| inputs.sources.get(*it).text.contains("file")) {
+    // Most stacks cannot name a changed file, and need not be parsed.
+    let texts = || inputs.files.iter().map(|it| inputs.sources.get(*it).text.as_str());
+    let names = changed.iter().filter_map(|it| it.file_name()?.to_str()).chain(["$"]);
+    if !texts().any(has_file_key)
+        || !names.into_iter().any(|name| texts().any(|it| it.contains(name)))
+    {
         return Ok(BTreeSet::new());
     }
     let stack = inputs.load();
     let mut files = inputs.object_files(&stack);
     files.extend(inputs.service_env_files(&stack));
     Ok(files)
+}
+
+/// Whether a text may have the key `file` or `env_file`.
+fn has_file_key(text: &str) -> bool {
+    text.match_indices("file").any(|(at, _)| {
+        !text[..at].ends_with(|it: char| it.is_alphanumeric() || it == '-')
+            && text[at + "file".len()..].trim_start_matches(['"', '\'', ' ', '\t']).starts_with(':')
+    })
 }

@@ -35,7 +35,8 @@ pub fn upstream(image: &str) -> &str {
     if !has_host(name) {
         return name;
     }
-    HUB_PREFIXES.iter().find_map(|it| Some(name.rsplit_once(it)?.1)).unwrap_or(name)
+    let mut ends = name.bytes().enumerate().rev().filter(|it| it.1 == b'/').map(|it| &name[it.0..]);
+    ends.find_map(|end| HUB_PREFIXES.iter().find_map(|it| end.strip_prefix(it))).unwrap_or(name)
 }
 
 /// Returns the ends of a repository in a private registry, longest first. Each may be the name of the

@@ -2,7 +2,7 @@
 //! configuration with labels.
 
 use std::ops::Range;
-use std::sync::OnceLock;
+use std::sync::{LazyLock, OnceLock};
 
 use rustc_hash::FxHashMap;
 
@@ -163,10 +163,14 @@ const SINCE: &[(&str, [u32; 2])] = &[
 
 /// Returns the name and the first version of a recent option. `label` is in lower case.
 pub fn option_since(label: &str) -> Option<(&'static str, [u32; 2])> {
-    let (option, version) = SINCE.iter().find(|(option, _)| {
-        let mut words = label.split('.').skip(1);
-        option.split('.').all(|part| words.next().is_some_and(|it| part == "*" || part == it))
-    })?;
+    static PARTS: LazyLock<Vec<Vec<&str>>> =
+        LazyLock::new(|| SINCE.iter().map(|it| it.0.split('.').collect()).collect());
+    let words: Vec<&str> = label.split('.').skip(1).collect();
+    let matches = |parts: &Vec<&str>| {
+        parts.len() <= words.len()
+            && parts.iter().zip(&words).all(|it| *it.0 == "*" || it.0 == it.1)
+    };
+    let (option, version) = &SINCE[PARTS.iter().position(matches)?];
     Some((option.rsplit('.').next()?, *version))
 }
 

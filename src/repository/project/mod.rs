@@ -91,9 +91,16 @@ struct Discovery {
 }
 
 fn discover(tree: &Tree) -> Discovery {
-    let ClassifiedFiles { stack_files, scripts, possible_callers, without_services, tools } =
-        read::read(tree);
+    let ClassifiedFiles {
+        stack_files,
+        stack_texts,
+        scripts,
+        possible_callers,
+        without_services,
+        tools,
+    } = read::read(tree);
     let mut world = World::new(tree, stack_files, callable_scripts(&scripts, &possible_callers));
+    world.stack_texts = stack_texts;
 
     let facts = interpret_scripts(&world, &scripts, &possible_callers);
 

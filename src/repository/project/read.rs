@@ -1,9 +1,13 @@
 //! Reads and classifies the files that are relevant to discovery, on several threads.
 
 use std::collections::BTreeMap;
+use std::ffi::OsString;
+use std::path::PathBuf;
+use std::sync::{Arc, LazyLock, Mutex, PoisonError};
 use std::thread;
 
 use memchr::memmem;
+use rustc_hash::FxHashMap;
 
 use crate::deployers::{DOKPLOY_NETWORK, Tool};
 use crate::disk::discover;
@@ -20,6 +24,8 @@ const THREADS: usize = 4;
 #[derive(Debug, Default)]
 pub(super) struct ClassifiedFiles {
     pub(super) stack_files: BTreeMap<String, StackFile>,
+    /// The texts of the stack files of ordinary size.
+    pub(super) stack_texts: FxHashMap<String, Arc<str>>,
     /// The files that mention a deploy, sorted by path.
     pub(super) scripts: Vec<Script>,
     /// The files that do not mention a deploy but may call a script that does, or write one of its files.
@@ -49,8 +55,11 @@ pub(super) fn read(tree: &Tree) -> ClassifiedFiles {
     let mut files = ClassifiedFiles::default();
     for (path, class) in parts.into_iter().flatten().flatten() {
         match class {
-            FileClass::StackFile(it, sign) => {
-                files.tools.extend(sign.map(|tool| (path.clone(), tool)));
+            FileClass::StackFile(it, text) => {
+                files
+                    .tools
+                    .extend(text.as_deref().and_then(deploy_tool).map(|it| (path.clone(), it)));
+                files.stack_texts.extend(text.map(|it| (path.clone(), it)));
                 files.stack_files.insert(path, it);
             }
             FileClass::Script(it) => files.scripts.push(it),
@@ -64,7 +73,7 @@ pub(super) fn read(tree: &Tree) -> ClassifiedFiles {
 }
 
 enum FileClass {
-    StackFile(StackFile, Option<Tool>),
+    StackFile(StackFile, Option<Arc<str>>),
     Script(Script),
     PossibleCaller(Script),
     NoServices,
@@ -84,13 +93,14 @@ fn classify(tree: &Tree, path: &str, kind: Kind) -> Option<(String, FileClass)> 
     }
     let exact = (kind == Kind::Yaml).then(|| tree.text(path)).flatten();
     let text = exact.or_else(|| read_script(tree, path))?;
-    if kind == Kind::Yaml
-        && let Some(stack_file) = (!tree.is_asked(path))
-            .then(|| StackFile::glance(&text))
-            .flatten()
-            .or_else(|| StackFile::read(&text))
-    {
-        return Some((path.to_owned(), FileClass::StackFile(stack_file, deploy_tool(&text))));
+    if kind == Kind::Yaml {
+        let glanced = (!tree.is_asked(path)).then(|| StackFile::glance(&text)).flatten();
+        let read = glanced
+            .map(|it| (it, text.as_str().into()))
+            .or_else(|| summary(tree.path(path), &text));
+        if let Some((stack_file, text)) = read {
+            return Some((path.to_owned(), FileClass::StackFile(stack_file, Some(text))));
+        }
     }
     let mentions_deploy = script::mentions_deploy(&text)
         || script::lists(path, kind, &text)
@@ -117,6 +127,27 @@ fn classify(tree: &Tree, path: &str, kind: Kind) -> Option<(String, FileClass)> 
     }
     let script = Script { path: path.to_owned(), kind, text };
     Some((path.to_owned(), FileClass::Script(script)))
+}
+
+/// The most stack files whose summaries are kept.
+const MAX_KEPT: usize = 10_000;
+
+/// Returns the summary and the text of the stack file at an absolute path. The next search, in another
+/// revision or after an edit, parses only the files that differ.
+fn summary(path: PathBuf, text: &str) -> Option<(StackFile, Arc<str>)> {
+    type Kept = FxHashMap<OsString, (StackFile, Arc<str>)>;
+    static KEPT: LazyLock<Mutex<Kept>> = LazyLock::new(Mutex::default);
+    let kept = || KEPT.lock().unwrap_or_else(PoisonError::into_inner);
+    if let Some(known) = kept().get(path.as_os_str()).filter(|it| *it.1 == *text) {
+        return Some(known.clone());
+    }
+    let read = (StackFile::read(text)?, text.into());
+    let mut kept = kept();
+    if kept.len() >= MAX_KEPT {
+        kept.clear();
+    }
+    kept.insert(path.into(), read.clone());
+    Some(read)
 }
 
 /// Returns the deploy tool that the contents of a stack file suggest.

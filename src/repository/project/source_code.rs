@@ -21,8 +21,7 @@ const SIGNS: &[&str] =
 /// Whether a stack may give the path of a secret to a variable whose name does not ask for a file.
 pub(super) fn passes_secret_path(world: &World, stack: &Deployment) -> bool {
     let has_path = |line: &str| line.contains("/run/secrets/") && !line.contains("FILE");
-    let has_path =
-        |file: &String| world.tree.text_to_guess(file).is_some_and(|it| it.lines().any(has_path));
+    let has_path = |file: &String| world.stack_text(file).lines().any(has_path);
     stack.files.iter().any(has_path)
 }
 

@@ -20,6 +20,7 @@ use crate::project::script_facts::ScriptFacts;
 use crate::project::shell::is_own_program;
 use crate::project::world::World;
 use crate::project::writes;
+use crate::project::writes::Rewrites;
 use crate::stack::unknown::{Candidates, Elsewhere, Partial};
 
 /// The maximum number of commands whose marks are searched in one stack file.
@@ -39,9 +40,9 @@ pub(super) fn record(
     let submodules = submodules(world);
     let (candidates, count) = candidates(world, left_out);
     let shared = shared_files(stacks, left_out);
-    let anchors = OnceCell::new();
+    let (anchors, rewrites) = (OnceCell::new(), Rewrites::of(world, script_facts));
     for found in stacks {
-        found.facts.unknown.marks = replaced_marks(world, script_facts, &programs, found);
+        found.facts.unknown.marks = replaced_marks(world, &rewrites, &programs, found);
         let Discovered { stack, facts, processing } = found;
         let is_guessed = stack.from == Origin::Look;
         // A program that generates the deployed file can join it with any other.
@@ -88,20 +89,20 @@ pub(super) fn record(
 /// scripts in other languages that replace text.
 fn replaced_marks(
     world: &World,
-    facts: &ScriptFacts,
+    rewrites: &Rewrites,
     programs: &[&&Script],
     found: &Discovered,
 ) -> Vec<String> {
     let mut all = BTreeSet::new();
     for file in &found.stack.files {
-        let commands = writes::rewriters(world, facts, found, file);
+        let commands = writes::rewriters(world, rewrites, found, file);
         let mut code = programs.iter().filter(|it| it.text.contains(path::name(file))).peekable();
         let is_playbook =
             found.facts.method.inline.is_some() && !world.stack_files.contains_key(file);
         if commands.is_empty() && code.peek().is_none() && !is_playbook {
             continue;
         }
-        let text = world.tree.text(file).unwrap_or_default();
+        let text = world.stack_text(file);
         for (words, is_in_deploy) in commands.into_iter().take(MAX_COMMANDS) {
             // Another script may just maintain the file, for example by raising its versions.
             let replaced = marks::replaced_by(words, &text).into_iter();
@@ -128,7 +129,7 @@ fn runs_elsewhere(scripts: &[&Script], stack: &Deployment) -> bool {
 fn suspected_marks(world: &World, scripts: &[&Script], stack: &Deployment) -> Vec<String> {
     let mut found = Vec::new();
     for file in &stack.files {
-        let text = world.tree.text_to_guess(file).unwrap_or_default();
+        let text = world.stack_text(file);
         found.extend(marks::suspected_marks(&text).into_iter().map(str::to_owned));
         let mut keys = marks::variable_keys(&text).peekable();
         let renders = |line: &str| line.contains(path::name(file)) && line.contains("template");

@@ -1,7 +1,7 @@
 //! Matches the paths in scripts, which can contain globs and unknown parts, against the files of a
 //! tree.
 
-use rustc_hash::FxHashSet;
+use rustc_hash::{FxHashMap, FxHashSet};
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::ops::Bound;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
@@ -19,6 +19,8 @@ pub(super) struct World<'t> {
     pub(super) tree: &'t Tree<'t>,
     /// The stack files and their override files, by path.
     pub(super) stack_files: BTreeMap<String, StackFile>,
+    /// The texts of those that are already in memory.
+    pub(super) stack_texts: FxHashMap<String, Arc<str>>,
     /// The contents of the shell scripts and Makefiles whose calls are followed, by path.
     pub(super) scripts: BTreeMap<String, String>,
     /// The words with which `scripts` are called.
@@ -61,6 +63,7 @@ impl<'t> World<'t> {
         Self {
             tree,
             stack_files,
+            stack_texts: FxHashMap::default(),
             scripts,
             commands,
             missing: OnceLock::new(),
@@ -80,6 +83,12 @@ impl<'t> World<'t> {
             let read = self.tree.text(path).and_then(|it| StackFile::read(&it));
             *stack_file = read.unwrap_or_else(StackFile::broken);
         }
+    }
+
+    /// Returns the text of a stack file. It is empty if the file is unreadable, or too large to be searched.
+    pub(super) fn stack_text(&self, path: &str) -> Arc<str> {
+        let known = self.stack_texts.get(path).cloned();
+        known.unwrap_or_else(|| self.tree.text_to_guess(path).unwrap_or_default().into())
     }
 
     /// Returns whether `text` has the name of a stack file, or a glob for YAML files.

@@ -16,12 +16,72 @@ pub(super) fn is_outside(path: &str) -> bool {
     path.starts_with(['/', '~']) || !placeholder::is_known(path::folder(path))
 }
 
+fn written(source: &Source) -> String {
+    placeholder::settled(&source.path).map_or_else(|| source.path.clone(), Into::into)
+}
+
+/// The commands that name each file, so that a stack need not ask all commands of a loop.
+struct ByFile<'f, T> {
+    /// By the path from the root, for the commands whose files all exist.
+    existing: FxHashMap<String, Vec<&'f T>>,
+    others: Vec<&'f T>,
+}
+
+impl<'f, T> ByFile<'f, T> {
+    fn new(world: &World, all: impl Iterator<Item = &'f T>, sources: fn(&T) -> &[Source]) -> Self {
+        let mut index = Self { existing: FxHashMap::default(), others: Vec::new() };
+        let existing = |source: &Source| {
+            let written = Some(written(source)).filter(|it| is_specific(path::name(it)))?;
+            source.folders.iter().map(|it| path::join(it, &written)).find(|it| world.tree.has(it))
+        };
+        for command in all {
+            match sources(command).iter().map(existing).collect::<Option<Vec<_>>>() {
+                Some(files) => {
+                    files
+                        .into_iter()
+                        .for_each(|it| index.existing.entry(it).or_default().push(command));
+                }
+                None => index.others.push(command),
+            }
+        }
+        index
+    }
+
+    /// Returns the commands that can refer to a file.
+    fn of(&self, file: &str) -> impl Iterator<Item = &'f T> {
+        self.existing.get(file).into_iter().flatten().chain(&self.others).copied()
+    }
+}
+
+/// The commands of all scripts that edit or filter files.
+pub(super) struct Rewrites<'f> {
+    facts: &'f ScriptFacts,
+    in_place: ByFile<'f, FileEdit>,
+    /// The edits in place, by the name of their file.
+    by_name: FxHashMap<&'f str, Vec<&'f FileEdit>>,
+    filtered: ByFile<'f, Made>,
+}
+
+impl<'f> Rewrites<'f> {
+    pub(super) fn of(world: &World, facts: &'f ScriptFacts) -> Self {
+        let edits = || facts.edits.iter().filter(|it| it.is_in_place);
+        let mut by_name: FxHashMap<_, Vec<_>> = FxHashMap::default();
+        edits().for_each(|it| by_name.entry(path::name(&it.file.path)).or_default().push(it));
+        let filtered = facts.made.iter().filter(|it| !it.from.processing.filters.is_empty());
+        Self {
+            facts,
+            in_place: ByFile::new(world, edits(), |it| std::slice::from_ref(&it.file)),
+            by_name,
+            filtered: ByFile::new(world, filtered, |it| &it.from.sources),
+        }
+    }
+}
+
 /// Returns whether a path in a script refers to `file`, which is relative to the root.
 ///
 /// A path outside the repository, such as one on a server, refers to a file that ends in the same way.
 fn refers_to(world: &World, source: &Source, file: &str) -> bool {
-    let written =
-        placeholder::settled(&source.path).map_or_else(|| source.path.clone(), Into::into);
+    let written = written(source);
     let name = path::name(&written);
     if placeholder::is_known(name) && !has_glob(name) && name != path::name(file) {
         return false;
@@ -59,7 +119,7 @@ pub(super) fn is_written(world: &World, facts: &ScriptFacts, file: &str) -> bool
 /// arguments, and has whether it is a part of the deploy.
 pub(super) fn rewriters<'f>(
     world: &World,
-    facts: &'f ScriptFacts,
+    Rewrites { facts, in_place, by_name, filtered }: &Rewrites<'f>,
     found: &'f Discovered,
     file: &str,
 ) -> BTreeSet<(&'f Vec<String>, bool)> {
@@ -74,19 +134,13 @@ pub(super) fn rewriters<'f>(
             .or_insert_with(|| refers_to(world, &edit.file, file))
             || !is_specific(path::name(&edit.file.path)) && is_own(edit)
     };
-    let is_saved = |source: &Source| {
-        let name = path::name(&source.path);
-        name != path::name(file)
-            && processing.is_some_and(|it| it.saved_as.iter().any(|it| it == name))
-    };
-    let edits = facts.edits.iter().filter(|it| it.is_in_place);
-    let edits = edits.filter(|it| is_saved(&it.file) || is_file(it));
+    let saved = processing.iter().flat_map(|it| &it.saved_as).filter(|it| *it != path::name(file));
+    let of_saved = saved.filter_map(|it| by_name.get(it.as_str())).flatten().copied();
+    let edits = in_place.of(file).filter(|it| is_file(it)).chain(of_saved);
     let mut commands: BTreeSet<_> = edits.map(|it| (&it.words, is_own(it))).collect();
     commands.extend(processing.iter().flat_map(|it| &it.filters).map(|it| (it, true)));
     let reads_file = |made: &&Made| made.from.sources.iter().any(|it| refers_to(world, it, file));
-    for made in
-        facts.made.iter().filter(|it| !it.from.processing.filters.is_empty()).filter(reads_file)
-    {
+    for made in filtered.of(file).filter(reads_file) {
         let is_moved_back = |later: &Made| {
             later.from.sources.contains(&made.file) && refers_to(world, &later.file, file)
         };

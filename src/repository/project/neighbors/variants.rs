@@ -152,7 +152,7 @@ fn environment(word: &str) -> Option<usize> {
 mod tests {
     use std::path::{Path, PathBuf};
 
-    use super::{Home, StackTraits};
+    use super::{Home, Numbering, StackTraits};
     use crate::stack::neighbors::{NeighborStack, Tie};
 
     fn home(name: &str, file: &str) -> Home {
@@ -178,7 +178,8 @@ mod tests {
         ] {
             let (first, second) = (home(one.0, one.1), home(other.0, other.1));
             let (stack, folder) = (NeighborStack::default(), Path::new("/srv/live"));
-            let traits = |it| StackTraits::of(it, &stack, folder);
+            let mut numbers = Numbering::default();
+            let mut traits = |it| StackTraits::of(it, &stack, folder, &mut numbers);
             let found = traits(&first).is_variant_of(&traits(&second), Tie::Nodes);
             assert_eq!(found, expected, "{one:?} {other:?}");
         }

@@ -8,7 +8,7 @@ use crate::project::shell::command::{Command, Simple};
 use crate::project::shell::environment::MAX_PATH;
 use crate::project::shell::run::{Runner, distinct};
 use crate::project::shell::state::{Flow, State};
-use crate::project::world::{Among, has_glob};
+use crate::project::world::{Among, Match, has_glob};
 
 impl Runner<'_, '_> {
     pub(super) fn each(
@@ -138,7 +138,10 @@ impl Runner<'_, '_> {
         };
         let text = state.input.text.clone().or_else(|| {
             let source = state.input.sources.first()?;
-            self.text(&state, &source.path)
+            // The lines of a stack file are no list of stacks or of variables.
+            let is_stack = |it: &Match| self.world.stack_files.contains_key(&it.path);
+            let is_list = !self.find(&state, &source.path).first().is_some_and(is_stack);
+            is_list.then(|| self.text(&state, &source.path))?
         });
         if let Some(text) = text {
             let lines = text.lines().map(|it| it.trim().to_owned());
