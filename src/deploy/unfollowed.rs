@@ -28,7 +28,7 @@ impl Inputs {
     }
 
     /// Returns the mounts that have too many files for [`Self::unfollowed_changes`].
-    pub(super) fn large_mounts(
+    pub(crate) fn large_mounts(
         &self,
         stack: &Stack,
         old: &dyn Files,

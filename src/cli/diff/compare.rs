@@ -84,6 +84,7 @@ pub(super) fn compare<T>(
                 earlier.has_same_inputs(&inputs.deploy)
                     && files.are_same_in(&**old_files)
                     && inputs.unfollowed_changes(stack, &**old_files, &|_| false).is_empty()
+                    && inputs.large_mounts(stack, &**old_files, &|_| false).is_empty()
             })
         };
         let is_shown = if_same != IfSame::Count;

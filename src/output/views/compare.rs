@@ -102,10 +102,12 @@ pub(crate) fn unchanged<T>(
     if has_concern && !is_brief {
         return None;
     }
-    let is_of_tasks = |it: &Concern| rules::traits(it.finding.rule).stops == Stops::Tasks;
-    if inputs.cluster.is_some() && outcome.concerns().iter().any(is_of_tasks) {
-        let request = PlanRequest { is_brief: true, ..PlanRequest::default() };
-        outcome.plan = Some(prepared.plan(&sources, request)?);
+    let is_in_plan = |it: &Concern| {
+        let traits = rules::traits(it.finding.rule);
+        traits.stops == Stops::Tasks || traits.is_of_room
+    };
+    if inputs.cluster.is_some() && outcome.concerns().iter().any(is_in_plan) {
+        outcome.plan = Some(prepared.plan(&sources, PlanRequest::default())?);
     }
     let is_masked = !options.show_secrets && (has_concern || with_calls);
     let hidden = is_masked.then(|| inputs.secrets(&sources, &prepared.stack));
