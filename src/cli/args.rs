@@ -13,17 +13,19 @@ use crate::value::release::Release;
 /// The global options.
 #[derive(Clone, Debug, Args)]
 pub(super) struct Global {
-    /// When to use colors; the variable `NO_COLOR` also turns them off
+    /// When to use colors
+    #[arg(long_help = "When to use colors; the variable `NO_COLOR` also turns them off")]
     #[arg(long, global = true, value_name = "WHEN", default_value = "auto")]
     pub color: Color,
     /// Print only what makes the command fail
     #[arg(short, long, global = true, conflicts_with = "verbose")]
     pub quiet: bool,
-    /// Print also skipped files, the settings in use, and each finding in full
+    /// Print more details
+    #[arg(long_help = "Print also skipped files, the settings in use, and each finding in full")]
     #[arg(short, long, global = true)]
     pub verbose: bool,
     /// Use this settings file instead of the nearest `swarm-plan.toml`
-    #[arg(long, global = true, value_name = "FILE")]
+    #[arg(long, global = true, value_name = "FILE", hide_short_help = true)]
     pub settings: Option<PathBuf>,
     /// The version of the Docker CLI that deploys, `28` or `29`; by default the version of the
     /// managers, or the newest

@@ -137,6 +137,21 @@ const GROUPS: &[(&str, &[&str])] = &[
     ("Output", &["format", "show", "show-secrets", "output", "force", "exit-code", "statistics"]),
 ];
 
+/// The arguments in `check -h`, which fits on one screen, with a description of one line if theirs is longer.
+const COMMON_IN_CHECK: &[(&str, Option<&str>)] = &[
+    ("paths", Some("Stack files, directories or names of stacks; by default all stacks")),
+    ("files", Some("A stack file; several are merged in this order")),
+    ("name", Some("The name of the stack")),
+    ("env_files", Some("A file with values for variables")),
+    ("nodes", None),
+    ("live", Some("Read the nodes and services from the running swarm")),
+    ("format", None),
+    ("fix", Some("Fix the files where this is safe")),
+    ("diff", None),
+    ("baseline", Some("Report only findings that are not in this report")),
+    ("preset", Some("The set of rules to use")),
+];
+
 /// Adds the examples and groups to the program's command and to all its subcommands.
 pub(super) fn complete(program: Command) -> Command {
     let template = template(&program);
@@ -173,7 +188,23 @@ fn complete_command(command: Command, path: &str) -> Command {
     for (description, arguments) in *examples {
         let _ = write!(text, "\n  # {description}\n  swarm-plan {arguments}");
     }
+    if path == "check" {
+        let more = "All options, and examples: swarm-plan check --help";
+        return command.mut_args(shortened).after_help(more).after_long_help(text);
+    }
     command.after_help(text)
+}
+
+/// Leaves a rare option of `check`, and the long description of a common one, to `--help`.
+fn shortened(option: Arg) -> Arg {
+    match COMMON_IN_CHECK.iter().find(|it| option.get_id() == it.0) {
+        None => option.hide_short_help(true),
+        Some((_, None)) => option,
+        Some((_, Some(short))) => {
+            let long = option.get_help().cloned().unwrap_or_default();
+            option.help(*short).long_help(long)
+        }
+    }
 }
 
 /// Moves an option under the heading of its group. Options without a group stay under "Options".
