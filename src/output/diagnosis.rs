@@ -5,7 +5,7 @@ use std::io;
 
 use serde::Serialize;
 
-use crate::explain::explain;
+use crate::explain::{explain, matches};
 use crate::output::plan::{NodeRefusal, Page, time};
 use crate::output::text::column;
 use crate::output::watch::without_secrets;
@@ -34,6 +34,14 @@ pub(crate) struct Evidence {
     pub(crate) logs: Vec<TaskLog>,
     /// The options with which `diff` finds the stack files, quoted for a shell.
     pub(crate) file_options: Vec<String>,
+}
+
+impl Evidence {
+    /// Whether the verdict has the end of a log of this service.
+    pub(super) fn shows_log_of(&self, service: &str) -> bool {
+        let is_read = |it: &&TaskLog| it.problem.is_none() && !it.lines.is_empty();
+        self.logs.iter().filter(is_read).any(|it| it.service == service)
+    }
 }
 
 /// The end of the log of a failed task.
@@ -86,6 +94,12 @@ pub(super) fn diagnoses<'a>(failed: &[&'a Progress], evidence: &Evidence) -> Vec
     all
 }
 
+/// Whether all that is known about the error of a service is that its log has the reason.
+fn points_to_log(progress: &Progress) -> bool {
+    let found = progress.cause.iter().flat_map(|it| matches(&without_secrets(&it.error)));
+    found.map(|it| it.points_to_log).reduce(|one, other| one && other).unwrap_or_default()
+}
+
 fn known_texts(cause: &Cause) -> Vec<[String; 3]> {
     let explanations = explain(&without_secrets(&cause.error));
     explanations.into_iter().map(|it| [it.means, it.why, it.todo]).collect()
@@ -100,7 +114,7 @@ fn unhealthy(health: HealthFailure) -> [String; 3] {
         return [
             format!("{lived}. It was healthy at first, and then failed its health check."),
             "The program stopped working, or answers more slowly than `timeout` allows.".to_owned(),
-            format!("Read the log of the task. {inspect}"),
+            inspect.to_owned(),
         ];
     }
     let longer = health.lifetime.max(health.start_period).saturating_mul(2).div_ceil(MINUTE).max(1);
@@ -147,8 +161,10 @@ pub(super) fn write(failed: &[&Progress], evidence: &Evidence, page: &mut Page) 
         page.line(0, "`swarm-plan plan --live` suggests fixes.")?;
     }
     // The reasons of the nodes replace the list of all possible causes.
-    let unexplained =
-        failed.iter().copied().filter(|it| !evidence.refusals.contains_key(&it.service));
+    let unexplained = failed.iter().copied().filter(|it| {
+        let is_told_by_log = evidence.shows_log_of(&it.service) && points_to_log(it);
+        !evidence.refusals.contains_key(&it.service) && !is_told_by_log
+    });
     for Diagnosis { services, means, why, remedy } in
         diagnoses(&unexplained.collect::<Vec<_>>(), evidence)
     {

@@ -482,9 +482,10 @@ impl WatchView {
                 page.items(0, &self.rows(&unconverged, evidence), usize::MAX)?;
                 diagnosis::write(&unconverged, evidence, page)?;
                 evidence.write_ways_out(page)?;
-                let Some(first) = unconverged.iter().find(|it| it.state != State::Removed) else {
-                    return Ok(());
+                let is_open = |it: &&&Progress| {
+                    it.state != State::Removed && !evidence.shows_log_of(&it.service)
                 };
+                let Some(first) = unconverged.iter().find(is_open) else { return Ok(()) };
                 page.blank()?;
                 page.command(0, &format!("Next: {}", next(first)))
             }

@@ -300,8 +300,9 @@ impl<'a> ServiceView<'a> {
         if !history.failed.is_empty() {
             return State::Restarting;
         }
-        let is_new = self.service.update.is_empty() && self.tasks.len() == self.fresh.len();
-        if is_new || self.service.is_job() { State::Starting } else { State::Updating }
+        // A new or scaled service only gains tasks.
+        let replaces = is_updating || !self.old.is_empty() || self.stopping().next().is_some();
+        if !replaces || self.service.is_job() { State::Starting } else { State::Updating }
     }
 
     /// Returns the final state if the tasks of a slot cannot be expected to run.

@@ -87,7 +87,8 @@ fn last_lines(bytes: &[u8], secrets: LogSecrets, count: usize) -> Vec<String> {
     // The values of other secrets cannot be read, so they are known only by their form.
     let text = replace(&SENTENCE, text, |it| {
         let is_word = it[2].trim_end_matches(['.', ',', ':']).chars().all(char::is_alphabetic);
-        if is_word || it[2].starts_with('/') {
+        let rest = &text[it.get(0).map_or(0, |it| it.end())..];
+        if is_word || it[2].starts_with('/') || is_missing_secret(&it[1], &it[2], rest) {
             it[0].to_owned()
         } else {
             format!("{}{MASK}", &it[1])
@@ -99,6 +100,15 @@ fn last_lines(bytes: &[u8], secrets: LogSecrets, count: usize) -> Vec<String> {
         cut(masked(line, found).trim_end(), MAX_SHOWN).replace('\t', "    ")
     };
     text.lines().map(shown).collect()
+}
+
+/// Whether the word between `before` and `after` is a name, as in `secret db_password2 not found`.
+fn is_missing_secret(before: &str, word: &str, after: &str) -> bool {
+    let is_name = |it: char| it.is_ascii_lowercase() || matches!(it, '_' | '-' | '.');
+    let after = after.trim_start_matches(['"', '\'', ' ']);
+    before.trim_end_matches(['"', '\'', ' ']).eq_ignore_ascii_case("secret")
+        && word.trim_end_matches(|it: char| it.is_ascii_digit()).chars().all(is_name)
+        && ["not found", "is missing", "does not exist"].iter().any(|it| after.starts_with(it))
 }
 
 /// Returns the parts of a secret file that a program can print: each line, and the value that it assigns.
@@ -186,6 +196,8 @@ mod tests {
             ("postgres://shop:w1nter-sun@db/shop", "postgres://shop:***@db/shop"),
             ("api_key=\x1b[1mwinter-sun\x1b[0m", "api_key=***"),
             ("the password for shop is 'winter-7'", "the password for shop is '***'"),
+            ("secret w1nter-sun not found", "secret *** not found"),
+            ("secret winter-7 is wrong", "secret *** is wrong"),
             ("Hq4Zt8Lp2Vx9Rm3K", "***"),
             ("key q7w2m9x4k1z8e5r3t6y0p2a4s6d8f1gh", "key ***"),
             ("rejected 9f3b7c1e5a2d8046e1b9c7a3.", "rejected ***."),
@@ -207,6 +219,8 @@ mod tests {
             "FATAL: password authentication failed for user \"shop\"",
             "cannot read the secret /run/secrets/db_password",
             "at org.example.Http2ConnectionHandler.run(/usr/lib/python3/Main.java:12)",
+            "secret db_password2 not found",
+            "Secret \"api-key_v3\" does not exist",
             "+ mkdir -p /var/lib/shop2",
             "no module named psycopg2binary in s3bucket2024backup01",
             "task shop_api.1.k1mb8nqfqjmv2nfeqh4oyfr5l on 3f4a9c2b1d7e at 1798300642000000000",

@@ -1,7 +1,9 @@
 //! Recognizes a refusal by its end, for a line whose start was cut off.
 
+use std::cmp::Reverse;
+
 use crate::explain::context::is_start;
-use crate::explain::pattern::{Captures, Pattern, placeholders};
+use crate::explain::pattern::{self, Captures, Pattern, placeholders};
 use crate::explain::{ENTRIES, Entry, Match};
 
 /// The number of lines that are searched.
@@ -21,10 +23,10 @@ fn entries() -> impl Iterator<Item = &'static Entry> {
     ENTRIES.iter().filter(|it| it.rule.is_some() && !it.alone && it.context.is_empty())
 }
 
-/// Returns the entry of whose template the line lacks least.
+/// Returns the entry whose template has most of the words of the line, and of these the shortest.
 fn by_template(line: &str) -> Option<Match> {
     let found = entries().filter_map(|entry| {
-        Pattern::ends(&entry.says).find_map(|(end, lost)| {
+        Pattern::ends(&entry.says).find_map(|(end, letters)| {
             // Compiling an expression for each end would be slow.
             if !line.contains(end.split('{').next()?) {
                 return None;
@@ -32,7 +34,10 @@ fn by_template(line: &str) -> Option<Match> {
             let pattern = Pattern::new(end);
             let (range, words) =
                 pattern.find(line).into_iter().find(|it| is_start(&line[..it.0.start]))?;
-            Some((lost, explain(entry, &line[range], &words)))
+            Some((
+                (Reverse(letters), pattern::letters(&entry.says)),
+                explain(entry, &line[range], &words),
+            ))
         })
     });
     found.min_by_key(|it| it.0).map(|it| it.1)

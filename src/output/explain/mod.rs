@@ -53,6 +53,9 @@ pub struct Entry {
     /// Whether the entry is a fallback that applies only if no earlier entry has matched in the line.
     #[serde(default)]
     alone: bool,
+    /// Whether the explanation only points to the log of the task.
+    #[serde(default)]
+    points_to_log: bool,
     #[serde(flatten)]
     context: Context,
     /// Examples of the message, exactly as Docker prints it.
@@ -101,6 +104,8 @@ pub(crate) struct Match {
     pub(crate) other_rules: &'static [String],
     /// The condition under which the rules find the fault. `None` if they always do.
     pub(crate) condition: Option<&'static str>,
+    /// Whether the log of the task makes the explanation unnecessary.
+    pub(crate) points_to_log: bool,
 }
 
 impl Entry {
@@ -120,7 +125,13 @@ impl Entry {
             rule: self.rule.as_deref(),
         };
         let condition = self.only.as_deref();
-        Match { explanation, causes, other_rules: &self.other_rules, condition }
+        Match {
+            explanation,
+            causes,
+            other_rules: &self.other_rules,
+            condition,
+            points_to_log: self.points_to_log,
+        }
     }
 }
 

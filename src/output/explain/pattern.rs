@@ -64,12 +64,14 @@ impl Pattern {
     }
 
     /// Returns the ends of a template that start with a literal word and are still distinctive, longest
-    /// first, each with the number of letters that it leaves out.
+    /// first, each with the number of its literal letters.
     pub(super) fn ends(template: &str) -> impl Iterator<Item = (&str, usize)> {
-        let ends = template.match_indices(' ').map(|it| &template[it.0 + 1..]);
+        let starts = template.match_indices([' ', '.']);
+        let starts = starts.filter(|(at, sign)| *sign == " " || template[..*at].ends_with('}'));
+        let ends = starts.map(|it| &template[it.0 + 1..]);
         let ends =
             ends.filter(|it| it.starts_with(char::is_alphabetic) && letters(it) >= MIN_END_LETTERS);
-        ends.map(|it| (it, letters(template) - letters(it)))
+        ends.map(|it| (it, letters(it)))
     }
 
     /// Returns the range and the captured values of each match in `text`.
@@ -85,7 +87,7 @@ impl Pattern {
 }
 
 /// Counts the letters of a template outside its placeholders.
-fn letters(template: &str) -> usize {
+pub(super) fn letters(template: &str) -> usize {
     let count = |text: &str| text.chars().filter(char::is_ascii_alphabetic).count();
     let (mut sum, mut rest) = (0, template);
     while let Some((before, _, after)) = placeholder(rest) {
