@@ -118,7 +118,7 @@ pub(super) fn versions(details: &Details) -> Option<String> {
 }
 
 /// The length of `@sha256:` and 12 digits.
-const SHORT_DIGEST: usize = 20;
+pub(super) const SHORT_DIGEST: usize = 20;
 
 /// Removes the digest from an image that also has a tag.
 fn without_digest(image: &str) -> &str {

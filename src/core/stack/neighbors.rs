@@ -21,6 +21,19 @@ impl Neighbors {
     }
 }
 
+impl Stack {
+    /// Whether another stack may be deployed from one of its files: it is merged with other files too, or a
+    /// neighbor has the same services.
+    #[doc(hidden)]
+    pub fn may_share_files(&self) -> bool {
+        let is_copy = |other: &Neighbor| {
+            let names = other.stack.services.iter().map(|it| &it.service.name.value);
+            names.eq(self.services.iter().map(|it| &it.name.value))
+        };
+        self.unknown.shared || self.neighbors.0.iter().any(is_copy)
+    }
+}
+
 /// Another stack, and how sure it is that it runs in the same swarm.
 #[derive(Clone, Debug)]
 pub struct Neighbor {

@@ -1,11 +1,13 @@
 //! Advice for changes that Docker refuses.
 
+use crate::output::changes::Reviewed;
 use crate::plan::diff::{Change, Diff, Object, Outcome, Remark};
 use crate::value::shell;
 
 /// Returns how to avoid the refusal of a change, or `None` if no fix is known. `message` is Docker's
 /// error, with secrets masked.
-pub(super) fn advice(diff: &Diff, change: &Change, message: Option<&str>) -> Option<String> {
+pub(super) fn advice(it: &Reviewed, change: &Change, message: Option<&str>) -> Option<String> {
+    let (diff, shares_files) = (it.diff, it.review.shares_files);
     let has = |path: &str| change.fields.iter().any(|it| it.path == path);
     let is_renamed = |it: &Remark| matches!(it, Remark::RenamedFrom { runs_on: true, .. });
     if let Some(commands) = free_ports(diff, change) {
@@ -21,7 +23,15 @@ pub(super) fn advice(diff: &Diff, change: &Change, message: Option<&str>) -> Opt
                 diff.running.secrets.contains_key(name) || diff.running.configs.contains_key(name)
             };
             let (word, name) = (change.object.word(), next_name(&change.name, &exists));
-            Some(format!("give the {word} a new name, such as `name: {name}`"))
+            // A `name` in a shared file would give the object of one stack to all of them.
+            let prefix = format!("{}_", diff.name);
+            let is_key = change.name.strip_prefix(&prefix) == change.key.as_deref();
+            Some(match name.strip_prefix(&prefix).filter(|_| shares_files && is_key) {
+                Some(key) => {
+                    format!("give the {word} a new key, such as `{key}`, and keep its `target`")
+                }
+                None => format!("give the {word} a new name, such as `name: {name}`"),
+            })
         }
         (Object::Service, Outcome::Fails) if has("Mode") => Some(format!(
             "remove the service before the deploy: docker service rm {}",

@@ -17,6 +17,7 @@ use crate::value::image;
 
 use serde_json::Value;
 
+#[derive(Clone)]
 pub(super) struct Answer {
     pub(super) sign: Sign,
     pub(super) stack: String,
@@ -34,20 +35,27 @@ pub(super) struct Answer {
     /// The changes after the step that fails, which are never made.
     pub(super) ahead: Vec<Row>,
     /// The findings that affect the verdict, beyond those in the rows.
-    findings: Vec<ShownConcern>,
+    pub(super) findings: Vec<ShownConcern>,
     pub(super) not_checked: NotChecked,
     /// The objects that are no longer in the stack file, but stay in the swarm.
     pub(super) left: Vec<left::Group>,
     /// The names of the unchanged objects, by kind.
     pub(super) unchanged: Vec<(Object, Vec<String>)>,
+    /// Whether the deploy adds or removes tasks, or gives them a reason to run on other nodes.
+    pub(super) moves_tasks: bool,
 }
 
 /// One object that changes.
+#[derive(Clone)]
 pub(super) struct Row {
     pub(super) sign: Sign,
     pub(super) word: &'static str,
+    /// The kind of the object and its name without that of the stack, which is the same in each stack.
+    pub(super) key: String,
     pub(super) name: String,
     pub(super) text: String,
+    /// The names and texts for other stacks, in which the same change has another effect.
+    pub(super) others: Vec<(String, String)>,
     pub(super) place: Option<String>,
     pub(super) fields: Vec<Entry>,
     /// Sentences that are shown below the changed fields.
@@ -55,6 +63,7 @@ pub(super) struct Row {
 }
 
 /// One field that changes.
+#[derive(Clone, PartialEq, Eq, Hash)]
 pub(super) struct Entry {
     pub(super) name: String,
     pub(super) text: String,
@@ -63,10 +72,19 @@ pub(super) struct Entry {
 
 impl Answer {
     pub(super) fn of(reviewed: &Reviewed, document: &Document, veil: &SecretFilter) -> Self {
+        Self::new(reviewed, document, veil, has_files(document))
+    }
+
+    /// Like [`Self::of`]. With `has_files`, each location names its file.
+    pub(super) fn new(
+        reviewed: &Reviewed,
+        document: &Document,
+        veil: &SecretFilter,
+        has_files: bool,
+    ) -> Self {
         let diff = reviewed.diff;
         let dependents = reviewed.review.connections.dependents();
-        let builder =
-            RowBuilder { comparison: reviewed, has_files: has_files(document), dependents };
+        let builder = RowBuilder { comparison: reviewed, has_files, dependents };
         let mut answer = Self {
             sign: reviewed.sign().into(),
             stack: diff.name.to_owned(),
@@ -86,12 +104,13 @@ impl Answer {
             ahead: Vec::new(),
             left: left::groups(diff),
             unchanged: Vec::new(),
+            moves_tasks: diff.changes().any(moves_tasks),
         };
         for (step, shown) in diff.steps.iter().zip(&document.steps) {
             let reach = diff.reach(step.stage);
             for (change, shown) in step.changes.iter().zip(&shown.changes) {
                 if change.outcome == Outcome::None && shown.told.is_empty() {
-                    answer.add_unchanged(change);
+                    answer.add_unchanged(change.object, &change.name);
                     continue;
                 }
                 let row = builder.row(change, shown);
@@ -107,10 +126,10 @@ impl Answer {
         answer
     }
 
-    fn add_unchanged(&mut self, change: &diff::Change) {
-        match self.unchanged.iter_mut().find(|known| known.0 == change.object) {
-            Some((_, names)) => names.push(change.name.clone()),
-            None => self.unchanged.push((change.object, vec![change.name.clone()])),
+    pub(super) fn add_unchanged(&mut self, object: Object, name: &str) {
+        match self.unchanged.iter_mut().find(|known| known.0 == object) {
+            Some((_, names)) => names.push(name.to_owned()),
+            None => self.unchanged.push((object, vec![name.to_owned()])),
         }
         self.unchanged.sort_by_key(|it| it.0);
     }
@@ -141,11 +160,25 @@ impl Answer {
     }
 }
 
+fn moves_tasks(change: &diff::Change) -> bool {
+    let moves = |it: &diff::Field| {
+        it.outcome == Outcome::Scale
+            || it.outcome == Outcome::Restart
+                && ["Placement.Constraints", "Reservations"].iter().any(|key| it.path.contains(key))
+    };
+    change.object == Object::Service
+        && (matches!(change.outcome, Outcome::Create | Outcome::Delete)
+            || change.fields.iter().any(moves))
+}
+
 fn remark(reviewed: &Reviewed) -> Option<&'static str> {
     if reviewed.review.is_old_refused {
         return Some(
             "Docker refuses the old version, so what runs is not known. All services count as new.",
         );
+    }
+    if reviewed.review.is_untouched && !reviewed.succeeds() {
+        return Some("The change does not touch this stack. `--changed` leaves it out.");
     }
     let mut running = reviewed
         .diff
@@ -221,7 +254,10 @@ impl RowBuilder<'_, '_> {
         let fix = shown.advice.as_ref().map(|it| format!("Fix: {it}"));
         let affected = self.is_down(change).then(|| self.dependents.of(&change.name).sentence());
         let notes = error.into_iter().chain(notes).chain(affected.flatten()).chain(fix).collect();
-        Row { sign, word, name: change.name.clone(), text, place, fields, notes }
+        let name = change.name.clone();
+        let own = name.strip_prefix(self.comparison.diff.name).unwrap_or(&name);
+        let key = format!("{} {own}", change.object.word());
+        Row { sign, word, key, name, text, others: Vec::new(), place, fields, notes }
     }
 
     /// Returns the text next to an object's name, such as `4 tasks, 1 at a time`.

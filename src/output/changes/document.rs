@@ -301,9 +301,10 @@ impl<'a> StepBuilder<'_, 'a> {
         let reason = reason.filter(|_| it.object == Object::Service).map(|it| self.veil.text(it));
         // Every deploy costs all unchanged services their rollback, so only JSON says that.
         let is_changed = it.outcome != diff::Outcome::None;
+        let is_scaled = it.outcome == diff::Outcome::Scale;
         let remarks = it.remarks.iter().filter(|it| match it {
             diff::Remark::UsedBy { .. } => false,
-            diff::Remark::RollbackLost { .. } => is_changed,
+            diff::Remark::RollbackLost { .. } => is_changed && !is_scaled,
             _ => true,
         });
         let is_for_text = |it: &&diff::ServiceNote| {
@@ -312,7 +313,7 @@ impl<'a> StepBuilder<'_, 'a> {
         let more = it.service_notes.iter().filter(is_for_text).filter_map(service_note);
         let told = remarks.filter_map(note).chain(more).chain(reason.clone()).collect();
         let message = it.message().as_ref().map(|it| self.veil.text(it));
-        let advice = advice::advice(self.comparison.diff, it, message.as_deref());
+        let advice = advice::advice(self.comparison, it, message.as_deref());
         let more = it.service_notes.iter().filter_map(service_note).chain(reason);
         let notes = it.remarks.iter().filter_map(note).chain(more).chain(advice.clone()).collect();
         Change {

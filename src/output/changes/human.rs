@@ -157,9 +157,10 @@ const LONGEST_NAME: usize = 40;
 impl Table {
     fn of(answer: &Answer, width: Option<usize>) -> Self {
         let names = answer.rows().map(|it| NAMES + columns(&it.name));
+        let others = answer.rows().flat_map(|it| &it.others).map(|it| NAMES + columns(&it.0));
         let fields = answer.rows().flat_map(|it| &it.fields).map(|it| FIELDS + columns(&it.name));
         let last = width.map_or(FIELDS + LONGEST_NAME, |it| it / 2);
-        let starts = names.chain(fields).filter(|it| *it <= last);
+        let starts = names.chain(others).chain(fields).filter(|it| *it <= last);
         let texts = starts.max().unwrap_or(NAMES) + 2;
         let own = answer.rows().map(|it| (&it.text, &it.place));
         let fields = answer.rows().flat_map(|it| &it.fields).map(|it| (&it.text, &it.place));
@@ -181,6 +182,9 @@ impl Table {
         if is_block {
             writeln!(out, " {name}")?;
             self.block(&row.text, row.place.as_deref(), out)?;
+            for (name, text) in &row.others {
+                self.block(&format!("{name}: {text}"), None, out)?;
+            }
             for Entry { name, text, place } in &row.fields {
                 self.block(&format!("{name}: {text}"), place.as_deref(), out)?;
             }
@@ -188,6 +192,10 @@ impl Table {
         }
         write!(out, "{}{name}", " ".repeat(NAMES.saturating_sub(columns(&sign))))?;
         self.cells(NAMES + columns(&name), &row.text, row.place.as_deref(), out)?;
+        for (name, text) in &row.others {
+            write!(out, "{}{}", " ".repeat(NAMES), escaped(name))?;
+            self.cells(NAMES + columns(name), text, None, out)?;
+        }
         for Entry { name, text, place } in &row.fields {
             let name = escaped(name);
             write!(out, "{}{name}", " ".repeat(FIELDS))?;

@@ -6,6 +6,7 @@ use crate::plural::plural;
 use crate::value::shell;
 
 /// Objects of a kind that are used by the same services.
+#[derive(Clone)]
 pub(super) struct Group {
     /// The kind of the objects, or `None` for volumes.
     object: Option<Object>,

@@ -26,27 +26,23 @@ pub(super) fn write(
     let (sign, stack) = (sign(answer.sign), plain(&answer.stack));
     let clause = not_checked::clause(&answer.not_checked);
     comment.close(&format!("### {sign} {stack}: {}{clause}\n", with_code(&answer.verdict)));
-    body(answer, plan, view, &mut comment)?;
+    body(answer, &[&PlanText::of(answer, plan, view)?], view, &mut comment)?;
     comment.close(&not_checked::markdown(&answer.not_checked));
     write!(out, "{}", comment.into_text())
 }
 
-/// Adds the report of a stack without its verdict and its gaps.
+/// Adds the report of one or more stacks without the verdict and the gaps.
 pub(super) fn body(
     answer: &Answer,
-    plan: Option<&Plan>,
+    plans: &[&PlanText],
     view: View,
     comment: &mut Comment,
 ) -> io::Result<()> {
     if let Some(remark) = answer.remark {
         comment.close(&format!("\n{remark}\n"));
     }
-    // The deploy does not get as far as placing tasks if it stops.
-    if let Some(plan) = plan.filter(|_| answer.halt.is_empty()) {
-        for (_, sign, cause) in causes(plan) {
-            comment.add(&format!("\n{} {}\n", plain(sign), with_code(&cause)));
-        }
-        comment.add(&text_of(|out| markdown_problems(plan, out))?);
+    for text in plans.iter().flat_map(|it| &it.problems) {
+        comment.add(text);
     }
     for (title, findings) in answer.findings() {
         comment.add(&format!("\n{title}\n\n"));
@@ -70,20 +66,42 @@ pub(super) fn body(
         let fields = text_of(|out| human::body(answer, View { width: None, ..view }, out))?;
         fold(comment, "All changes", &block(fields.trim_start_matches('\n')));
     }
-    match plan {
-        Some(plan) if view.placement => {
-            fold(comment, AFTER, &text_of(|out| PlanFormat::Markdown.write(plan, out))?);
-        }
-        Some(plan) if answer.halt.is_empty() && !answer.changes.is_empty() => {
-            fold(comment, AFTER, &text_of(|out| markdown_placement(plan, out))?);
-        }
-        _ => {}
+    for PlanText { stack, after, .. } in plans {
+        let of = if plans.len() > 1 { format!(" of {stack}") } else { String::new() };
+        after.iter().for_each(|it| fold(comment, &format!("After the deploy{of}"), it));
     }
     Ok(())
 }
 
-/// The title of the section with the plan.
-const AFTER: &str = "After the deploy";
+/// What a comment shows of the plan of a stack.
+#[derive(Default)]
+pub(super) struct PlanText {
+    stack: String,
+    /// The paragraphs about what does not work.
+    problems: Vec<String>,
+    /// Where the tasks run, if that changes or was asked for.
+    after: Option<String>,
+}
+
+impl PlanText {
+    pub(super) fn of(answer: &Answer, plan: Option<&Plan>, view: View) -> io::Result<Self> {
+        let mut text = Self { stack: answer.stack.clone(), ..Self::default() };
+        let Some(plan) = plan else { return Ok(text) };
+        // The deploy does not get as far as placing tasks if it stops.
+        if answer.halt.is_empty() {
+            for (_, sign, cause) in causes(plan) {
+                text.problems.push(format!("\n{} {}\n", plain(sign), with_code(&cause)));
+            }
+            text.problems.push(text_of(|out| markdown_problems(plan, out))?);
+        }
+        if view.placement {
+            text.after = Some(text_of(|out| PlanFormat::Markdown.write(plan, out))?);
+        } else if answer.halt.is_empty() && answer.moves_tasks {
+            text.after = Some(text_of(|out| markdown_placement(plan, out))?);
+        }
+        Ok(text)
+    }
+}
 
 fn text_of(write: impl FnOnce(&mut dyn WriteColor) -> io::Result<()>) -> io::Result<String> {
     let mut text = NoColor::new(Vec::new());
@@ -112,9 +130,12 @@ fn row(row: &Row, lists_fields: bool) -> String {
     let field = |it: &Entry| format!("{}: {}", plain(&it.name), code(&it.text));
     let fields = row.fields.iter().filter(|_| lists_fields).map(field);
     let notes = row.notes.iter().map(|it| with_code(it));
-    let texts = [with_code(&row.text)].into_iter().chain(fields).chain(notes);
+    let effects = [&row.text].into_iter().chain(row.others.iter().map(|it| &it.1));
+    let texts = effects.map(|it| with_code(it)).chain(fields).chain(notes);
     let texts = texts.collect::<Vec<_>>().join("<br>");
-    format!("| {} {} | {} | {texts} |\n", plain(row.sign.sign()), row.word, code(&row.name))
+    let names = [&row.name].into_iter().chain(row.others.iter().map(|it| &it.0));
+    let names = names.map(|it| code(it)).collect::<Vec<_>>().join("<br>");
+    format!("| {} {} | {names} | {texts} |\n", plain(row.sign.sign()), row.word)
 }
 
 /// Returns the emoji for a verdict.

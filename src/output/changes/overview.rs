@@ -8,19 +8,19 @@ use serde_json::Value;
 use termcolor::{Buffer, ColorSpec, WriteColor};
 
 use crate::analysis::not_checked::NotChecked;
-use crate::output::changes::answer::Answer;
+use crate::output::changes::answer::{Answer, Row};
 use crate::output::changes::document::{Document as StackDocument, Undeclared};
 use crate::output::changes::human::{self, wrap};
-use crate::output::changes::markdown::{self, fold};
+use crate::output::changes::markdown::{self, PlanText, fold};
 use crate::output::changes::value::SecretFilter;
-use crate::output::changes::{Comparison, Review, Reviewed, View};
+use crate::output::changes::{Comparison, Review, Reviewed, View, together};
 use crate::output::markdown::{Comment, code, plain, with_code};
 use crate::output::plan::causes;
 use crate::output::plan::problems;
 #[cfg(test)]
 use crate::output::schema;
 use crate::output::signs::Sign;
-use crate::output::text::padded;
+use crate::output::text::{listed, padded};
 use crate::output::{About, PlanFormat, escaped, not_checked};
 use crate::plural::count;
 use crate::secrecy::escape::write_json;
@@ -39,11 +39,54 @@ pub struct StackChange {
     verdict: String,
     /// The complete report for this stack alone, in the requested format.
     report: Vec<u8>,
-    /// The report without its verdict and its gaps. Empty for JSON and HTML.
-    body: Vec<u8>,
+    /// What the overview can show below the line of the stack. `None` for JSON and HTML.
+    details: Option<Box<Details>>,
+    /// Whether Docker refuses the deploy, or a part of it.
+    is_refused: bool,
+    /// Whether its problems are older than the change, so that it takes one line.
+    is_untouched: bool,
     /// The services that still run, if the stack was removed from the repository.
     left: Vec<String>,
     not_checked: NotChecked,
+}
+
+/// The report of a stack without its verdict and its gaps.
+struct Details {
+    answer: Answer,
+    /// The problems of its plan for a terminal, and its plan for a comment.
+    problems: Vec<u8>,
+    plan: PlanText,
+}
+
+/// The details of one stack, or of several that share a changed file.
+struct Section<'a> {
+    stacks: Vec<&'a StackChange>,
+    details: Vec<&'a Details>,
+}
+
+impl Section<'_> {
+    fn title(&self) -> String {
+        listed(&self.stacks.iter().map(|it| it.title()).collect::<Vec<_>>())
+    }
+
+    fn answer(&self) -> Answer {
+        let others: Vec<_> = self.details[1..].iter().map(|it| &it.answer).collect();
+        together::join(&self.details[0].answer, &others)
+    }
+
+    fn markdown(&self, view: View) -> io::Result<String> {
+        let plans: Vec<_> = self.details.iter().map(|it| &it.plan).collect();
+        let mut comment = Comment::default();
+        markdown::body(&self.answer(), &plans, view, &mut comment)?;
+        Ok(comment.into_text())
+    }
+
+    fn human(&self, view: View, has_colors: bool) -> io::Result<Vec<u8>> {
+        let mut out = if has_colors { Buffer::ansi() } else { Buffer::no_color() };
+        human::body(&self.answer(), view, &mut out)?;
+        self.details.iter().try_for_each(|it| out.write_all(&it.problems))?;
+        Ok(out.into_inner())
+    }
 }
 
 /// The effect of the change on a stack.
@@ -104,7 +147,7 @@ impl StackChange {
     ) -> io::Result<Self> {
         let veil = SecretFilter::of(it.hidden);
         let document = StackDocument::of(it, &veil);
-        let answer = Answer::of(it, &document, &veil);
+        let answer = Answer::new(it, &document, &veil, true);
         let state = match (answer.sign != Sign::Fails, is_new, document.summary.changes) {
             (false, _, _) => State::Fails,
             (true, true, _) => State::New,
@@ -122,23 +165,42 @@ impl StackChange {
         let report = out.as_slice().to_vec();
         out.clear();
         let mut verdict = answer.verdict.clone();
-        if format == PlanFormat::Markdown {
-            let mut comment = Comment::default();
-            markdown::body(&answer, it.plan, view, &mut comment)?;
-            out.write_all(comment.into_text().as_bytes())?;
-        } else if format == PlanFormat::Human {
-            human::body(&answer, view, &mut out)?;
+        let is_untouched = it.review.is_untouched && answer.sign != Sign::Works;
+        let plan = it.plan.filter(|_| answer.halt.is_empty());
+        if format == PlanFormat::Human || is_untouched {
             // The row says why a stack without changes can fail.
-            let causes = it.plan.filter(|_| answer.halt.is_empty()).map(causes).unwrap_or_default();
+            let causes = plan.map(causes).unwrap_or_default();
             verdict.extend(causes.iter().flat_map(|it| ["; ", it.2.as_str()]));
-            if let Some(plan) =
-                it.plan.filter(|it| !it.pending.is_empty() && answer.halt.is_empty())
-            {
-                problems(plan, &mut out)?;
-            }
         }
-        let (body, not_checked) = (out.into_inner(), answer.not_checked);
-        Ok(Self { about, state, sign, verdict, report, body, left: Vec::new(), not_checked })
+        if is_untouched {
+            verdict = untouched(it, &answer, &verdict);
+        }
+        let not_checked = answer.not_checked.clone();
+        let details = match format {
+            PlanFormat::Markdown => {
+                let plan = PlanText::of(&answer, it.plan, view)?;
+                Some(Details { answer, problems: Vec::new(), plan })
+            }
+            PlanFormat::Human => {
+                if let Some(plan) = plan.filter(|it| !it.pending.is_empty()) {
+                    problems(plan, &mut out)?;
+                }
+                Some(Details { answer, problems: out.into_inner(), plan: PlanText::default() })
+            }
+            PlanFormat::Json | PlanFormat::Html => None,
+        };
+        Ok(Self {
+            about,
+            state,
+            sign,
+            verdict,
+            report,
+            details: details.map(Box::new),
+            is_refused: state == State::Fails && it.is_refused(),
+            is_untouched,
+            left: Vec::new(),
+            not_checked,
+        })
     }
 
     /// Creates the entry for a stack that Docker refuses before it changes anything.
@@ -170,8 +232,18 @@ impl StackChange {
 
     fn without_details(about: About, state: State, verdict: String, left: Vec<String>) -> Self {
         let sign = if state == State::Gone { Sign::Risk } else { Sign::Fails };
-        let (report, body) = (Vec::new(), Vec::new());
-        Self { about, state, sign, verdict, report, body, left, not_checked: NotChecked::default() }
+        Self {
+            about,
+            state,
+            sign,
+            verdict,
+            report: Vec::new(),
+            details: None,
+            is_refused: state == State::Refused,
+            is_untouched: false,
+            left,
+            not_checked: NotChecked::default(),
+        }
     }
 
     pub fn is_gone(&self) -> bool {
@@ -181,6 +253,11 @@ impl StackChange {
     /// Whether nothing changes, and nothing needs attention.
     fn is_unremarkable(&self) -> bool {
         self.state == State::Unchanged && self.sign != Sign::Risk
+    }
+
+    /// Whether the overview has only a line for the stack, however few others change.
+    fn is_brief(&self, view: View) -> bool {
+        self.is_untouched && !(view.unchanged && view.placement)
     }
 
     /// Returns a heading with the name and the files of the stack.
@@ -237,11 +314,25 @@ struct OrphanedService<'a> {
     outcome: &'static str,
 }
 
+/// Returns the line of a stack that has a problem, although the change does not touch it.
+fn untouched(it: &Reviewed, answer: &Answer, verdict: &str) -> String {
+    let is_refused = |row: &&Row| row.sign == Sign::Fails;
+    let refusal = answer.rows().find(is_refused).map(|it| format!("{}: {}", it.name, it.text));
+    let finding = || {
+        let worst = answer.findings.iter().find(|finding| finding.breaks || it.succeeds())?;
+        Some(format!("{} ({}:{})", worst.message, worst.path, worst.line))
+    };
+    let rest = || verdict.trim_start_matches("no changes").trim_start_matches([',', ';', ' ']);
+    let problem = refusal.or_else(finding).unwrap_or_else(|| rest().to_owned());
+    let way_out = if it.succeeds() { "" } else { "; `--changed` leaves it out" };
+    format!("its files are untouched, but {problem}{way_out}")
+}
+
 fn needs(stacks: usize) -> String {
     format!("{stacks} {}", if stacks == 1 { "needs" } else { "need" })
 }
 
-/// If more stacks than this change, their details are shown only on request.
+/// With more sections than this, the details are shown only on request.
 const MAX_DETAILED: usize = 3;
 
 impl Overview<'_> {
@@ -254,11 +345,13 @@ impl Overview<'_> {
     ) -> io::Result<()> {
         match format {
             PlanFormat::Json => self.json_of_swarm(&[], out),
-            PlanFormat::Markdown => self.markdown(out),
+            PlanFormat::Markdown => self.markdown(view, out),
             PlanFormat::Html => {
                 let changed = self.changed().into_iter();
-                let stacks =
-                    changed.map(|it| (it.sign, it.title(), it.verdict.as_str(), &it.report[..]));
+                let stacks = changed.map(|it| {
+                    let page = if it.is_brief(view) { &[] } else { &it.report[..] };
+                    (it.sign, it.title(), it.verdict.as_str(), page)
+                });
                 super::html::write_several(self.verdict(), stacks, &self.not_checked(), out)
             }
             PlanFormat::Human => self.human(view, out),
@@ -320,30 +413,61 @@ impl Overview<'_> {
         changed
     }
 
+    /// Returns the details of the stacks that change. Stacks that share a changed file share a section.
+    fn sections(&self, view: View) -> Vec<Section<'_>> {
+        let mut sections: Vec<Section> = Vec::new();
+        for stack in self.changed().into_iter().filter(|it| !it.is_brief(view)) {
+            let Some(details) = stack.details.as_deref() else { continue };
+            let fits = |section: &&mut Section| {
+                section.stacks.iter().zip(&section.details).any(|(other, its)| {
+                    other.about.files.iter().any(|it| stack.about.files.contains(it))
+                        && together::overlap(&its.answer, &details.answer)
+                })
+            };
+            if let Some(section) = sections.iter_mut().find(fits) {
+                section.stacks.push(stack);
+                section.details.push(details);
+            } else {
+                sections.push(Section { stacks: vec![stack], details: vec![details] });
+            }
+        }
+        sections
+    }
+
     /// Returns the first line of the report, and its sign.
     fn verdict(&self) -> (Sign, String) {
         let all = count(self.stacks.len(), "stack");
         let changed = self.changed();
-        let fails = changed.iter().filter(|it| it.state <= State::Fails).count();
-        let total = changed.iter().filter(|it| it.state != State::Unchanged).count();
+        let number = |has: fn(&StackChange) -> bool| changed.iter().filter(|it| has(it)).count();
+        let refused = number(|it| it.is_refused);
+        let fails = number(|it| it.state <= State::Fails);
+        let working = number(|it| it.state != State::Unchanged) - fails;
         let is_doubtful = changed.iter().any(|it| it.sign == Sign::Risk);
         let sign = if is_doubtful { Sign::Risk } else { Sign::Works };
-        match (fails, total - fails) {
+        match (fails, working) {
             (0, 0) if is_doubtful => {
                 (sign, format!("no changes in {all}, but {} attention", needs(changed.len())))
             }
             (0, 0) => (sign, format!("no changes in {all}")),
-            (0, 1) => (sign, format!("1 of {all} changes")),
-            (0, more) => (sign, format!("{more} of {all} change")),
-            (fails, 0) => (Sign::Fails, format!("{fails} of {all} cannot be deployed")),
-            (fails, 1) => (Sign::Fails, format!("{fails} of {all} cannot be deployed, 1 changes")),
-            (fails, more) => {
-                (Sign::Fails, format!("{fails} of {all} cannot be deployed, {more} change"))
+            (0, _) => (sign, format!("changes in {working} of {all}")),
+            _ => {
+                let parts = [
+                    (refused, "cannot be deployed"),
+                    (fails - refused, "would fail after the deploy"),
+                    (working, if working == 1 { "has changes" } else { "have changes" }),
+                ];
+                let parts = parts.into_iter().filter(|it| it.0 > 0).enumerate();
+                let parts = parts.map(|(at, (number, what))| match (at, self.stacks) {
+                    (_, [only]) => format!("{} {what}", only.about.name),
+                    (0, _) => format!("{number} of {all} {what}"),
+                    _ => format!("{} {what}", count(number, "other")),
+                });
+                (Sign::Fails, parts.collect::<Vec<_>>().join(", "))
             }
         }
     }
 
-    fn markdown(&self, out: &mut dyn WriteColor) -> io::Result<()> {
+    fn markdown(&self, view: View, out: &mut dyn WriteColor) -> io::Result<()> {
         if let [only] = self.stacks
             && !only.report.is_empty()
         {
@@ -353,24 +477,46 @@ impl Overview<'_> {
         let (sign, verdict) = self.verdict();
         let clause = not_checked::clause(&self.not_checked());
         comment.close(&format!("### {} {}{clause}\n", markdown::sign(sign), plain(&verdict)));
-        let changed = self.changed();
+        let (changed, sections) = (self.changed(), self.sections(view));
         if changed.len() <= MAX_DETAILED {
-            for it in changed {
-                let (sign, title) = (plain(it.sign.sign()), plain(&it.title()));
-                comment.add(&format!("\n**{sign} {title}:** {}\n", with_code(&it.verdict)));
-                if !comment.add(&String::from_utf8_lossy(&it.body)) {
-                    comment.close("\nIts details are too long for a comment.\n");
-                }
-            }
+            Self::markdown_of_few(&changed, &sections, view, &mut comment)?;
         } else {
-            Self::markdown_of_many(&changed, &mut comment);
+            Self::markdown_of_many(&changed, &sections, view, &mut comment)?;
         }
         comment.close(&not_checked::markdown(&self.not_checked()));
         write!(out, "{}", comment.into_text())
     }
 
-    /// Adds a row for each stack, and its report as a collapsed section.
-    fn markdown_of_many(changed: &[&StackChange], comment: &mut Comment) {
+    /// Adds a line for each stack, and each section below the lines of its stacks.
+    fn markdown_of_few(
+        changed: &[&StackChange],
+        sections: &[Section],
+        view: View,
+        comment: &mut Comment,
+    ) -> io::Result<()> {
+        let line = |it: &StackChange| {
+            let (sign, title) = (plain(it.sign.sign()), plain(&it.title()));
+            format!("\n**{sign} {title}:** {}\n", with_code(&it.verdict))
+        };
+        for it in changed.iter().filter(|it| it.details.is_none() || it.is_brief(view)) {
+            comment.add(&line(it));
+        }
+        for section in sections {
+            comment.add(&section.stacks.iter().copied().map(line).collect::<String>());
+            if !comment.add(&section.markdown(view)?) {
+                comment.close("\nIts details are too long for a comment.\n");
+            }
+        }
+        Ok(())
+    }
+
+    /// Adds a row for each stack, and the sections. They are collapsed unless there is only one.
+    fn markdown_of_many(
+        changed: &[&StackChange],
+        sections: &[Section],
+        view: View,
+        comment: &mut Comment,
+    ) -> io::Result<()> {
         comment.close("\n| | | |\n|---|---|---|\n");
         let row = |it: &&StackChange| {
             let sign = plain(it.sign.sign());
@@ -379,9 +525,14 @@ impl Overview<'_> {
         };
         let rows: Vec<String> = changed.iter().map(row).collect();
         comment.add_all(&rows, |count| format!("| | | and {count} more |\n"));
-        for it in changed.iter().filter(|it| !it.body.is_empty()) {
-            fold(comment, &it.title(), String::from_utf8_lossy(&it.body).trim_start());
+        for section in sections {
+            let (title, body) = (section.title(), section.markdown(view)?);
+            let open = || format!("\n**{}**\n{body}", plain(&title));
+            if !(body.is_empty() || sections.len() == 1 && comment.add(&open())) {
+                fold(comment, &title, body.trim_start());
+            }
         }
+        Ok(())
     }
 
     fn human(&self, view: View, out: &mut dyn WriteColor) -> io::Result<()> {
@@ -410,18 +561,22 @@ impl Overview<'_> {
             let verdict = wrap(&escaped(&it.verdict), column, column, view.width);
             writeln!(out, "  {name}  {verdict}")?;
         }
-        let detailed: Vec<_> = changed.iter().filter(|it| !it.body.is_empty()).collect();
+        let mut detailed = Vec::new();
+        for section in self.sections(view) {
+            detailed.push((section.title(), section.human(view, out.supports_color())?));
+        }
+        detailed.retain(|(_, body)| !body.is_empty());
         let is_all = view.unchanged && view.placement;
         if detailed.len() > MAX_DETAILED && !is_all {
             writeln!(out, "\nDetails of one stack: -s NAME. Of all stacks: --show all")?;
         } else {
-            for it in detailed {
+            for (title, body) in detailed {
                 writeln!(out)?;
                 out.set_color(ColorSpec::new().set_bold(true))?;
-                write!(out, "{}", escaped(&it.title()))?;
+                write!(out, "{}", wrap(&escaped(&title), 0, 2, view.width))?;
                 out.reset()?;
                 writeln!(out)?;
-                out.write_all(it.body.strip_prefix(b"\n").unwrap_or(&it.body))?;
+                out.write_all(body.strip_prefix(b"\n").unwrap_or(&body))?;
             }
         }
         self.unchanged(view, !changed.is_empty(), out)?;

@@ -9,6 +9,9 @@ use crate::analysis::outcome::{self, DeploySign};
 use crate::output::changes::{Comparison, words};
 use crate::output::text::few;
 use crate::output::{Connections, ShownConcern, counted};
+use crate::plan::{Cause, Problem};
+use crate::rule::Stops;
+use crate::rules;
 
 /// The parts of an outcome for which [`Comparison`] has no fields.
 #[derive(Clone, Debug, Default)]
@@ -19,6 +22,10 @@ pub(crate) struct Review {
     pub image_reasons: BTreeMap<String, &'static str>,
     /// Whether Docker refuses the old stack files, so that all services count as new.
     pub is_old_refused: bool,
+    /// Whether the old side has the same files, so that the change is not the cause of any problem.
+    pub is_untouched: bool,
+    /// Whether other stacks may use one of the stack files.
+    pub shares_files: bool,
     pub not_checked: NotChecked,
     pub connections: Connections,
 }
@@ -51,6 +58,15 @@ impl Reviewed<'_> {
     /// Whether the exit code is 0: the deploy certainly finishes, and its tasks then run.
     pub(crate) fn succeeds(&self) -> bool {
         self.sign() < DeploySign::Fails && self.diff.may_stop().next().is_none()
+    }
+
+    /// Whether Docker refuses the deploy, or a part of it.
+    pub(super) fn is_refused(&self) -> bool {
+        let stops = |it: &ShownConcern| it.breaks && rules::traits(it.rule).stops == Stops::Deploy;
+        let is_refusal = |it: &Problem| matches!(it.cause, Cause::NoQuorum | Cause::Refused);
+        !self.diff.succeeds()
+            || self.review.concerns.iter().any(stops)
+            || self.plan.is_some_and(|it| it.problems().iter().any(is_refusal))
     }
 
     /// Returns the concerns that neither the table nor the plan covers.

@@ -1,9 +1,11 @@
 //! The wording of a diff.
 
+use crate::deploy::relative;
 use crate::output::plan::resumes;
 use crate::output::service_note;
 use crate::output::signs::Sign;
 use crate::output::text::few;
+use crate::output::watch_release::SHORT_DIGEST;
 use crate::plan::Plan;
 use crate::plan::diff::{
     Change, Diff, Field, FieldNote, Halt, Object, Outcome, Reach, Remark, Stage,
@@ -210,6 +212,7 @@ pub(super) fn note(note: &Remark) -> Option<String> {
         // The text of the row already mentions this.
         Remark::RunsAgain => return None,
         Remark::RollbackLost { image } => {
+            let image = image.find('@').and_then(|at| image.get(..at + SHORT_DIGEST)).unwrap_or(image);
             format!("After this deploy, `docker service rollback` cannot go back to {image}.")
         }
         Remark::RenamedFrom { old, runs_on: true } => format!(
@@ -254,8 +257,12 @@ pub(super) fn note(note: &Remark) -> Option<String> {
     Some(text)
 }
 
-/// Strips the prefixes from Docker's error, which only repeat the object's name.
+/// Strips the prefixes from Docker's error, which only repeat the object's name, and shortens the
+/// path of a file in the repository.
 pub(super) fn docker(message: &str) -> String {
+    if let Some((path, why)) = message.strip_prefix("open ").and_then(|it| it.rsplit_once(": ")) {
+        return format!("open {}: {why}", relative(path.into()).display());
+    }
     let starts = ["desc = ", "Error response from daemon: "];
     let reason = starts.iter().find_map(|it| Some(message.split_once(it)?.1));
     // Without a running swarm, the service's ID is a placeholder.

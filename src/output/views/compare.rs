@@ -1,13 +1,15 @@
 //! The view of `diff` and of the editor's lenses: the outcome of a deploy that follows an earlier state.
 
 use crate::analysis::contents::running;
-use crate::analysis::{self, Contents, Context, PlanRequest, Scope};
+use crate::analysis::not_checked::Kind;
+use crate::analysis::{self, Contents, Context, Judgment, PlanRequest, Scope};
 use crate::deploy::compare::{Refused, judge_after, not_checked};
 use crate::deploy::old_state::OldState;
 use crate::deploy::{Inputs, digests};
 use crate::output::views::{concerns, connections};
 use crate::output::{Checked, Comparison, Review, Reviewed};
-use crate::plan::diff;
+use crate::plan::diff::{self, Change, Outcome, Remark};
+use crate::source::Sources;
 use crate::stack::Stack;
 
 /// How a comparison is made.
@@ -40,6 +42,7 @@ pub(crate) fn compare<T>(
         let is_masked = !options.show_secrets;
         let (plan, secrets) = (outcome.plan.as_ref(), is_masked.then_some(secrets.as_slice()));
         let comparison = Comparison { diff, plan, sources, hidden: secrets };
+        let gaps = not_checked(inputs, old, &prepared.stack, sources, diff, plan.is_some());
         let review = Review {
             concerns: concerns::describe(outcome, sources, is_masked.then_some(&hidden), inputs),
             connections: connections::describe(
@@ -51,10 +54,30 @@ pub(crate) fn compare<T>(
             ),
             image_reasons: digests::reasons(prepared, &old.running),
             is_old_refused: old.stack.as_ref().is_some_and(|it| it.is_refused),
-            not_checked: not_checked(inputs, old, &prepared.stack, sources, diff, plan.is_some()),
+            is_untouched: old.stack.as_ref().is_some_and(|it| has_same_texts(&it.sources, sources))
+                && !gaps.iter().any(|it| it.0 == Kind::ChangedFiles)
+                && diff.changes().all(|it| is_repeated(it, outcome)),
+            shares_files: prepared.stack.may_share_files(),
+            not_checked: gaps,
         };
         show(&Reviewed { comparison, review: &review })
     })
+}
+
+/// Whether two versions of a stack have read the same texts, from the same stack file.
+fn has_same_texts(old: &Sources, new: &Sources) -> bool {
+    let first = |sources: &Sources| sources.all().next().map(|it| it.1.name.clone());
+    first(old) == first(new) && old.all().map(|it| &it.1.text).eq(new.all().map(|it| &it.1.text))
+}
+
+/// Whether a deploy of the old files would do the same to an object.
+fn is_repeated(change: &Change, outcome: &Judgment) -> bool {
+    change.fields.is_empty()
+        && match change.outcome {
+            Outcome::None => true,
+            Outcome::Fails => outcome.concerns().iter().all(|it| !it.is_new),
+            _ => change.is_unread() || change.remarks.contains(&Remark::RunsAgain),
+        }
 }
 
 /// Shows a stack as unchanged without reading its earlier version, which the caller knows to be the

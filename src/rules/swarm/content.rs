@@ -1,20 +1,29 @@
 //! The content of a config or secret changed, and its name did not: the manager refuses the deploy.
 
 use crate::plan::diff::{Diff, Field, Object, Outcome};
-use crate::rule::Findings;
+use crate::rule::{Deployment, Findings};
 use crate::rules::words::code;
 
 /// Reports each config or secret whose content differs from that of the existing object with the
 /// same name.
-pub(super) fn report(kind: Object, diff: &Diff, found: &mut Findings) {
+pub(super) fn report(kind: Object, diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     let is_other = |it: &Field| it.path == "Data" && it.outcome == Outcome::Fails;
     for it in diff.changes().filter(|it| it.object == kind) {
         let Some(span) = it.span.filter(|_| it.fields.iter().any(is_other)) else { continue };
         let (kind, name) = (kind.word(), code(&it.name));
         let finding = found
             .report(span, format!("the content of {kind} {name} changed, but its name did not"));
-        let name = code(&format!("name: {}_v2", it.name));
-        finding.help(format!("use a new name for each new content, such as {name}"));
+        // A `name` in a shared file would give the object of one stack to all of them.
+        let is_shared = |key: &&String| {
+            deployment.stack.may_share_files() && it.name == format!("{}_{key}", deployment.name)
+        };
+        finding.help(if let Some(key) = it.key.as_ref().filter(is_shared) {
+            let key = code(&format!("{key}_v2"));
+            format!("use a new key for each new content, such as {key}, and keep its `target`")
+        } else {
+            let name = code(&format!("name: {}_v2", it.name));
+            format!("use a new name for each new content, such as {name}")
+        });
         if let Some(error) = it.message() {
             finding.note(format!("Docker's error: {error}"));
         }

@@ -69,6 +69,6 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits { is_in_diff: true, ..Traits::STOPS_DEPLOY };
 
-fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
-    content::report(Object::Secret, diff, found);
+fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
+    content::report(Object::Secret, diff, deployment, found);
 }

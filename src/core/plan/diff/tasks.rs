@@ -11,6 +11,7 @@ use crate::plan::diff::steps::DiffContext;
 use crate::plan::existing;
 use crate::rollout::{self, Effect};
 use crate::swarm::spec::{Mode, ServiceSpec, TaskSpec};
+use crate::value::constraint::{self, Constraint};
 
 /// An existing task that should be running, or a group of identical ones.
 #[derive(Clone, Copy)]
@@ -61,10 +62,21 @@ pub(super) fn listed(spec: &ServiceSpec, context: &DiffContext) -> Option<u64> {
     listed.map_or_else(|| wanted(spec), |it| Some(it.iter().map(|it| it.count).sum()))
 }
 
-/// Returns the number of tasks on nodes that fail `constraints`, or `None` if the nodes are
-/// unknown.
+/// Whether no node can match both the old and the new constraints, whatever the nodes are.
+fn leaves_all_nodes(pair: &Pair) -> bool {
+    let read = |all: &[String]| -> Vec<Constraint> {
+        all.iter().filter_map(|it| constraint::read(it).ok()).collect()
+    };
+    let (old, new) = (read(shortfall::constraints(&pair.old.spec)), read(&pair.constraints()));
+    old.iter().any(|old| new.iter().any(|new| old.contradicts(new)))
+}
+
+/// Returns the number of tasks on nodes that fail `constraints`, or `None` if that depends on unknown
+/// nodes.
 pub(super) fn moved(pair: &Pair, constraints: &[String]) -> Option<u64> {
-    let tasks = current_tasks(pair).filter(|_| pair.cluster.is_some())?;
+    let Some(tasks) = current_tasks(pair).filter(|_| pair.cluster.is_some()) else {
+        return count(pair).filter(|_| leaves_all_nodes(pair));
+    };
     let moved = tasks.iter().filter(|it| !is_allowed(it.node, constraints));
     Some(moved.map(|it| it.count).fold(0, u64::saturating_add))
 }
@@ -96,6 +108,16 @@ pub(super) fn failed_versions<'a>(pair: &Pair<'a>) -> Vec<(&'a RunningTask, bool
     failed.filter_map(compare).collect()
 }
 
+/// Whether Swarm still has a version that the service no longer runs, and no such version is the new one.
+pub(super) fn differs_from_earlier_versions(pair: &Pair) -> bool {
+    let ended = pair.old.tasks.iter().flat_map(|it| &it.all).filter(|it| !it.is_wanted());
+    let previous = pair.old.previous.iter().map(|it| &it.task_template);
+    let mut earlier = ended.filter_map(|it| it.template.as_deref()).chain(previous).peekable();
+    earlier.peek().is_some()
+        && earlier
+            .all(|it| existing::compare_template(pair.old, it, pair.new).effect == Effect::Replace)
+}
+
 /// Returns how many tasks the update replaces, or `None` if that is unknown.
 pub(super) fn replaced(pair: &Pair) -> Option<u64> {
     let after = normal::service(pair.new, pair.new);
@@ -104,8 +126,8 @@ pub(super) fn replaced(pair: &Pair) -> Option<u64> {
         let all = wanted(&pair.old.spec)?;
         return match own {
             Effect::Keep => Some(0),
-            Effect::Replace => Some(all.min(wanted(pair.new).unwrap_or(all))),
-            Effect::KeepWhereAllowed => None,
+            Effect::KeepWhereAllowed if !leaves_all_nodes(pair) => None,
+            _ => Some(all.min(wanted(pair.new).unwrap_or(all))),
         };
     };
     let constraints = pair.constraints();
@@ -130,10 +152,10 @@ pub(super) fn replaced(pair: &Pair) -> Option<u64> {
             _ if is_global && !is_allowed(it.node, &constraints) => false,
             Effect::Replace => true,
             Effect::KeepWhereAllowed if is_global => false,
-            Effect::KeepWhereAllowed => {
-                pair.cluster?;
+            Effect::KeepWhereAllowed if pair.cluster.is_some() => {
                 !is_allowed(it.node, &constraints)
             }
+            Effect::KeepWhereAllowed => leaves_all_nodes(pair).then_some(true)?,
         };
         replaced = replaced.saturating_add(if is_replaced { it.count } else { 0 });
     }

@@ -141,6 +141,9 @@ fn updated(pair: &Pair, mut change: Change) -> Change {
     if new.mode.is_job() && !pair.changes_mode() {
         change.outcome = change.outcome.max(Outcome::Restart);
         change.remarks.push(Remark::RunsAgain);
+        if !change.fields.iter().any(|it| it.outcome == Outcome::Restart) {
+            change.remarks.extend(not_running(pair));
+        }
     } else {
         change = with_tasks(pair, change);
     }
@@ -230,7 +233,8 @@ fn rolled_back(pair: &Pair, change: &Change) -> Option<ServiceNote> {
     let failed = tasks::failed_versions(pair);
     match failed.iter().find(|(_, is_same)| *is_same) {
         Some((task, _)) => Some(ServiceNote::SameVersionRolledBack { error: task.error.clone() }),
-        None => failed.is_empty().then_some(ServiceNote::RolledBack),
+        None if !failed.is_empty() || tasks::differs_from_earlier_versions(pair) => None,
+        None => Some(ServiceNote::RolledBack),
     }
 }
 

@@ -79,6 +79,23 @@ impl Operator {
     }
 }
 
+impl Constraint {
+    /// Returns whether no node can match both constraints.
+    #[doc(hidden)]
+    pub fn contradicts(&self, other: &Self) -> bool {
+        // Different subnets can overlap, so two `node.ip` constraints may both match.
+        if self.key != other.key || matches!(self.key, Key::Ip | Key::Unknown) {
+            return false;
+        }
+        let same = self.value.text.to_lowercase() == other.value.text.to_lowercase();
+        match (self.operator, other.operator) {
+            (Operator::Equal, Operator::Equal) => !same,
+            (Operator::NotEqual, Operator::NotEqual) => false,
+            _ => same,
+        }
+    }
+}
+
 impl fmt::Display for Constraint {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}{}{}", self.key_part.text, self.operator.as_str(), self.value.text)

@@ -5,7 +5,6 @@ use crate::rules::constraints::{ParsedConstraint, parsed_constraints};
 use crate::rules::words::code;
 use crate::source::Named;
 use crate::stack::{Service, Stack};
-use crate::value::constraint::{Key, Operator};
 
 /// The maximum number of earlier constraints that each one is compared with, to bound the time on
 /// huge inputs.
@@ -30,15 +29,5 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
 
 /// Returns whether no node can match both constraints.
 pub(super) fn contradict(a: &ParsedConstraint, b: &ParsedConstraint) -> bool {
-    let (a, b) = (&a.constraint, &b.constraint);
-    // Different subnets can overlap, so two `node.ip` constraints may both match.
-    if a.key != b.key || matches!(a.key, Key::Ip | Key::Unknown) {
-        return false;
-    }
-    let same = a.value.text.to_lowercase() == b.value.text.to_lowercase();
-    match (a.operator == Operator::Equal, b.operator == Operator::Equal) {
-        (true, true) => !same,
-        (false, false) => false,
-        _ => same,
-    }
+    a.constraint.contradicts(&b.constraint)
 }

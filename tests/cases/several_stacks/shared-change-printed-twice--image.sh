@@ -1,0 +1,26 @@
+# A change in a file of two stacks is printed once, with both names. What only one of them gets is marked.
+. "$LIB/lib.sh"
+once() { [ "$(grep -cF -- "$1" <<< "$out")" = 1 ] || fail "\`$last\` does not have \"$1\" exactly once"; }
+put stack.yml <<'END'
+services:
+  web:
+    image: example/web:1.4
+    deploy: {replicas: 2}
+  db:
+    image: postgres:16
+    volumes: [data:/var/lib/postgresql/data]
+volumes: {data: {}}
+END
+printf 'services:\n  web:\n    deploy: {replicas: 3}\n' > prod.yml
+printf 'services:\n  web:\n    environment: {LOG_LEVEL: info}\n' > staging.yml
+for name in prod staging; do echo "docker stack deploy -c stack.yml -c $name.yml $name"; done > deploy.sh
+commit
+sed -i 's/web:1.4/web:1.5/; s/postgres:16/postgres:17/' stack.yml; sed -i 's/info/debug/' staging.yml
+for format in human markdown; do
+    run diff --git HEAD --format $format; exits 1
+    once 'web:1.4 → 1.5'; once 'postgres:16 → 17'; once image-major-jump
+    says 'prod_db, staging_db'; says '3 tasks'; says '2 tasks'; says 'info → debug \(in staging\)'
+    # Docker accepts both deploys.
+    says '2 of 2 stacks would fail after the deploy'; lacks 'cannot be deployed'
+done
+run diff --git HEAD --format json; holds 'outcomes["prod_web"] == outcomes["staging_web"] == "restart"'

@@ -1,0 +1,21 @@
+# A stack that the change does not touch takes one line, which says why it fails and names `--changed`.
+. "$LIB/lib.sh"
+printf 'services:\n  web:\n    image: example/web:1.4\n' | tee blog.yml gpu.yml > vault.yml
+echo '    deploy: {placement: {constraints: [node.labels.gpu == yes]}}' >> gpu.yml
+printf '    secrets: [key]\nsecrets:\n  key: {file: ./key.txt}\n' >> vault.yml
+for name in blog gpu vault; do echo "docker stack deploy -c $name.yml $name"; done > deploy.sh
+printf 'nodes:\n  m1: {role: manager}\n' > nodes.yml
+commit
+sed -i 's/1.4/1.5/' blog.yml
+for format in human markdown; do
+    run diff --git HEAD --format $format; exits 1; says 'web:1.4 → 1.5'; lacks "$PWD"
+    says '1 of 3 stacks cannot be deployed, 1 other would fail after the deploy, 1 other has changes'
+    for name in gpu vault; do
+        [ "$(grep -c $name <<< "$out")" = 1 ] || fail "$name does not take one line"
+        grep -q "$name.*untouched.*--changed" <<< "$out" || fail "the line of $name does not name --changed"
+    done
+done
+run diff --git HEAD --changed; exits 0
+run diff --git HEAD --show all; says 'gpu_web.1 is pending'
+run diff --git HEAD gpu; exits 1; says 'gpu_web.1 is pending'; says '--changed'
+run diff --git HEAD blog; exits 0; lacks 'gpu'
