@@ -166,6 +166,7 @@ impl Mask {
             let range = found.range();
             if range.start < done
                 || is_plain_word(text, &range)
+                || is_own_word(text, range.start..self.end(text, &range))
                 || is_in_secrets_directory(text, &range)
             {
                 continue;
@@ -203,6 +204,13 @@ fn is_plain_word(text: &str, range: &Range<usize>) -> bool {
     text[range.clone()].bytes().all(is_plain)
         && text[..range.start].ends_with(' ')
         && text[range.end..].starts_with(' ')
+}
+
+/// Returns whether a secret is a plain word that the summaries of the rules use too. Stars in our own
+/// sentence would give it away.
+fn is_own_word(text: &str, range: Range<usize>) -> bool {
+    let has_word = |summary: &str| summary.split(' ').any(|it| it == &text[range.clone()]);
+    is_plain_word(text, &range) && rules::ALL.iter().any(|it| has_word(it.rule.summary))
 }
 
 /// Returns whether a match is inside `/run/secrets/`, which the help for secrets mentions.

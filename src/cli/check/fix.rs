@@ -47,6 +47,8 @@ pub(super) struct Fixer {
     files: BTreeSet<PathBuf>,
     /// The number of remaining findings that `--unsafe-fixes` would fix.
     unsafe_count: usize,
+    /// The highest severity of the findings that the fixes leave.
+    worst_left: Option<Severity>,
     /// The external secrets that the fixes introduced. The user must create them before deploying.
     secrets: BTreeSet<String>,
 }
@@ -66,6 +68,7 @@ impl Fixer {
             count: 0,
             files: BTreeSet::new(),
             unsafe_count: 0,
+            worst_left: None,
             secrets: BTreeSet::new(),
         })
     }
@@ -130,6 +133,8 @@ impl Fixer {
         };
         self.unsafe_count +=
             fixed.analysis.diagnostics.iter().enumerate().filter(has_unsafe_fix).count();
+        let left = fixed.analysis.diagnostics.iter().map(|it| it.severity);
+        self.worst_left = left.chain(self.worst_left).max();
         if self.verbose {
             for applied in &fixed.applied {
                 let name = &fixed.sources.get(applied.source).name;
@@ -221,6 +226,14 @@ impl Fixer {
         let more = match self.unsafe_count {
             0 => String::new(),
             unsafe_count => format!("; {unsafe_count} more with `--fix --unsafe-fixes`"),
+        };
+        // `--diff` prints no findings, but they decide its exit code.
+        let more = match self.worst_left.filter(|_| self.diff) {
+            Some(Severity::Error) => more + "; errors remain, see `swarm-plan check`",
+            Some(Severity::Warning) if self.count == 0 => {
+                more + "; warnings remain, see `swarm-plan check`"
+            }
+            _ => more,
         };
         match self.count {
             0 => format!("{verb} nothing{more}"),

@@ -8,7 +8,7 @@ use std::io;
 use termcolor::{ColorSpec, WriteColor};
 
 use crate::diagnostic::{Diagnostic, Severity};
-use crate::output::human::{count, files, repeated, words};
+use crate::output::human::{WIDTHS, count, files, repeated, words};
 use crate::output::{CheckView, Checked, escaped, place, text};
 use crate::plural;
 use crate::rules;
@@ -110,7 +110,8 @@ fn causes(
             _ => format!("{rule}: {}", places(report, names, found)),
         };
         let lead = " ".repeat(width + 2);
-        writeln!(out, "{}", words::wrapped(&lead, &places, report.text_width()))?;
+        // The list can be very long, so it is wrapped in a pipe too.
+        writeln!(out, "{}", words::wrapped(&lead, &places, report.text_width().min(WIDTHS.1)))?;
     }
     if causes.len() > most {
         writeln!(out, "{:width$}  and {} more", "", causes.len() - most)?;

@@ -70,18 +70,14 @@ fn text(report: CheckView, by_stack: bool, hint: &str) -> String {
     if more.is_empty() { text } else { format!("{text}; {}", more.join(", ")) }
 }
 
-/// Returns a verdict such as `28 of 36 stacks have errors: 38 errors, 55 warnings`.
+/// Returns a verdict such as `38 errors in 28 of 36 stacks, plus 55 warnings`.
 fn of_stacks(report: CheckView, counts: &[String]) -> String {
+    let Some((first, milder)) = counts.split_first() else { return String::new() };
     let worst = report.stacks.iter().flat_map(|it| it.diagnostics).map(|it| it.severity).max();
     let with = |it: &&Checked| it.diagnostics.iter().any(|it| Some(it.severity) == worst);
     let with = report.stacks.iter().filter(with).count();
-    let verb = if with == 1 { "has" } else { "have" };
-    let what = match worst {
-        Some(Severity::Error) => "errors",
-        Some(Severity::Warning) => "warnings",
-        _ => "findings",
-    };
-    format!("{with} of {} stacks {verb} {what}: {}", report.stacks.len(), counts.join(", "))
+    let text = format!("{first} in {with} of {} stacks", report.stacks.len());
+    if milder.is_empty() { text } else { format!("{text}, plus {}", text::listed(milder)) }
 }
 
 /// Returns the non-zero counts by severity, such as `3 errors`, `1 warning` and `4 info`.

@@ -149,13 +149,16 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
             "the secret has both `driver` and `file`",
             "remove `driver` or `file`",
         ),
-        Fact::BindWithoutSource => reporter.emit(
-            &table::MOUNT_OPTION_MISMATCH,
-            "a mount of type `bind` needs a `source`",
-            "add `source` with a path on the node",
-        ),
+        Fact::BindWithoutSource => reporter.emit_with(&table::MOUNT_OPTION_MISMATCH, |found| {
+            let help = "add `source` with a path on the node";
+            let is_missing = !keys::has_misspelled_source(span, found);
+            is_missing.then(|| words("a mount of type `bind` needs a `source`", help))
+        }),
         Fact::MountMismatch { reason } => {
-            reporter.emit_with(&table::MOUNT_OPTION_MISMATCH, |_| mount_fault(reason));
+            reporter.emit_with(&table::MOUNT_OPTION_MISMATCH, |found| {
+                let is_told = matches!(reason, MountFault::NoSource { .. }) && keys::has_misspelled_source(span, found);
+                (!is_told).then(|| mount_fault(reason))
+            });
         }
         Fact::ImageMissing => reporter.emit_with(&table::IMAGE_MISSING, |found| keys::no_image(problem, found)),
         Fact::ImageInvalid { reason } => {

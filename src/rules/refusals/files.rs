@@ -75,6 +75,9 @@ pub(super) fn content(
             format!("add `file` with a path, or `external: true` if the {object} already exists"),
         ));
     }
+    // Docker makes the path absolute, but only for the machine that runs this check.
+    let written = site.as_ref().and_then(|it| it.node().as_text());
+    let path = written.filter(|it| !it.contains('$')).unwrap_or(path);
     let message = format!("{object} file {} {}", word::path(path), unreadable(reason));
     Some(words(message, correct(found.text(span), is_ignored)).mild(is_ignored))
 }

@@ -96,7 +96,25 @@ pub(super) fn unknown(
 fn nearest(key: &str, record: &Record) -> Option<&'static str> {
     let here = || record.known(keys::NEWEST).map(|it| it.name);
     let lower = key.to_ascii_lowercase().replace('-', "_");
-    near(key, here()).or_else(|| here().find(|it| *it == lower))
+    let long = SHORT_KEYS.iter().find(|it| it.0 == lower).map(|it| it.1);
+    here()
+        .find(|it| Some(*it) == long)
+        .or_else(|| near(key, here()))
+        .or_else(|| here().find(|it| *it == lower))
+}
+
+/// Keys that `docker run --mount` accepts, and their names in a stack file.
+const SHORT_KEYS: [(&str, &str); 4] =
+    [("src", "source"), ("dst", "target"), ("destination", "target"), ("ro", "read_only")];
+
+/// Whether the mount at `span` has an unknown key that was meant to be `source`. The finding about that key
+/// has the cause.
+pub(super) fn has_misspelled_source(span: Span, found: &Findings) -> bool {
+    let is_meant = |key: &str| key == "src" || near(key, ["source"]).is_some();
+    let has_key = |site: &Site| {
+        site.node().as_map().is_some_and(|it| it.entries.iter().any(|it| is_meant(&it.key.text)))
+    };
+    found.seen(span).is_some_and(|it| has_key(&it) || it.up().is_some_and(|it| has_key(&it)))
 }
 
 /// The maximum number of valid keys that the help lists.
@@ -149,6 +167,12 @@ pub(super) fn no_image(problem: &Problem, found: &Findings) -> Option<Words> {
     }
     let service = problem.service.as_deref().unwrap_or_default();
     let message = format!("service {} has no `image`", code(service));
+    let services = found.tops().filter_map(|it| it.node().get("services")?.as_map());
+    let entries = services.flat_map(|it| &it.entries).filter(|it| it.node.get("image").is_some());
+    let others = entries.filter(|it| it.key.span.source != problem.span.source);
+    if let Some(meant) = near(service, others.map(|it| it.key.text.as_str())) {
+        return Some(words(message, guess(meant)));
+    }
     Some(words(
         message,
         "add `image`; if another file of the stack has it, pass both files with `-c`",

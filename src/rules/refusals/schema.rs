@@ -10,7 +10,7 @@ use crate::rules::refusals::{
 };
 use crate::rules::words::{change_to, code, did_you_mean, listed};
 use crate::source::Span;
-use crate::stack::check::{Violation, ViolationKind};
+use crate::stack::check::{Segment, Violation, ViolationKind};
 use crate::stack::keys::{Names, Type};
 
 pub(super) fn word(reporter: &mut ProblemReporter, violation: &Violation) {
@@ -192,6 +192,9 @@ fn other_type(
 ) -> Words {
     let text = found.text(span);
     let key = match specification::last_key(&violation.path) {
+        Some(key) if matches!(violation.path.last(), Some(Segment::Index(_))) => {
+            format!("an item of {}", code(key))
+        }
         Some(key) => code(key),
         None => "the stack file".to_owned(),
     };
@@ -199,23 +202,33 @@ fn other_type(
     let help = if what == Type::Text && text.contains("${") && is_number {
         "write the number itself; Docker does not convert a variable here".to_owned()
     } else {
-        help(violation, expected, what)
+        help(violation, expected, what, written(span, found))
     };
     words(format!("{key} must be {}, not {}", types::listed(expected), types::article(what)), help)
         .fix(types::quoting(span, text, expected, what))
 }
 
-fn help(violation: &Violation, expected: &[Type], found: Type) -> String {
+fn help(violation: &Violation, expected: &[Type], found: Type, text: &str) -> String {
     let wants_text = expected.contains(&Type::Text);
+    let wants_number = expected.iter().copied().all(types::is_number);
+    let key = specification::last_key(&violation.path);
+    let is_port = |it: &str| it.parse::<u16>().is_ok();
+    let is_range = text.split_once('-').is_some_and(|(from, to)| is_port(from) && is_port(to));
     match found {
+        Type::Text if is_range && matches!(key, Some("target" | "published")) => {
+            format!("write a range in the short form, such as `\"{text}:{text}\"`")
+        }
+        Type::Mapping if wants_text && key == Some("constraints") => {
+            "write the constraint with `==` or `!=`, such as `node.role == manager`".to_owned()
+        }
         Type::Number | Type::Integer if wants_text => "put the value in quotes".to_owned(),
-        Type::Text if expected.iter().copied().all(types::is_number) => {
+        Type::Text if wants_number && text.parse::<f64>().is_ok() => {
             "write the number without quotes".to_owned()
         }
         Type::Text if expected == [Type::Bool] => {
             "write `true` or `false` without quotes; `yes` and `on` are strings".to_owned()
         }
-        Type::Null => match specification::last_key(&violation.path) {
+        Type::Null => match key {
             Some(key) => {
                 format!("write a value after {}, or remove the key", code(&format!("{key}:")))
             }

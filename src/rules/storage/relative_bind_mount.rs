@@ -41,7 +41,7 @@ use crate::diagnostic::Severity;
 use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::mounts::{bound_directory, ending, holds};
 use crate::rules::nodes::Holds;
-use crate::rules::words::{code, path};
+use crate::rules::words::path;
 use crate::source::Named;
 use crate::stack::field::Field;
 use crate::stack::model::{Mount, Text, is_true, text};
@@ -71,16 +71,14 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             continue;
         }
         let written = source_part(found.text(source.span()));
-        let message = if is_of_shell(written) && Field::of(source).is_unknown() {
-            format!(
-                "{} is a path of the machine that deploys, which every node must have",
-                code(written)
-            )
-        } else if is_of_shell(written) || is_bind && is_relative(written, source, stack) {
-            format!("{} becomes {}, which every node must have", code(written), path(&source.value))
-        } else {
+        if !(is_of_shell(written) || is_bind && is_relative(written, source, stack)) {
             continue;
-        };
+        }
+        // The deploy can run on another machine than this check, so the absolute path is unknown.
+        let message = format!(
+            "{} is a path of the machine that deploys, which every node must have",
+            path(written)
+        );
         let finding = found.report(source, message);
         finding
             .note("Docker resolves the path on the machine that runs the deploy, not on the node.");

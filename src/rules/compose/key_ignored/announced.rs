@@ -24,7 +24,8 @@ pub(super) fn check(problem: &Problem, found: &mut Findings) {
     let is_harmless = is_default || value.is_some_and(|it| is_harmless(key, it));
     // Removing a key that the service needs would only hide that Swarm ignores it.
     let fix = if is_harmless {
-        let patch = site.as_ref().and_then(Site::remove);
+        let patch =
+            site.filter(|it| is_default || !names_container(key, it)).and_then(|it| it.remove());
         Patch::risky(patch, format!("remove {}", code(key))).map(Fix::without_effect)
     } else {
         let patch = site.filter(|_| key == "shm_size").and_then(|it| as_tmpfs(&it));
@@ -44,6 +45,12 @@ pub(super) fn check(problem: &Problem, found: &mut Findings) {
     if is_harmless || is_dispensable {
         finding.at_most(Severity::Info);
     }
+}
+
+/// Whether a key gives the container another name than its service, which others may call.
+fn names_container(key: &str, site: &Site) -> bool {
+    let service = site.up().and_then(|it| Some(it.key()?.text.clone()));
+    key == "container_name" && site.node().as_text() != service.as_deref()
 }
 
 /// Replaces `shm_size` with a mount of that size. Returns `None` if the size has a variable, or if the
@@ -84,7 +91,7 @@ fn instead(key: &str, value: &Node) -> Option<&'static str> {
         "build" => "build and push the image before the deploy; the nodes pull `image`",
         "cgroup_parent" => "set `cgroup-parent` in `daemon.json` on each node",
         "container_name" => {
-            "remove `container_name`; Swarm names the containers after the stack and the service"
+            "remove `container_name`; if other services call this name, add it to the `aliases` of a network"
         }
         "devices" => device_as_bind::INSTEAD,
         "domainname" => "write the full name in `hostname`",

@@ -61,8 +61,11 @@ pub(super) fn check(service: &Named<Service>, deployment: &Deployment, found: &m
     if alone.is_some() && values.is_empty() {
         finding.note(format!("No node has {key}."));
     } else if alone.is_some() {
-        let values = values.iter().map(String::as_str);
-        finding.note(format!("The nodes have these values: {}.", listed(values)));
+        let all = listed(values.iter().map(String::as_str));
+        finding.note(match values.len() {
+            1 => format!("The only value of {key} on the nodes is {all}."),
+            _ => format!("The values of {key} on the nodes are {all}."),
+        });
     }
     if let Some(node) = lost.first() {
         let name = code(&node.name.value);

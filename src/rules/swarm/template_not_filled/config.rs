@@ -14,6 +14,8 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
         let Some(file) = it.file.as_ref().filter(|_| stack.beside.templates.contains(path)) else {
             continue;
         };
+        // Docker makes the path absolute, but only for the machine that runs this check.
+        let written = found.text(file.span()).trim_matches(['"', '\'']);
         let site = found.site(it.name.span());
         let filled = site.and_then(|it| it.insert(&["template_driver"], New::text("golang")));
         found
@@ -21,7 +23,7 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
                 file,
                 format!(
                     "Swarm does not replace the template placeholders in {}",
-                    crate::rules::words::path(path)
+                    crate::rules::words::path(written)
                 ),
             )
             .help("add `template_driver: golang`")
