@@ -68,7 +68,9 @@ pub(super) fn body(
     }
     for PlanText { stack, after, .. } in plans {
         let of = if plans.len() > 1 { format!(" of {stack}") } else { String::new() };
-        after.iter().for_each(|it| fold(comment, &format!("After the deploy{of}"), it));
+        if let Some(after) = after {
+            fold(comment, &format!("After the deploy{of}"), after);
+        }
     }
     Ok(())
 }

@@ -44,7 +44,9 @@ pub(super) fn join(first: &Answer, others: &[&Answer]) -> Answer {
         ..first.clone()
     };
     for (object, names) in others.iter().flat_map(|it| &it.unchanged) {
-        names.iter().for_each(|it| answer.add_unchanged(*object, it));
+        for name in names {
+            answer.add_unchanged(*object, name);
+        }
     }
     answer
 }

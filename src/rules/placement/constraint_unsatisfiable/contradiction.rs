@@ -29,5 +29,5 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
 
 /// Returns whether no node can match both constraints.
 pub(super) fn contradict(a: &ParsedConstraint, b: &ParsedConstraint) -> bool {
-    a.constraint.contradicts(&b.constraint)
+    a.constraint.contradicts(b.constraint)
 }
