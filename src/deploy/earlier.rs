@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use rustc_hash::FxHashMap;
 
+use crate::project::Origin;
 use crate::deploy::departed;
 use crate::deploy::{Error, StackDeploy, Texts};
 use crate::disk::revision::Revision;
@@ -115,7 +116,7 @@ impl EarlierProject {
             if new.name.is_none() {
                 new.name = old.as_ref().and_then(|it| it.name.clone());
             }
-            versions.push(old.map(|it| it.before(new, &new.stack_name())));
+            versions.push(old.map(|it| it.described_like(new).before(new, &new.stack_name())));
         }
         self.add_departed(deploys);
         Ok(versions)
@@ -188,6 +189,27 @@ impl EarlierProject {
 }
 
 impl StackDeploy {
+    /// Adds what the settings of `new` say about its deploy, if they did not say it before. Settings only
+    /// describe a deploy, so writing them changes nothing.
+    fn described_like(mut self, new: &Self) -> Self {
+        let is_listed = |it: &Self| matches!(it.from, Some(Origin::Settings { .. }));
+        if self.settings.is_none() && new.settings.is_some() {
+            self.method.tool = new.method.tool;
+        }
+        if is_listed(new) && !is_listed(&self) {
+            if self.from == Some(Origin::Look) {
+                self.sourced.clone_from(&new.sourced);
+                self.method.clone_from(&new.method);
+            }
+            for (name, value) in &new.method.variables {
+                self.method.variables.entry(name.clone()).or_insert_with(|| value.clone());
+            }
+            self.env_files.clone_from(&new.env_files);
+            self.from.clone_from(&new.from);
+        }
+        self
+    }
+
     /// Makes this deploy the old side of a comparison with `new`, whose stack is called `name`.
     /// Both sides then have the same rules, nodes and neighbors, so that their findings differ
     /// only because of the files.

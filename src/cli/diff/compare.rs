@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::sync::Arc;
 
+use crate::deploy::compare::Refused;
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::{PlanRequest, prepare};
 use crate::cli::args::Global;
@@ -31,6 +32,8 @@ pub(super) enum Compared<T> {
     Same,
     /// Docker refuses the new side, which has been reported.
     Refused,
+    /// Docker refuses a stack whose files have not changed. Holds the error, which has not been reported.
+    StillRefused(String),
 }
 
 /// How a stack is treated if none of its files has changed since the revision.
@@ -97,6 +100,14 @@ pub(super) fn compare<T>(
         match compare::unchanged(&inputs, how, ask, options, shown) {
             Some(compared) => return compared,
             None if args.changed && answer.get() == Some(&true) => return Ok(Compared::Same),
+            None if is_brief && answer.get() == Some(&true) => {
+                let mut sources = inputs.sources.clone();
+                let prepared = prepare(&mut sources, inputs.context());
+                if let Err(refused) = Refused::unless(prepared, &sources) {
+                    let error = refusal::describe(&inputs, *refused, args.stack.show_secrets);
+                    return Ok(Compared::StillRefused(error));
+                }
+            }
             None => {}
         }
     }

@@ -70,6 +70,10 @@ pub(super) fn run(
         stacks.push(match compare(pair, if_same, args, global, &mut show)? {
             Compared::Shown(stack) => stack,
             Compared::Same => StackChange::same(about),
+            Compared::StillRefused(error) => {
+                clean = false;
+                StackChange::still_refused(about, &error)
+            }
             Compared::Refused => {
                 clean = false;
                 StackChange::refused(about)

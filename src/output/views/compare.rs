@@ -4,15 +4,16 @@ use std::sync::Mutex;
 
 use crate::analysis::contents::running;
 use crate::analysis::outcome::Concern;
-use crate::analysis::{self, Contents, Context, PlanRequest, Scope};
+use crate::analysis::not_checked::Kind;
+use crate::analysis::{self, Contents, Context, Judgment, PlanRequest, Scope};
 use crate::deploy::compare::{Refused, judge_after, not_checked};
 use crate::deploy::old_state::OldState;
 use crate::deploy::{Inputs, digests};
 use crate::output::views::{concerns, connections};
 use crate::output::{Checked, Comparison, Review, Reviewed};
-use crate::plan::diff;
 use crate::rule::Stops;
 use crate::rules;
+use crate::plan::diff::{self, Change, Outcome, Remark};
 use crate::source::Sources;
 use crate::stack::Stack;
 
@@ -46,6 +47,7 @@ pub(crate) fn compare<T>(
         let is_masked = !options.show_secrets;
         let (plan, secrets) = (outcome.plan.as_ref(), is_masked.then_some(secrets.as_slice()));
         let comparison = Comparison { diff, plan, sources, hidden: secrets };
+        let gaps = not_checked(inputs, old, &prepared.stack, sources, diff, plan.is_some());
         let review = Review {
             concerns: concerns::describe(outcome, sources, is_masked.then_some(&hidden), inputs),
             connections: connections::describe(
@@ -57,7 +59,11 @@ pub(crate) fn compare<T>(
             ),
             image_reasons: digests::reasons(prepared, &old.running),
             is_old_refused: old.stack.as_ref().is_some_and(|it| it.is_refused),
-            not_checked: not_checked(inputs, old, &prepared.stack, sources, diff, plan.is_some()),
+            is_untouched: old.stack.as_ref().is_some_and(|it| has_same_texts(&it.sources, sources))
+                && !gaps.iter().any(|it| it.0 == Kind::ChangedFiles)
+                && diff.changes().all(|it| is_repeated(it, outcome)),
+            shares_files: prepared.stack.may_share_files(),
+            not_checked: gaps,
         };
         show(&Reviewed { comparison, review: &review })
     })
@@ -73,6 +79,22 @@ pub(crate) struct Unchanged<'a> {
     pub with_calls: bool,
     /// Whether the stack gets at most one line, which names its worst problem.
     pub is_brief: bool,
+}
+
+/// Whether two versions of a stack have read the same texts, from the same stack file.
+fn has_same_texts(old: &Sources, new: &Sources) -> bool {
+    let first = |sources: &Sources| sources.all().next().map(|it| it.1.name.clone());
+    first(old) == first(new) && old.all().map(|it| &it.1.text).eq(new.all().map(|it| &it.1.text))
+}
+
+/// Whether a deploy of the old files would do the same to an object.
+fn is_repeated(change: &Change, outcome: &Judgment) -> bool {
+    change.fields.is_empty()
+        && match change.outcome {
+            Outcome::None => true,
+            Outcome::Fails => outcome.concerns().iter().all(|it| !it.is_new),
+            _ => change.is_unread() || change.remarks.contains(&Remark::RunsAgain),
+        }
 }
 
 /// Shows a stack as unchanged without reading its earlier version, which the caller knows to be the
@@ -115,7 +137,7 @@ pub(crate) fn unchanged<T>(
     let (diff, plan) = (outcome.diff.as_ref()?, outcome.plan.as_ref());
     let comparison = Comparison { diff, plan, sources: &sources, hidden: Some(&[]) };
     let concerns = concerns::describe(&outcome, &sources, hidden.as_ref(), inputs);
-    let mut review = Review { concerns, ..Review::default() };
+    let mut review = Review { concerns, is_untouched: true, ..Review::default() };
     if with_calls {
         review.connections =
             connections::describe(&prepared, &sources, hidden.as_ref(), inputs, &[]);
