@@ -303,7 +303,10 @@ fn unreadable_settings(failure: Failure) -> Error {
 
 fn report_mistakes(sources: &Sources, mistakes: &[Mistake], global: &Global) -> Result<(), Error> {
     let (file, sources) = (SourceId::default(), &mut sources.clone());
-    sources.rename(file, deploy::relative(sources.get(file).name.clone().into()).display().to_string());
+    sources.rename(
+        file,
+        deploy::relative(sources.get(file).name.clone().into()).display().to_string(),
+    );
     let diagnostics: Vec<_> = mistakes.iter().map(|it| diagnostic(it, sources)).collect();
     let hidden = &crate::output::hidden_in_settings(&sources.get(SourceId::default()).text);
     let stacks = &[Checked { hidden, ..Checked::new(sources, &diagnostics) }];

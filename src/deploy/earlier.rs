@@ -6,10 +6,10 @@ use std::sync::Arc;
 
 use rustc_hash::FxHashMap;
 
-use crate::project::Origin;
 use crate::deploy::departed;
 use crate::deploy::{Error, StackDeploy, Texts};
 use crate::disk::revision::Revision;
+use crate::project::Origin;
 use crate::project::{Deployment, Project, Tree, name_of};
 use crate::stack::unknown::Unknown;
 

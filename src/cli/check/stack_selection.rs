@@ -120,7 +120,10 @@ pub(super) fn select(args: &Arguments, global: &Global) -> Result<StackSelection
             (one, other) => one.or(other),
         };
         if global.verbose && settings_files.insert(settings.path.clone()) {
-            terminal::complain(&format!("settings: {}", shown(&deploy::relative(settings.path.clone()))));
+            terminal::complain(&format!(
+                "settings: {}",
+                shown(&deploy::relative(settings.path.clone()))
+            ));
         }
     }
     selection.others = projects.others(&selection.deploys, args.stack.nodes.as_ref());

@@ -5,7 +5,6 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use crate::deploy::compare::Refused;
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::{PlanRequest, prepare};
 use crate::cli::args::Global;
@@ -16,6 +15,7 @@ use crate::cli::plan as planning;
 use crate::cli::{refusal, terminal};
 use crate::cluster::running::Running;
 use crate::cluster::snapshot::Snapshot;
+use crate::deploy::compare::Refused;
 use crate::deploy::old_state::OldState;
 use crate::deploy::{Inputs, StackDeploy, Workspace};
 use crate::disk::Disk;

@@ -2,8 +2,11 @@
 //! be skipped.
 
 use crate::cluster::Cluster;
+use crate::scheduler::choice::Choice;
 use crate::scheduler::demand::Demand;
+use crate::scheduler::empty_cluster::EmptyCluster;
 use crate::scheduler::filter::ADMITTED;
+use crate::scheduler::run::Run;
 use crate::scheduler::schedule::Options;
 use crate::scheduler::state::State;
 use crate::swarm::spec::{Mode, ServiceSpec};
@@ -12,7 +15,7 @@ use crate::swarm::spec::{Mode, ServiceSpec};
 /// every deploy order leaves the same number of tasks pending.
 ///
 /// The test is conservative: `false` only means that no proof was found. Host ports, generic
-/// resources, cluster volumes and existing tasks are not analyzed.
+/// resources and cluster volumes are not analyzed.
 pub(super) fn is_contention_free(
     services: &[&ServiceSpec],
     cluster: &Cluster,
@@ -38,15 +41,19 @@ pub(super) fn is_contention_free(
     if total.cpus == 0 && total.memory == 0 {
         return true;
     }
+    let each_node_fits_all = |state: &State| {
+        state.nodes.iter().all(|node| {
+            node.nano_cpus.is_none_or(|free| free >= total.cpus)
+                && node.memory_bytes.is_none_or(|free| free >= total.memory)
+        })
+    };
     if !cluster.tasks.as_ref().is_none_or(Vec::is_empty) {
-        return false;
+        // The tasks that exist or wait come first in every order.
+        let before = Run::new(&[], EmptyCluster::new(cluster), options, Choice::ByName);
+        return each_node_fits_all(&before.deploy(options).state);
     }
     let mut state = State::new(cluster);
-    let each_node_fits_all = state.nodes.iter().all(|node| {
-        node.nano_cpus.is_none_or(|free| free >= total.cpus)
-            && node.memory_bytes.is_none_or(|free| free >= total.memory)
-    });
-    each_node_fits_all
+    each_node_fits_all(&state)
         || services
             .iter()
             .zip(&demands)

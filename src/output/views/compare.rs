@@ -3,17 +3,17 @@
 use std::sync::Mutex;
 
 use crate::analysis::contents::running;
-use crate::analysis::outcome::Concern;
 use crate::analysis::not_checked::Kind;
+use crate::analysis::outcome::Concern;
 use crate::analysis::{self, Contents, Context, Judgment, PlanRequest, Scope};
 use crate::deploy::compare::{Refused, judge_after, not_checked};
 use crate::deploy::old_state::OldState;
 use crate::deploy::{Inputs, digests};
 use crate::output::views::{concerns, connections};
 use crate::output::{Checked, Comparison, Review, Reviewed};
+use crate::plan::diff::{self, Change, Outcome, Remark};
 use crate::rule::Stops;
 use crate::rules;
-use crate::plan::diff::{self, Change, Outcome, Remark};
 use crate::source::Sources;
 use crate::stack::Stack;
 
