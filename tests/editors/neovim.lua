@@ -110,6 +110,17 @@ local function steps()
   go(2, 2)
   vim.lsp.codelens.run()
   await('the plan is shown', shows('all 3 tasks can run'), screen)
+
+  -- The plan of a shared file is that of the stacks that use it.
+  local folder = vim.fn.fnamemodify(vim.api.nvim_buf_get_name(buffer), ':h')
+  local function write(name, ...) vim.fn.writefile({ ... }, folder .. '/' .. name) end
+  write('base.yml', 'services: {app: {image: "nginx:1.27"}}')
+  write('more.yml', 'services: {app: {deploy: {replicas: 4}}}')
+  write('deploy.sh', 'docker stack deploy -c base.yml -c more.yml blue', 'docker stack deploy -c base.yml -c more.yml green')
+  vim.cmd('close')
+  vim.cmd('edit ' .. vim.fn.fnameescape(folder .. '/base.yml'))
+  vim.cmd('SwarmPlan')
+  await('the plan of both stacks is shown', shows('all 8 tasks can run'), screen)
   local version = vim.version()
   io.stdout:write(('\nNeovim %d.%d: findings, completion, rename, fix, layout, lens and plan\n'):format(version.major, version.minor))
   vim.cmd('quitall!')

@@ -68,7 +68,8 @@ local function show_plan(file)
   local name = program(vim.notify)
   if not name then return end
   local folder = vim.fn.fnamemodify(file, ':p:h')
-  local command = { name, 'plan', '-c', vim.fn.fnamemodify(file, ':t') }
+  -- Unlike `-c FILE`, this plans each stack that uses the file, with its other files and its variables.
+  local command = { name, 'plan', './' .. vim.fn.fnamemodify(file, ':t') }
   vim.cmd('silent! wall')
   vim.cmd('botright new')
   vim.bo.bufhidden = 'wipe'

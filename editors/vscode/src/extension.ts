@@ -4,11 +4,10 @@ import * as path from "node:path";
 import { Uri, commands, window, workspace } from "vscode";
 import type { ExtensionContext } from "vscode";
 import { Panels } from "./panel";
-import * as run from "./run";
 import { Server } from "./server";
 import { diffArguments, planArguments } from "./stack";
 import type { Other } from "./stack";
-import { hasInventory, subject } from "./workspace";
+import { subject } from "./workspace";
 import type { Subject } from "./workspace";
 
 let server: Server | undefined;
@@ -49,28 +48,8 @@ function uri(it: unknown): Uri | undefined {
 async function plan(server: Server, panels: Panels, uri: Uri | undefined): Promise<void> {
   const [program, it] = [await server.program(), await subject(uri)];
   if (program === undefined || it === undefined) return;
-  const request = hasInventory(it) ? it.request : await ask(program, it);
-  if (request === undefined) return;
-  const args = planArguments(it.stack, request);
+  const args = planArguments(it.stack, it.request);
   await panels.show({ title: `Plan of ${name(it)}`, program, args, folder: it.folder });
-}
-
-/** Offers to choose or create a missing inventory. Returns the updated request if the user chooses a file. */
-async function ask(program: string, it: Subject): Promise<Subject["request"] | undefined> {
-  const [choose, write] = ["Choose a file…", "Create nodes.yml"];
-  const text = "A plan needs the nodes of the swarm, but there is no nodes.yml.";
-  const answer = await window.showWarningMessage(text, choose, write);
-  if (answer === choose) {
-    const title = "The inventory, or the output of docker node inspect";
-    const [file] = (await window.showOpenDialog({ title, defaultUri: Uri.file(it.folder) })) ?? [];
-    return file && { ...it.request, nodes: file.fsPath };
-  }
-  if (answer === write) {
-    const refusal = await run.refusalOf(program, ["init", it.folder], it.folder);
-    if (refusal !== undefined) await window.showErrorMessage(refusal);
-    else await window.showTextDocument(Uri.file(path.join(it.folder, "nodes.yml")));
-  }
-  return undefined;
 }
 
 async function diff(server: Server, panels: Panels, uri: Uri | undefined): Promise<void> {

@@ -51,12 +51,6 @@ export async function pageOf(program: string, args: readonly string[], folder: s
   return { refusal: error.trim() || `swarm-plan ended with ${code ?? "a signal"} and printed nothing` };
 }
 
-/** Runs a command for its side effects. Returns an error message, or `undefined` on success. */
-export async function refusalOf(program: string, args: readonly string[], folder: string): Promise<string | undefined> {
-  const { code, error } = await execute(program, args, folder);
-  return code === 0 ? undefined : error.trim() || `swarm-plan ended with ${code ?? "a signal"}`;
-}
-
 /** Tries each install command in `folder`. Returns `undefined` once one succeeds, or their errors if all fail. */
 export async function install(ways: readonly Way[], folder: string): Promise<string | undefined> {
   mkdirSync(folder, { recursive: true });

@@ -52,7 +52,7 @@ export function settings(folder: string, read: Reader, chosen?: string): Setting
   return undefined;
 }
 
-/** Returns the configured stacks that include the file. If there are none, the file is a stack of its own. */
+/** Returns the configured stacks that include the file. If there are none, the file stands for the stacks that deploy it. */
 export function stacks(file: string, settings: Settings | undefined): readonly Stack[] {
   const found = settings?.stacks.filter((it) => it.files.includes(file)) ?? [];
   return found.length > 0 ? found : [{ files: [file], envFiles: [] }];
@@ -84,8 +84,11 @@ export function serverArguments(settings: string | undefined): string[] {
 }
 
 function options(stack: Stack, request: Request): string[] {
+  // Unlike `-c FILE`, a file alone selects each stack that uses it, with its other files and its variables.
+  const isAlone = stack.name === undefined && stack.files.length === 1 && stack.envFiles.length === 0;
+  const files = stack.files.map((it) => named(it, request.folder));
   return [
-    ...stack.files.flatMap((it) => ["-c", named(it, request.folder)]),
+    ...files.flatMap((it) => (isAlone && !it.startsWith("-") ? [it] : ["-c", it])),
     ...(stack.name ? ["-s", stack.name] : []),
     ...stack.envFiles.flatMap((it) => ["--env-file", it]),
     ...(request.nodes ? ["-n", request.nodes] : []),

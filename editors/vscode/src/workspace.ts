@@ -44,11 +44,6 @@ export async function subject(uri: Uri | undefined): Promise<Subject | undefined
   return { folder, stack: one, request: { nodes, settings: chosen, folder } };
 }
 
-/** Returns whether the request or the settings file specifies an inventory. */
-export function hasInventory(it: Subject): boolean {
-  return it.request.nodes !== undefined || stack.settings(it.folder, run.read, it.request.settings)?.nodes !== undefined;
-}
-
 async function pick(stacks: readonly stack.Stack[]): Promise<stack.Stack | undefined> {
   const items = stacks.map((it) => ({
     label: it.name ?? path.basename(it.files[0] ?? ""),

@@ -55,10 +55,10 @@ test("builds the arguments for plan, diff and lsp", () => {
   const all = ["-c", "/r/a.yml", "-c", "/r/b c.yml", "-s", "shop", "--env-file", "/r/.env"];
   assert.deepEqual(planArguments(stack, { nodes: "/r/n.yml" }), ["plan", ...all, "-n", "/r/n.yml", "--format", "html"]);
   const alone = { files: ["/r/a.yml"], envFiles: [] };
-  assert.deepEqual(planArguments(alone, { settings: "/s.toml" }), ["plan", "-c", "/r/a.yml", "--settings", "/s.toml", "--format", "html"]);
-  assert.deepEqual(planArguments(alone, { folder: "/r" }).slice(1, 3), ["-c", "a.yml"]);
-  assert.deepEqual(planArguments(alone, { folder: "/rest" }).slice(1, 3), ["-c", "/r/a.yml"]);
-  const diff = (other: Parameters<typeof diffArguments>[2]) => diffArguments(alone, {}, other).slice(3);
+  assert.deepEqual(planArguments(alone, { settings: "/s.toml" }), ["plan", "/r/a.yml", "--settings", "/s.toml", "--format", "html"]);
+  assert.deepEqual(planArguments(alone, { folder: "/r" }).slice(1, 2), ["a.yml"]);
+  assert.deepEqual(planArguments(alone, { folder: "/rest" }).slice(1, 2), ["/r/a.yml"]);
+  const diff = (other: Parameters<typeof diffArguments>[2]) => diffArguments(alone, {}, other).slice(2);
   assert.deepEqual(diff({ kind: "revision", revision: "HEAD" }), ["--git", "HEAD", "--format", "html"]);
   assert.deepEqual(diff({ kind: "snapshot", file: "/s.json" }), ["--snapshot", "/s.json", "--format", "html"]);
   assert.deepEqual(diff({ kind: "swarm" }), ["--live", "--format", "html"]);
