@@ -19,10 +19,10 @@ use crate::cli::terminal::{self, Terminal};
 use crate::cli::{choose, init, maintenance, swarm};
 use crate::cluster::Cluster;
 use crate::deploy::lookups;
-use crate::output::views::planned::Deploys;
+use crate::output::views::pages::Pages;
+use crate::output::views::planned::{Deploys, Planned};
 use crate::output::{PlanExtras, PlanFormat, PlanSection, PlanView, few};
 use crate::plan::{self, Assumptions, Survive, WhatIf};
-use crate::plural::plural;
 use crate::remote::progress::Bar;
 use crate::rules;
 use crate::settings;
@@ -121,22 +121,133 @@ pub(super) fn run(
         PlanFormat::Json => Joining::Json,
         PlanFormat::Html => Joining::Page,
     };
-    let width = terminal.room();
-    let succeeds = swarm::report_each(swarms, joining, terminal, |deploys, out| {
-        of_swarm(deploys, args, global, &mut projects, width, out)
-    })?;
+    let (width, mut left) = (terminal.room(), swarms.len());
+    let succeeds = if joining == Joining::Page && swarms.len() > 1 {
+        let (mut pages, mut succeeds) = (Pages::new(&swarms), true);
+        for (index, deploys) in swarms.into_iter().enumerate() {
+            let target = Target::Page(&mut pages, index);
+            succeeds &= of_swarm(deploys, args, global, &mut projects, width, target)?;
+        }
+        pages.write(terminal.out())?;
+        succeeds
+    } else {
+        swarm::report_each(swarms, joining, terminal, |deploys, out| {
+            left -= 1;
+            let target = Target::Stream { out, is_followed: left > 0 };
+            of_swarm(deploys, args, global, &mut projects, width, target)
+        })?
+    };
     Ok(if succeeds { Outcome::Clean } else { Outcome::Findings })
+}
+
+/// Where the plan of one swarm goes.
+enum Target<'a> {
+    /// It `is_followed` if the plan of another swarm comes next.
+    Stream { out: &'a mut dyn WriteColor, is_followed: bool },
+    /// The page of several swarms, and the index of this one.
+    Page(&'a mut Pages, usize),
 }
 
 /// Writes the plan of one swarm, and returns whether its deploys succeed.
 fn of_swarm(
-    mut deploys: Deploys,
+    deploys: Deploys,
     args: &Arguments,
     global: &Global,
     projects: &mut Projects,
     width: usize,
-    out: &mut dyn WriteColor,
+    target: Target,
 ) -> Result<bool, Error> {
+    let Prepared { planned, refused, source, what_if } = prepare(deploys, args, global, projects)?;
+    if planned.accepted.is_empty() {
+        return Ok(false);
+    }
+    if let Some(message) = planned.swarm.whole().excess() {
+        return Err(Error::usage(message));
+    }
+    let bar = Bar::new(label(plan::Stage::Placing), 0, global.quiet);
+    let show = |it: plan::Progress| bar.show(label(it.stage), it.done, it.of);
+    let shown: Vec<usize> = planned.accepted.iter().map(|it| it.index).collect();
+    let mut stacks = planned.names();
+    let title = simulation::title(stacks.iter().copied());
+    let (mut plan, is_certain) =
+        planned.swarm.plan(&shown, &what_if, assumptions(&args.assume)?, &show);
+    plan.stack = &title;
+    drop(bar);
+    let unknown = planned.unknown_placement();
+    let recovery_varies = !plan.left_to_chance().is_empty();
+    let basis = PlanBasis {
+        stacks: planned.accepted.iter().map(|it| it.sign).max().unwrap_or_default(),
+        has_refused: !refused.is_empty(),
+        has_unknown: !unknown.is_empty() || recovery_varies,
+        is_certain: is_certain && source.assumed().is_none(),
+    };
+    let sign = outcome::sign_of_plan(&plan, basis);
+    let succeeds = sign < DeploySign::Fails;
+    let format = PlanFormat::from(args.format);
+    let is_brief = global.quiet && format == PlanFormat::Human;
+    if args.maintenance || !(is_brief && succeeds) {
+        let all = if global.verbose { &[Section::All][..] } else { &[] };
+        let sections = args.show.iter().chain(all).flat_map(|it| it.shown()).copied().collect();
+        if stacks.len() == 1 {
+            stacks.clear();
+        }
+        let blocker = format!("the plan leaves out {}, which Docker refuses", few(&refused));
+        let blockers = Vec::from_iter(basis.has_refused.then_some(blocker));
+        let extras = PlanExtras {
+            stacks: &stacks,
+            not_checked: &if is_brief { NotChecked::default() } else { planned.not_checked() },
+            blockers: &blockers,
+            sign,
+            is_certain: basis.is_certain,
+            assumed_nodes: source.assumed(),
+            assumed: &unknown,
+            concerns: &planned.concerns(),
+            broken: &planned.broken(),
+            recovery_varies,
+            is_followed: matches!(target, Target::Stream { is_followed: true, .. }),
+            connections: &planned.connections,
+        };
+        if args.maintenance {
+            let report = maintenance::report(
+                &plan,
+                planned.swarm.whole().facts(),
+                extras,
+                &args.live,
+                format,
+            )?;
+            if let Target::Stream { out, .. } = target
+                && !(is_brief && report.succeeds())
+            {
+                report.write(format, width, out)?;
+            }
+            return Ok(report.succeeds());
+        }
+        match target {
+            Target::Stream { out, .. } => {
+                format.write_with(&plan, &PlanView { sections, width }, Some(extras), out)?;
+            }
+            Target::Page(pages, index) => pages.set(index, &plan, extras)?,
+        }
+    }
+    Ok(succeeds)
+}
+
+/// A swarm that is ready for its plan.
+struct Prepared {
+    planned: Planned,
+    /// The names of the stacks that Docker refuses.
+    refused: Vec<String>,
+    source: NodeSource,
+    what_if: WhatIf,
+}
+
+/// Reads the nodes, applies the options that name them, and judges the deploys on them.
+fn prepare(
+    mut deploys: Deploys,
+    args: &Arguments,
+    global: &Global,
+    projects: &mut Projects,
+) -> Result<Prepared, Error> {
     let (mut cluster, source) =
         swarm::nodes(&mut deploys, &args.stack, &args.live, projects, global)?;
     if let NodeSource::File(path) = &source
@@ -167,75 +278,7 @@ fn of_swarm(
         check_policy(deploy.levels.policy(), &cluster)?;
     }
     let (planned, refused) = swarm::judge(deploys, cluster, &source, &args.stack)?;
-    if planned.accepted.is_empty() {
-        return Ok(false);
-    }
-    if let Some(message) = planned.swarm.whole().excess() {
-        return Err(Error::usage(message));
-    }
-    let bar = Bar::new(label(plan::Stage::Placing), 0, global.quiet);
-    let show = |it: plan::Progress| bar.show(label(it.stage), it.done, it.of);
-    let shown: Vec<usize> = planned.accepted.iter().map(|it| it.index).collect();
-    let mut stacks = planned.names();
-    let title = simulation::title(stacks.iter().copied());
-    let (mut plan, is_certain) =
-        planned.swarm.plan(&shown, &what_if, assumptions(&args.assume)?, &show);
-    plan.stack = &title;
-    drop(bar);
-    let unknown = planned.unknown_placement();
-    let basis = PlanBasis {
-        stacks: planned.accepted.iter().map(|it| it.sign).max().unwrap_or_default(),
-        has_refused: !refused.is_empty(),
-        has_unknown: !unknown.is_empty(),
-        is_certain: is_certain && source.assumed().is_none(),
-    };
-    let sign = outcome::sign_of_plan(&plan, basis);
-    let succeeds = sign < DeploySign::Fails;
-    let format = PlanFormat::from(args.format);
-    let is_brief = global.quiet && format == PlanFormat::Human;
-    if args.maintenance || !(is_brief && succeeds) {
-        let all = if global.verbose { &[Section::All][..] } else { &[] };
-        let sections = args.show.iter().chain(all).flat_map(|it| it.shown()).copied().collect();
-        if stacks.len() == 1 {
-            stacks.clear();
-        }
-        let blocker = format!(
-            "Docker refuses the other {} {}",
-            plural(refused.len(), "stack"),
-            few(&refused)
-        );
-        let blockers = Vec::from_iter(basis.has_refused.then_some(blocker));
-        let extras = PlanExtras {
-            stacks: &stacks,
-            not_checked: &if is_brief { NotChecked::default() } else { planned.not_checked() },
-            blockers: &blockers,
-            sign,
-            is_certain: basis.is_certain,
-            assumed_nodes: source.assumed(),
-            assumed: &unknown,
-            concerns: &planned
-                .accepted
-                .iter()
-                .flat_map(|it| it.concerns.clone())
-                .collect::<Vec<_>>(),
-            connections: &planned.connections,
-        };
-        if args.maintenance {
-            let report = maintenance::report(
-                &plan,
-                planned.swarm.whole().facts(),
-                extras,
-                &args.live,
-                format,
-            )?;
-            if !(is_brief && report.succeeds()) {
-                report.write(format, width, out)?;
-            }
-            return Ok(report.succeeds());
-        }
-        format.write_with(&plan, &PlanView { sections, width }, Some(extras), out)?;
-    }
-    Ok(succeeds)
+    Ok(Prepared { planned, refused, source, what_if })
 }
 
 /// Returns the indexes of the named nodes, without duplicates. Fails for an unknown name.

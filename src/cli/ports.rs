@@ -137,7 +137,7 @@ struct Published {
     source: NodeSource,
     /// The names of the stacks that Docker refuses.
     refused: Vec<String>,
-    /// Whether two stacks certainly publish the same port.
+    /// Whether two services certainly publish the same port.
     has_conflict: bool,
 }
 
@@ -153,7 +153,7 @@ fn published(
     }
     deploys.all.retain(|it| it.1);
     let (planned, refused) = swarm::judge(deploys, cluster, &source, &args.stack)?;
-    let concerns = planned.accepted.iter().flat_map(|it| &it.concerns);
+    let concerns = planned.concerns().into_iter();
     let conflicts: Vec<_> = concerns
         .filter(|it| it.breaks && it.rule == rules::id::PORT_HELD_BY_ANOTHER_SERVICE)
         .collect();
@@ -202,7 +202,12 @@ fn list(
         gaps.add(Kind::Ports, unknown);
         gaps.add(Kind::RefusedStacks, &refused);
         gaps.extend(&skipped_files(args, projects)?);
-        format.write_with(&matrix, &view, &gaps, source.assumed(), out)?;
+        let problem = if has_conflict {
+            Some("two services publish the same port")
+        } else {
+            (!refused.is_empty()).then_some("the list lacks the stacks that Docker refuses")
+        };
+        format.write_with(&matrix, &view, &gaps, source.assumed(), problem, out)?;
     }
     Ok(matrix.is_open() && refused.is_empty() && !has_conflict)
 }

@@ -13,6 +13,8 @@ use crate::output::markdown::{code, with_code};
 use crate::output::signs::Sign;
 use crate::output::text::wrap_to;
 use crate::plan::Plan;
+use crate::rule::{Group, Stops};
+use crate::rules;
 
 /// A finding that affects the verdict on a deploy.
 #[derive(Clone, Debug, Serialize)]
@@ -46,6 +48,15 @@ pub(crate) struct ShownConcern {
     pub is_of_placement: bool,
 }
 
+/// The part of a service's row in a plan that an error disproves, from least to most.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Broken {
+    /// The deploy of the service does not go as simulated.
+    Update,
+    /// Nor does a task work once it has a node.
+    Tasks,
+}
+
 #[expect(clippy::trivially_copy_pass_by_ref, reason = "Serde passes a reference")]
 fn severity<S: Serializer>(severity: &Severity, serializer: S) -> Result<S::Ok, S::Error> {
     serializer.serialize_str(severity.word())
@@ -55,6 +66,16 @@ impl ShownConcern {
     /// The sign that the finding gives its deploy.
     pub(crate) fn sign(&self) -> outcome::DeploySign {
         outcome::DeploySign::of_concern(self.breaks)
+    }
+
+    /// Returns what the finding breaks in its service, unless a simulation finds that by itself.
+    pub(super) fn broken(&self) -> Option<Broken> {
+        let entry = rules::find(self.rule).filter(|_| self.breaks && !self.is_of_placement)?;
+        match entry.traits.stops {
+            Stops::Nothing => None,
+            Stops::Tasks if entry.rule.group != Group::Rollout => Some(Broken::Tasks),
+            Stops::Tasks | Stops::Deploy => Some(Broken::Update),
+        }
     }
 
     /// Whether a plan reports the same problem, at least as severely.

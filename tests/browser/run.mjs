@@ -62,6 +62,12 @@ async function open(name, text, options = {}, hash = "") {
   return { page, done };
 }
 
+/** Changes the width of the window, and waits for the frames in which the map follows it. */
+async function resize(page, width) {
+  await page.setViewportSize({ width, height: 800 });
+  await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(() => requestAnimationFrame(resolve)))));
+}
+
 const tests = {
   async "every page shows its plan, wide and narrow, light, dark and printed"() {
     for (const story of names) {
@@ -85,7 +91,7 @@ const tests = {
       assert.equal(await paper(), "rgb(255, 255, 255)");
       assert.equal(await page.locator("input[type=range]:visible").count(), 0);
       await page.emulateMedia({ media: "screen", colorScheme: "light" });
-      await page.setViewportSize({ width: 360, height: 800 });
+      await resize(page, 360);
       assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 360, `${story} is wider than a telephone`);
       await done();
     }
@@ -249,6 +255,10 @@ const tests = {
     await page.keyboard.press("Enter");
     assert.deepEqual(await arrows(".chosen"), ["api db", "worker db"]);
     assert.match(await page.locator("#map .details").innerText(), /api calls it as db:5432 DATABASE_URL, stack\.yml:\d+[^]*affects shop_api and shop_worker/);
+    // The page follows the arrows to the same callers and routes as the terminal.
+    const terminal = spawnSync(program, ["plan", "-c", "stack.yml", "-n", "nodes.yml", "-s", "shop", "--down", "w1"], { cwd: join(stories, "connected"), encoding: "utf8" });
+    const said = (await page.locator("#map .details p").innerText()).replace("If it is down: a", "A");
+    assert.ok(said.includes("routes") && terminal.stdout.replace(/\s+/g, " ").includes(said), said);
     await page.locator('[data-network="shop_edge"]').click();
     assert.deepEqual((await page.locator(".box.service:not(.faint) b").allInnerTexts()).sort(), ["api", "grafana", "traefik", "web"]);
     await done();
@@ -267,8 +277,7 @@ const tests = {
     assert.equal(await page.locator(".box.service").count(), 30);
     assert.equal(await page.locator("#map g").count(), 4 + services.flatMap((it) => it[1].environment).length);
     for (const width of [1280, 390, 1200]) {
-      await page.setViewportSize({ width, height: 800 });
-      await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(() => requestAnimationFrame(resolve)))));
+      await resize(page, width);
       assert.equal(await page.locator(".part.column").count() > 0, width === 390, `${width}`);
       const problems = await page.evaluate(() => {
         const boxes = [...document.querySelectorAll(".box")].map((it) => ({ it, area: it.getBoundingClientRect() }));
@@ -318,6 +327,62 @@ const tests = {
     assert.deepEqual(await page.locator("#nowhere .task").allInnerTexts(), ["shop_db", "blog_db"]);
     assert.doesNotMatch(await page.locator("main").innerText(), /`|(?<!_)\bdb\b/);
     await done();
+  },
+
+  async "the page opens with the verdict and the map, and leads to the problems"() {
+    const folder = mkdtempSync(join(work, "order-"));
+    const db = { image: "postgres:16", volumes: ["data:/var/lib/postgresql/data"], deploy: { update_config: { order: "start-first" } } };
+    const others = Array.from({ length: 20 }, (_, at) => [`web${at}`, { image: "web:1", environment: { DB_HOST: "db" } }]);
+    writeFileSync(join(folder, "nodes.yml"), "nodes: {m1: {role: manager}, w1: {}}\n");
+    writeFileSync(join(folder, "stack.yml"), JSON.stringify({ services: { db, ...Object.fromEntries(others) }, volumes: { data: {} } }));
+    const { page, done } = await open("order", plan(folder, "html"));
+    const order = await page.locator("main > *").evaluateAll((them) => them.map((it) => it.id || it.localName));
+    assert.deepEqual(order.slice(0, 4), ["header", "map", "problems", "services"]);
+    assert.ok((await page.locator(".map").boundingBox()).y < 300);
+    assert.match(await page.locator('.box[data-name="shop_db"]').innerText(), /✗ see the error/);
+    await page.getByText("Go to the problem").click();
+    assert.ok((await page.locator("#problems").boundingBox()).y < 100);
+    assert.match(await page.locator("#problems").innerText(), /2 copies of db[^]*stack\.yml:1 single-writer-start-first[^]*stop-first/);
+    await done();
+  },
+
+  async "assumed nodes cause no cross, also when one fails"() {
+    const folder = mkdtempSync(join(work, "assumed-"));
+    const ports = (published) => [{ target: 80, published, mode: "host" }];
+    const web = { image: "web:1", ports: ports(80), deploy: { replicas: 2 } };
+    const api = { image: "api:1", ports: ports(81), deploy: { update_config: { order: "start-first" } } };
+    writeFileSync(join(folder, "stack.yml"), JSON.stringify({ services: { web, api } }));
+    const { page, done } = await open("assumed", spawnSync(program, ["plan", "stack.yml", "--format", "html"], { cwd: folder, encoding: "utf8" }).stdout);
+    assert.match(await page.locator("#services").innerText(), /! cannot finish[^]*1\/2 !/);
+    assert.doesNotMatch(await page.locator("body").innerText(), /✗|quorum/);
+    await page.locator(".node").click();
+    assert.match(await page.locator("[data-lost]").innerText(), /^! Without/);
+    assert.doesNotMatch(await page.locator("body").innerText(), /✗/);
+    await done();
+  },
+
+  async "the page has every swarm, and opens with the worst"() {
+    const folder = mkdtempSync(join(work, "swarms-"));
+    const stacks = { blog: "{image: 'web:1'}", shop: "{image: 'web:1', deploy: {placement: {constraints: [node.hostname == none]}}}", wiki: "{image: 'web:1', replica: 1}" };
+    for (const [name, web] of Object.entries(stacks)) {
+      writeFileSync(join(folder, `${name}.yml`), `services: {web: ${web}}\nnetworks: {default: {external: true, name: ${name}-net}}\n`);
+      writeFileSync(join(folder, `${name}-nodes.yml`), `nodes: {${name}1: {role: manager}, ${name}2: {}}\n`);
+    }
+    writeFileSync(join(folder, "swarm-plan.toml"), Object.keys(stacks).map((it) => `[[stacks]]\nname = "${it}"\nfiles = ["${it}.yml"]\nnodes = "${it}-nodes.yml"\n`).join(""));
+    const text = spawnSync(program, ["plan", "--format", "html"], { cwd: folder, encoding: "utf8" }).stdout;
+    const { page, done } = await open("swarms", text);
+    assert.deepEqual(await page.locator("nav button").allInnerTexts(), ["✓ blog", "✗ shop", "✗ wiki: refused by Docker"]);
+    assert.match(await page.locator("h1").innerText(), /^shop: /);
+    await page.locator("nav button").first().click();
+    assert.match(await page.locator("h1").innerText(), /^blog: /);
+    assert.match(await page.locator("body").innerText(), /blog-net/);
+    assert.doesNotMatch(await page.locator("body").innerText(), /shop-net/);
+    await page.locator('[data-node="blog2"]').click();
+    assert.equal(await page.evaluate(() => location.hash), "#swarm=1&without=blog2");
+    await done();
+    const there = await open("swarms", text, {}, "#swarm=1&without=blog2");
+    assert.match(await there.page.locator("[data-lost]").innerText(), /Without blog2/);
+    await there.done();
   },
 
   async "Mermaid renders every diagram in the Markdown reports"() {

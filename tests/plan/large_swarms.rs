@@ -29,3 +29,27 @@ fn a_large_swarm_simulates_required_failures_and_counts_skipped_ones() {
         );
     }
 }
+
+/// In a ring of calls, each service affects the route of every other.
+#[test]
+fn the_page_grows_in_step_with_services_that_call_each_other() {
+    let size = |count: usize| {
+        let service = |at: usize| {
+            let rule = format!("Host(`s{at}.example.org`)");
+            let service = json!({
+                "image": "app:1",
+                "environment": { "NEXT_URL": format!("http://s{}:80", (at + 1) % count) },
+                "deploy": { "labels": { format!("traefik.http.routers.s{at}.rule"): rule } },
+            });
+            (format!("s{at}"), service)
+        };
+        let stack = json!({ "services": (0..count).map(service).collect::<Value>() }).to_string();
+        let nodes = "nodes: {m1: {role: manager}, w1: {}}\n";
+        let dir = Repository::with(&[("stack.yml", &stack), ("nodes.yml", nodes)]);
+        let page = dir.run("plan -s shop -c stack.yml --format html").out;
+        assert_eq!(page.matches("\"is_needed\":true").count(), 2 * count, "the map has each arrow");
+        page.len()
+    };
+    let [small, middle, large] = [40, 80, 120].map(size);
+    assert!((large - middle) * 100 < (middle - small) * 105, "{small}, {middle}, {large} bytes");
+}

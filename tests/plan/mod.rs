@@ -715,13 +715,10 @@ fn two_stacks(blog: &str, shop: &str) -> Repository {
 #[test]
 fn headline_fails_if_one_of_several_stacks_is_refused() {
     for (blog, headline) in [
-        (
-            WEB,
-            "port 80/tcp is also published by `shop_web` of `shop/stack.yml`, and 1 more problem",
-        ),
+        (WEB, "port 80/tcp is also published by `shop_web` of `shop/stack.yml`"),
         (
             "services: {web: {image: 'nginx:1.27', replica: 2}}\n",
-            "Docker refuses the other stack blog",
+            "the plan leaves out blog, which Docker refuses",
         ),
     ] {
         let folder = two_stacks(blog, WEB);

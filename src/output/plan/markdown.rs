@@ -39,9 +39,9 @@ pub(super) fn write(
     }
     if !plan.services.is_empty() {
         writeln!(out)?;
-        table(&human::services(plan), out)?;
+        table(&human::services(plan, extras), out)?;
     }
-    if verdict.sign != Sign::Fails {
+    if verdict.sign != Sign::Fails && !PlanExtras::has_assumed_nodes(extras) {
         for (at, it) in words::unrecovered(plan).iter().enumerate() {
             writeln!(
                 out,
@@ -52,10 +52,11 @@ pub(super) fn write(
             )?;
         }
     }
-    if let Some(text) = words::quorum(&plan.quorum) {
-        writeln!(out, "\n{}", plain(&text))?;
+    if let Some(text) = words::about_nodes(plan, extras) {
+        writeln!(out, "\n{}", rich(&text))?;
     }
-    for text in words::resumed(plan).into_iter().chain(words::partly_known(plan)) {
+    let remarks = words::after_deploy(plan).into_iter().chain(words::resumed(plan));
+    for text in remarks.chain(words::partly_known(plan)) {
         writeln!(out, "\n{}", rich(&text))?;
     }
     if let Some(text) = words::left_out(plan) {
@@ -64,7 +65,8 @@ pub(super) fn write(
     if !plan.updates.is_empty() {
         details(out, "Updates", |out| updates(plan, out))?;
     }
-    if let Some(failures) = human::failures(plan) {
+    let fault = PlanExtras::fault(extras);
+    if let Some(failures) = human::failures(plan, fault) {
         details(out, "Failures", |out| table(&failures, out))?;
     }
     details(out, "Nodes", |out| {
@@ -73,7 +75,7 @@ pub(super) fn write(
         table(&human::nodes(plan).0, out)
     })?;
     if !plan.addresses.is_empty() {
-        details(out, "Addresses", |out| table(&human::addresses(plan), out))?;
+        details(out, "Addresses", |out| table(&human::addresses(plan, fault), out))?;
     }
     if plan.capacities.is_empty() {
         return Ok(());
@@ -88,7 +90,7 @@ pub(in crate::output) fn problems(plan: &Plan, out: &mut dyn Write) -> io::Resul
 
 /// Writes the table of services and their nodes.
 pub(in crate::output) fn placement(plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
-    table(&human::services(plan), out)
+    table(&human::services(plan, None), out)
 }
 
 fn sign(sign: Sign) -> &'static str {
@@ -137,7 +139,8 @@ fn updates(plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
     mermaid::updates(plan, out)
 }
 
-fn table(table: &Table, out: &mut dyn Write) -> io::Result<()> {
+/// Writes a table with its headings in lower case.
+pub(in crate::output) fn table(table: &Table, out: &mut dyn Write) -> io::Result<()> {
     let heads: Vec<String> = table.heads.iter().map(|it| plain(&it.to_lowercase())).collect();
     writeln!(out, "| {} |\n|{}", heads.join(" | "), "---|".repeat(heads.len()))?;
     for row in &table.rows {

@@ -14,25 +14,27 @@ mod view;
 mod words;
 
 pub(in crate::output) use amount::{cpus, memory_written, time};
-pub(in crate::output) use html::{STYLE, escaped as escaped_html};
+pub(in crate::output) use html::{STYLE, SwarmPage, escaped as escaped_html, write_pages};
 pub(in crate::output) use human::{placement, problems};
 pub use inventory::write_nodes;
 pub(in crate::output) use json::PlanJson;
 pub(crate) use maintenance::MaintenanceReport;
 pub(in crate::output) use markdown::{
-    placement as markdown_placement, problems as markdown_problems,
+    placement as markdown_placement, problems as markdown_problems, table as markdown_table,
 };
 pub(in crate::output) use page::{Cell, Page, Table};
 pub(crate) use refusal::{NodeRefusal, node_refusals};
 pub use view::{PlanSection, PlanView};
 pub(in crate::output) use words::{left_out, nowhere, resumes};
 
+use std::collections::BTreeMap;
 use std::io;
 
 use termcolor::{Color, WriteColor};
 
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::outcome;
+use crate::output::concern::Broken;
 use crate::output::connections::Dependents;
 use crate::output::signs::Sign;
 use crate::output::{Connections, ShownConcern, not_checked};
@@ -119,6 +121,12 @@ pub(crate) struct PlanExtras<'a> {
     pub assumed: &'a [String],
     /// The findings that affect the verdict.
     pub concerns: &'a [ShownConcern],
+    /// What the errors among the findings break, by the name of the service in the swarm.
+    pub broken: &'a BTreeMap<String, Broken>,
+    /// Whether Swarm's random order decides how many tasks recover from `--down` or `--drain`.
+    pub recovery_varies: bool,
+    /// Whether the plan of another swarm follows, so that the hints about options are left to it.
+    pub is_followed: bool,
     pub connections: &'a Connections,
 }
 
@@ -126,6 +134,21 @@ impl<'a> PlanExtras<'a> {
     /// Returns the calls and routes that lead to each service.
     fn dependents(extras: Option<Self>) -> Dependents<'a> {
         extras.map(|it| it.connections.dependents()).unwrap_or_default()
+    }
+
+    /// Returns the sign of what goes wrong in the simulation, which is only a risk if it rests on a guess.
+    fn fault(extras: Option<Self>) -> Sign {
+        if extras.is_none_or(|it| it.is_certain) { Sign::Fails } else { Sign::Risk }
+    }
+
+    /// Whether there is no inventory. What a failure does to assumed nodes is shown only on request.
+    fn has_assumed_nodes(extras: Option<Self>) -> bool {
+        extras.is_some_and(|it| it.assumed_nodes.is_some())
+    }
+
+    /// Returns what an error that the simulation does not see breaks in a service.
+    fn broken(extras: Option<Self>, service: &str) -> Option<Broken> {
+        extras?.broken.get(service).copied()
     }
 
     /// Returns the end of the verdict, such as `; images not checked`.

@@ -5,42 +5,51 @@ use std::io;
 
 use termcolor::WriteColor;
 
-use crate::output::plan::{Cell, Page, Table};
+use crate::output::plan::Page;
 use crate::output::ports::PortsView;
 use crate::output::ports::words::{self, Group};
 use crate::output::signs::Sign;
-use crate::output::text::few;
 use crate::ports::Matrix;
 
+/// Writes the report. It `is_complete` if no gap can hide a port.
 pub(super) fn write(
     matrix: &Matrix,
     view: &PortsView,
     assumed: Option<&str>,
+    problem: Option<&str>,
+    is_complete: bool,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
     let page = &mut Page { out, width: view.width };
     let what = matrix.stack.unwrap_or("the swarm");
     let has_firewall = matrix.cluster.nodes.iter().any(|it| it.firewall.is_some());
-    let (sign, text) = match (matrix.is_open(), has_firewall) {
-        (false, _) => (Sign::Fails, "a firewall blocks a required port".to_owned()),
-        (true, true) => {
+    let groups = words::groups(matrix);
+    let table = words::table(matrix, &groups);
+    let (sign, text) = match problem {
+        _ if !matrix.is_open() => (Sign::Fails, "a firewall blocks a required port".to_owned()),
+        Some(problem) => (Sign::Fails, problem.to_owned()),
+        None if table.rows.is_empty() && is_complete => {
+            (Sign::Works, "no port is published".to_owned())
+        }
+        None if table.rows.is_empty() => (Sign::Risk, "no published port is known".to_owned()),
+        None if has_firewall => {
             (Sign::Works, format!("no firewall in {} blocks a required port", view.inventory))
         }
-        (true, false) => {
-            let doubt = assumed.map_or_else(
-                || format!("{} does not say whether they are", view.inventory),
-                |it| format!("assumed {it}"),
-            );
+        None if assumed.is_some() => (Sign::Risk, "these ports must be open".to_owned()),
+        None => {
+            let doubt = format!("{} does not say whether they are", view.inventory);
             (Sign::Risk, format!("these ports must be open; {doubt}"))
         }
     };
-    page.verdict(sign, &format!("{what}: {text}"))?;
-    let groups = words::groups(matrix);
+    let assumed = assumed.map(|it| format!("; assumed {it}")).unwrap_or_default();
+    page.verdict(sign, &format!("{what}: {text}{assumed}"))?;
     blocked(matrix, &groups, page)?;
+    if !table.rows.is_empty() {
+        page.blank()?;
+        page.table(&table)?;
+    }
     page.blank()?;
-    page.table(&table(matrix, &groups))?;
-    page.blank()?;
-    for warning in words::warnings(matrix).into_iter().chain(words::second_node(matrix, assumed)) {
+    for warning in words::warnings(matrix) {
         page.marked(0, Sign::Risk, &warning)?;
     }
     if view.notes {
@@ -74,21 +83,4 @@ fn blocked(matrix: &Matrix, groups: &[Group], page: &mut Page) -> io::Result<()>
         page.entry(2, &format!("Fix: {}", blocked.fix))?;
     }
     Ok(())
-}
-
-fn table(matrix: &Matrix, groups: &[Group]) -> Table {
-    let mut table = Table::new(&["FROM", "TO", "PORT", "USED FOR"], &[]);
-    for group in groups {
-        let from = if group.purpose.is_inner() { "nodes" } else { "anyone" };
-        let to = words::place(matrix, group);
-        let cells = [from.to_owned(), to, group.ports.clone(), words::purpose(group.purpose)];
-        table.rows.push(cells.into_iter().map(Cell::from).collect());
-    }
-    if !matrix.unforeseen.is_empty() {
-        let names: Vec<&str> = matrix.unforeseen.iter().copied().collect();
-        let used = format!("{}, in host mode", few(&names));
-        let cells = ["anyone", "its node", "random", &used];
-        table.rows.push(cells.into_iter().map(Cell::from).collect());
-    }
-    table
 }

@@ -65,27 +65,29 @@ impl PortsFormat {
         view: &PortsView,
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
-        self.write_with(matrix, view, &NotChecked::default(), None, out)
+        self.write_with(matrix, view, &NotChecked::default(), None, None, out)
     }
 
     /// Like [`Self::write_view`], but includes the gaps that can hide a port. `assumed` is the number
-    /// of the nodes in words, if there is no inventory.
+    /// of the nodes in words, if there is no inventory. `problem` is a clause about the stacks that fails the
+    /// command, although no firewall is in the way.
     pub(crate) fn write_with(
         self,
         matrix: &Matrix,
         view: &PortsView,
         gaps: &NotChecked,
         assumed: Option<&str>,
+        problem: Option<&str>,
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
         match self {
             Self::Human => {
-                human::write(matrix, view, assumed, out)?;
+                human::write(matrix, view, assumed, problem, gaps.iter().next().is_none(), out)?;
                 not_checked::human(gaps, view.width, out)
             }
             Self::Json => json::write(matrix, gaps, assumed.is_some(), out),
             Self::Markdown => {
-                markdown::write(matrix, assumed, out)?;
+                markdown::write(matrix, assumed, problem, out)?;
                 write!(out, "{}", not_checked::markdown(gaps))
             }
         }

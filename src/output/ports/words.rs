@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::cluster::firewall::{Ports, Transport};
+use crate::output::plan::{Cell, Table};
 use crate::output::text::{few, in_column, listed};
 use crate::ports::{Matrix, Purpose, Row};
 
@@ -43,6 +44,32 @@ pub(super) fn groups<'m>(matrix: &'m Matrix) -> Vec<Group<'m>> {
         group.ports = together(&group.rows.iter().map(|it| &it.ports).collect::<Vec<_>>());
     }
     groups
+}
+
+/// Whether the swarm has one node, which needs no port for the swarm itself.
+fn has_one_node(matrix: &Matrix) -> bool {
+    matrix.cluster.nodes.len() == 1
+}
+
+/// Returns a row for each port that must be open. With one node, these are the published ones, and their source
+/// and destination go without saying.
+pub(super) fn table(matrix: &Matrix, groups: &[Group]) -> Table {
+    let groups = groups.iter().filter(|it| !(has_one_node(matrix) && it.purpose.is_inner()));
+    let is_brief = has_one_node(matrix) && groups.clone().all(|it| !it.to.is_empty());
+    let first = if is_brief { 2 } else { 0 };
+    let mut table = Table::new(&["FROM", "TO", "PORT", "USED FOR"][first..], &[]);
+    let mut add = |cells: [&str; 4]| {
+        table.rows.push(cells[first..].iter().copied().map(Cell::from).collect());
+    };
+    for group in groups {
+        let from = if group.purpose.is_inner() { "nodes" } else { "anyone" };
+        add([from, &place(matrix, group), &group.ports, &purpose(group.purpose)]);
+    }
+    if !matrix.unforeseen.is_empty() {
+        let names: Vec<&str> = matrix.unforeseen.iter().copied().collect();
+        add(["anyone", "its node", "random", &format!("{}, in host mode", few(&names))]);
+    }
+    table
 }
 
 /// Formats one port with several protocols, such as `7946/tcp+udp`.
@@ -95,7 +122,7 @@ pub(super) fn word(purpose: &Purpose) -> &'static str {
 }
 
 /// Returns the cell of the `TO` column: `managers`, `nodes`, or a list of names.
-pub(super) fn place(matrix: &Matrix, group: &Group) -> String {
+fn place(matrix: &Matrix, group: &Group) -> String {
     match group.to.len() {
         0 => "no node".to_owned(),
         _ if *group.purpose == Purpose::Control => "managers".to_owned(),
@@ -175,7 +202,12 @@ pub(super) fn blocked(matrix: &Matrix, group: &Group) -> Option<Blocked> {
 pub(super) fn warnings(matrix: &Matrix) -> Vec<String> {
     let first = |is: fn(&Purpose) -> bool| matrix.rows.iter().find(|it| is(&it.purpose));
     let mut warnings = Vec::new();
-    if let Some(data_path) = first(|it| matches!(it, Purpose::DataPath)) {
+    if has_one_node(matrix) {
+        let groups = groups(matrix);
+        let inner = groups.iter().filter(|it| it.purpose.is_inner());
+        let ports = listed(&inner.map(|it| &it.ports).collect::<Vec<_>>());
+        warnings.push(format!("With one node, keep {ports} closed. A second node needs them."));
+    } else if let Some(data_path) = first(|it| matches!(it, Purpose::DataPath)) {
         let ports = &data_path.ports;
         warnings.push(format!("Allow {ports} only between nodes: it has no authentication."));
     }
@@ -208,10 +240,12 @@ pub(super) fn notes(matrix: &Matrix) -> Vec<String> {
              another node.",
         );
     }
-    notes.push(
-        "If a node has a `--data-path-addr`, overlay network traffic and ESP come from that address. \
-         The inventory does not contain it.",
-    );
+    if !has_one_node(matrix) {
+        notes.push(
+            "If a node has a `--data-path-addr`, overlay network traffic and ESP come from that address. \
+             The inventory does not contain it.",
+        );
+    }
     notes.push(
         "Nodes also need outgoing connections: 443/tcp to registries, 53/tcp+udp to DNS servers, \
          123/udp to time servers, and ICMP \"fragmentation needed\" between nodes.",
@@ -251,10 +285,4 @@ pub(super) fn plain(purpose: &Purpose) -> String {
     };
     let fits = |c: char| c.is_ascii_alphanumeric() || "-_ .".contains(c);
     text.chars().take(60).map(|c| if fits(c) { c } else { '-' }).collect()
-}
-
-/// Says which ports a single assumed node does not need yet.
-pub(super) fn second_node(matrix: &Matrix, assumed: Option<&str>) -> Option<String> {
-    let text = "The ports between nodes are needed only once there is a second node.";
-    (assumed.is_some() && matrix.cluster.nodes.len() == 1).then(|| text.to_owned())
 }

@@ -3,5 +3,7 @@
 mod about;
 pub(crate) mod compare;
 mod concerns;
+mod conflict;
 mod connections;
+pub(crate) mod pages;
 pub(crate) mod planned;

@@ -1,6 +1,6 @@
 //! The chosen stacks of one swarm, for `plan` and `ports`.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use crate::analysis::not_checked::NotChecked;
@@ -10,6 +10,8 @@ use crate::analysis::{self, Context, Prepared, Scope};
 use crate::cluster::Cluster;
 use crate::deploy::compare::Refused;
 use crate::deploy::{Error, Inputs, StackDeploy, Workspace};
+use crate::output::concern::Broken;
+use crate::output::views::conflict::Conflict;
 use crate::output::views::{concerns, connections};
 use crate::output::{Connections, ShownConcern};
 use crate::project::Evidence;
@@ -39,7 +41,7 @@ pub(crate) struct Accepted {
     pub index: usize,
     /// The sign of the deploy by itself, without its plan.
     pub sign: DeploySign,
-    pub concerns: Vec<ShownConcern>,
+    concerns: Vec<ShownConcern>,
     not_checked: NotChecked,
 }
 
@@ -134,6 +136,38 @@ impl Planned {
         let names: indexmap::IndexSet<&str> =
             self.accepted.iter().map(|it| it.member.name.as_str()).collect();
         names.into_iter().collect()
+    }
+
+    /// Returns the findings that affect the verdict. A conflict between stacks, or a finding in a file that they
+    /// share, is left to the first stack that has it.
+    pub(crate) fn concerns(&self) -> Vec<ShownConcern> {
+        let names: BTreeSet<&str> = self.names().into_iter().collect();
+        let (mut conflicts, mut places) = (BTreeMap::new(), BTreeMap::new());
+        let mut found = Vec::new();
+        for Accepted { member, index, concerns, .. } in &self.accepted {
+            for it in concerns {
+                let place = (&it.path, it.line, it.column, &it.message, it.breaks);
+                let is_first = *places.entry(place).or_insert(index) == index
+                    && Conflict::of(it, &member.name, &names)
+                        .is_none_or(|it| *conflicts.entry(it).or_insert(index) == index);
+                found.extend(is_first.then(|| it.clone()));
+            }
+        }
+        found
+    }
+
+    /// Returns what the errors break, by the name of the service in the swarm.
+    pub(crate) fn broken(&self) -> BTreeMap<String, Broken> {
+        let mut found = BTreeMap::new();
+        for Accepted { member, concerns, .. } in &self.accepted {
+            for (key, broken) in
+                concerns.iter().filter_map(|it| it.service.as_ref().zip(it.broken()))
+            {
+                let worst = found.entry(format!("{}_{key}", member.name)).or_insert(broken);
+                *worst = broken.max(*worst);
+            }
+        }
+        found
     }
 
     /// Returns the checks that could not be made for any of the stacks.

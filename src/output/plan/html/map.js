@@ -3,7 +3,7 @@
  * one of its `failures`. Returns the `elements`, and `show`, which draws them for a failure or `null` once they are in the document.
  */
 function buildMap(plan, { boxes, arrows }, page) {
-  const { make, few, short, failures, choose } = page;
+  const { make, few, short, failures, choose, FAULT } = page;
   /** The widths of a box and of the gap between two columns, in pixels. */
   const [NARROWEST, WIDEST, GAP] = [128, 210, 44];
   /** A map with more boxes than this scrolls, and has a search field. Only the networks with the most services get buttons. */
@@ -16,6 +16,9 @@ function buildMap(plan, { boxes, arrows }, page) {
   const networks = [...uses.keys()].sort((one, other) => uses.get(other).length - uses.get(one).length);
   const networkStyle = (name) => `--h:${(200 + networks.indexOf(name) * 137) % 360}`;
   const out = grouped(arrows, (it) => it.from);
+  const into = grouped(arrows.filter((it) => !it.is_broken), (it) => it.to);
+  const proxies = new Map((plan.routes || []).map((it) => [it.service, it.proxy]));
+  const proxied = grouped([...boxes.keys()].filter((box) => boxes[box].kind === "route"), (box) => proxies.get(boxes[box].name));
   /** Lets a long name break after its separators. */
   const breakable = (text) => text.split(/(?<=[._/])/).map((it, at) => [at ? make("wbr") : null, it]);
   let [chosen, network, failure] = [null, null, null];
@@ -110,41 +113,64 @@ function buildMap(plan, { boxes, arrows }, page) {
     arrange();
   }
 
+  /** Returns the boxes that notice if a service is down: its ports, its callers, and the routes that lead to it, the nearest first. */
+  function affected(service) {
+    const starts = (box, kinds) => (into.get(box) || []).filter((it) => kinds.includes(boxes[it.from].kind));
+    const reached = new Set([service]);
+    const routes = new Set(proxied.get(boxes[service].name));
+    for (const box of reached) {
+      for (const it of starts(box, ["route"])) routes.add(it.from);
+      for (const it of starts(box, ["service", "other"])) if (it.is_needed) reached.add(it.from);
+    }
+    const direct = (...kinds) => starts(service, kinds).map((it) => it.from);
+    return { ports: direct("port"), callers: direct("service", "other"), routes: [...routes] };
+  }
+  function consequence(service) {
+    const { callers, routes } = affected(service);
+    const names = callers.map((box) => boxes[box].name).sort();
+    const addresses = [...new Set(routes.flatMap((box) => boxes[box].lines))];
+    const listed = (them) => (them.length > 1 && them.length <= 3 ? `${them.slice(0, -1).join(", ")} and ${them.at(-1)}` : few(them, 3));
+    const parts = [names.length && `${listed(names)}, which ${names.length === 1 ? "calls" : "call"} it`,
+      addresses.length && `the ${addresses.length === 1 ? "route" : "routes"} ${listed(addresses)}`].filter(Boolean);
+    return parts.length ? `If it is down: affects ${parts.join(", and ")}.` : "No caller and no route was found.";
+  }
+
   /** Returns what the chosen failure, or else the deploy, does to a service. */
   function markOf(it) {
     const hit = failure && it.kind !== "missing" && failure.services.find((other) => other.service === it.name);
     if (!hit) return failure && it.mark && it.mark.kind !== "down" ? null : it.mark;
     const hasData = !failure.moves.some((move) => move.service === it.name && move.outcome === "moved" && move.left_behind.length);
-    if (hit.after === 0) return { kind: "down", text: "✗ stays down" };
-    if (hit.at_once === 0) return { kind: "down", text: `✗ down for ${page.time(hit.back_after_ms)}${hasData ? "" : ", then without data"}` };
+    if (hit.after === 0) return { kind: "down", text: `${FAULT} stays down${failure.quorum ? "" : ": no quorum"}` };
+    if (hit.at_once === 0) return { kind: "down", text: `${FAULT} down for ${page.time(hit.back_after_ms)}${hasData ? "" : ", then without data"}` };
     return { kind: "fewer", text: `! ${hit.at_once} of ${hit.before} run${hit.after > hit.at_once ? `, then ${hit.after}` : ""}${hasData ? "" : " without data"}` };
   }
   function paint() {
     const marks = boxes.map((it, box) => (isEntrance(box) ? null : markOf(it)));
-    const down = boxes.filter((_, box) => marks[box] && marks[box].kind.includes("down"));
+    const down = new Set([...boxes.keys()].filter((box) => marks[box] && marks[box].kind.includes("down")));
+    const needed = boxes.map(() => []);
+    for (const service of down) for (const box of Object.values(affected(service)).flat()) needed[box].push(label(boxes[service]));
     const near = new Set(arrows.filter((it) => it.from === chosen || it.to === chosen).flatMap((it) => [it.from, it.to]));
     boxes.forEach((it, box) => {
-      const causes = down.filter((other) => (it.kind === "route" ? it.lines.some((line) => other.routes.includes(line))
-        : it.kind === "port" ? other.name === it.name : other.callers.includes(it.name)));
-      const needs = causes.length ? `! needs ${few(causes.map(label), 2)}` : "";
+      const needs = needed[box].length ? `! needs ${few(needed[box], 2)}` : "";
       const mark = marks[box];
       const isFaint = chosen !== null ? chosen !== box && !near.has(box) : network !== null && !it.networks.includes(network);
       elements[box].className = ["box", it.kind, mark ? mark.kind : needs && "affected", isFaint && "faint"].filter(Boolean).join(" ");
       elements[box].setAttribute("aria-pressed", String(chosen === box));
-      elements[box].lastChild.replaceChildren(...[mark && make("span", null, mark.text), needs && !down.includes(it) && make("span", { class: "doubtful" }, needs)].filter(Boolean));
+      elements[box].lastChild.replaceChildren(...[mark && make("span", null, mark.text), needs && !down.has(box) && make("span", { class: "doubtful" }, needs)].filter(Boolean));
     });
     for (const [arrow, line] of lines) {
       const isChosen = arrow.from === chosen || arrow.to === chosen;
-      const kinds = [arrow.is_broken && "broken", down.includes(boxes[arrow.to]) && "cut", isChosen ? "chosen" : (chosen !== null || network !== null) && "faint"];
+      const kinds = [arrow.is_broken && "broken", down.has(arrow.to) && "cut", isChosen ? "chosen" : (chosen !== null || network !== null) && "faint"];
       line.setAttribute("class", kinds.filter(Boolean).join(" "));
       // Arrows share parts of their way, so those in a color have to lie on top.
       if (line.matches(chosen === null ? ".cut, .broken" : ".chosen")) line.parentNode.append(line);
     }
     networkButtons.forEach((it, at) => it.setAttribute("aria-pressed", String(networks[at] === network)));
-    details.replaceChildren(...(chosen === null ? [] : describe(boxes[chosen])));
+    details.replaceChildren(...(chosen === null ? [] : describe(chosen)));
   }
   /** Lists the calls from and to a box, each with the place where it is written. */
-  function describe(it) {
+  function describe(box) {
+    const it = boxes[box];
     const calls = plan.calls || [];
     const NOTES = { outside: "outside the swarm", missing: "no such service", unknown: "not known here" };
     const entry = (lead) => (call) => make("li", null, lead(call), make("code", null, call.port === null ? call.host : `${call.host}:${call.port}`), " ",
@@ -152,11 +178,11 @@ function buildMap(plan, { boxes, arrows }, page) {
     const isService = ["service", "other"].includes(it.kind);
     const from = calls.filter((call) => isService && call.caller === it.name && call.resolution !== "itself");
     const to = calls.filter((call) => (isService ? call.caller !== it.name && call.services.includes(it.name) : it.kind === "missing" && call.host === it.name && call.resolution === "missing"));
-    const proxy = it.kind === "route" && plan.routes.find((route) => route.service === it.name).proxy;
+    const proxy = it.kind === "route" && proxies.get(it.name);
     return [make("header", null, make("b", null, it.kind === "missing" ? it.name : short(it.name)), make("button", { class: "small", type: "button", onclick: () => { chosen = null; paint(); } }, "close")),
       make("ul", null, it.lines.map((line) => make("li", null, `${it.kind} `, make("code", null, line), proxy ? make("span", { class: "soft" }, ` through ${short(proxy)}`) : null)),
         from.map(entry(() => "calls ")), to.map(entry((call) => `${short(call.caller)} calls it as `))),
-      make("p", null, it.affects ? `If it is down: ${it.affects.replace(/^A/, "a")}` : it.kind === "service" ? "No caller and no route was found." : "")];
+      make("p", null, it.kind === "service" ? consequence(box) : "")];
   }
   let room = 0;
   new ResizeObserver(() => {
@@ -164,7 +190,7 @@ function buildMap(plan, { boxes, arrows }, page) {
     if (room !== canvas.clientWidth) requestAnimationFrame(arrange);
     room = canvas.clientWidth;
   }).observe(canvas);
-  matchMedia("print").addEventListener("change", arrange);
+  matchMedia("print").addEventListener("change", arrange, { signal: page.signal });
   return {
     elements: [make("div", { class: "bar" }, make("span", { class: "soft" }, "Arrows point from the caller. Choose a box for its calls."),
       isLarge ? make("input", { type: "search", placeholder: "find a service", "aria-label": "find a service, route or network", oninput: (event) => find(event.target.value.trim()) }) : null,

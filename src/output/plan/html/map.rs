@@ -1,13 +1,11 @@
-//! The content of the map in the HTML plan. `map.js` lays it out for the width of the window.
+//! The content of the map in the HTML plan. `map.js` lays it out for the width of the window, and follows the
+//! arrows to what a service affects. A list of that in each box would grow with the square of the swarm.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Serialize;
 
-use crate::output::Connections;
-use crate::output::connections::Dependents;
-use crate::output::plan::words;
-use crate::output::signs::Sign;
+use crate::output::plan::{PlanExtras, words};
 use crate::plan::Plan;
 use crate::swarm::spec::ServiceSpec;
 
@@ -47,10 +45,6 @@ struct Item {
     tasks: String,
     networks: Vec<String>,
     mark: Option<Mark>,
-    /// Who is affected while the service is down: as a sentence, and as the callers and the routes.
-    affects: Option<String>,
-    callers: Vec<String>,
-    routes: Vec<String>,
 }
 
 /// What the deploy does to a service.
@@ -68,20 +62,30 @@ struct Arrow {
     to: usize,
     /// Whether none of its calls can work.
     is_broken: bool,
+    /// Whether its start fails while its end is down. That is not so for calls that only collect metrics.
+    is_needed: bool,
+}
+
+/// What an arrow means to its start, from least to most. An arrow has the most of any of its calls.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Link {
+    Broken,
+    Scrape,
+    Needed,
 }
 
 impl Map {
     /// Returns `None` if there is no arrow to draw, or if the swarm is too large for a map.
-    pub(super) fn of(plan: &Plan, connections: &Connections) -> Option<Self> {
+    pub(super) fn of(plan: &Plan, extras: PlanExtras) -> Option<Self> {
+        let connections = extras.connections;
         let own = (0..plan.services.len()).filter(|at| plan.services[*at].key.is_some());
         if own.clone().count() > MAX_SERVICES {
             return None;
         }
-        let dependents = connections.dependents();
         let mut builder = Builder::default();
         for at in own {
             let index = builder.index(Kind::Service, plan.services[at].name);
-            builder.boxes[index] = service(plan, at, &dependents);
+            builder.boxes[index] = service(plan, extras, at);
             for port in ports(plan.services[at].spec) {
                 builder.entrance(Kind::Port, plan.services[at].name, port);
             }
@@ -93,16 +97,27 @@ impl Map {
             if call.is_missing() {
                 let (from, to) =
                     (builder.service(&call.caller), builder.index(Kind::Missing, &call.host));
-                builder.connect(from, to, true);
+                builder.connect(from, to, Link::Broken);
             }
+            let link = match call.shares_network {
+                Some(false) => Link::Broken,
+                _ if call.is_scrape => Link::Scrape,
+                _ => Link::Needed,
+            };
             for name in call.services.iter().filter(|it| **it != call.caller) {
                 let (from, to) = (builder.service(&call.caller), builder.service(name));
-                builder.connect(from, to, call.shares_network == Some(false));
+                builder.connect(from, to, link);
             }
         }
         let arrows = builder.arrows.into_iter();
-        let arrows: Vec<_> =
-            arrows.map(|((from, to), is_broken)| Arrow { from, to, is_broken }).collect();
+        let arrows: Vec<_> = arrows
+            .map(|((from, to), link)| Arrow {
+                from,
+                to,
+                is_broken: link == Link::Broken,
+                is_needed: link == Link::Needed,
+            })
+            .collect();
         (!arrows.is_empty()).then_some(Self { boxes: builder.boxes, arrows })
     }
 }
@@ -111,7 +126,7 @@ impl Map {
 struct Builder<'a> {
     boxes: Vec<Item>,
     indexes: BTreeMap<(Kind, &'a str), usize>,
-    arrows: BTreeMap<(usize, usize), bool>,
+    arrows: BTreeMap<(usize, usize), Link>,
 }
 
 impl<'a> Builder<'a> {
@@ -134,47 +149,49 @@ impl<'a> Builder<'a> {
         if !self.boxes[from].lines.contains(&line) {
             self.boxes[from].lines.push(line);
         }
-        self.connect(from, to, false);
+        self.connect(from, to, Link::Needed);
     }
 
-    fn connect(&mut self, from: usize, to: usize, is_broken: bool) {
-        *self.arrows.entry((from, to)).or_insert(true) &= is_broken;
+    fn connect(&mut self, from: usize, to: usize, link: Link) {
+        let most = self.arrows.entry((from, to)).or_insert(link);
+        *most = link.max(*most);
     }
 }
 
-fn service(plan: &Plan, at: usize, dependents: &Dependents) -> Item {
+fn service(plan: &Plan, extras: PlanExtras, at: usize) -> Item {
     let service = &plan.services[at];
     let networks = service.spec.task_template.networks.iter().map(|it| it.target.clone());
-    let affected = dependents.of(service.name);
     Item {
         kind: Kind::Service,
         name: service.name.to_owned(),
         lines: Vec::new(),
-        tasks: words::task_count(plan, at).text,
+        tasks: words::task_count(plan, Some(extras), at).text,
         networks: networks.collect::<BTreeSet<_>>().into_iter().collect(),
-        mark: mark(plan, at),
-        affects: affected.sentence(),
-        callers: affected.callers.into_iter().map(str::to_owned).collect(),
-        routes: affected.routes,
+        mark: mark(plan, Some(extras), at),
     }
 }
 
-fn mark(plan: &Plan, at: usize) -> Option<Mark> {
+fn mark(plan: &Plan, extras: Option<PlanExtras>, at: usize) -> Option<Mark> {
     let service = &plan.services[at];
     let mark = |kind, text: &str| Some(Mark { kind, text: text.to_owned() });
+    let failed =
+        |kind, text: &str| mark(kind, &format!("{} {text}", PlanExtras::fault(extras).sign()));
     if service.is_refused() {
-        return mark("fails", "✗ refused");
+        return failed("fails", "refused");
     }
-    if words::task_count(plan, at).sign == Some(Sign::Fails) {
+    if words::task_count(plan, extras, at).sign.is_some() {
         let runs = service.running() > 0 && !service.is_rejected();
         return if runs {
-            mark("fails", "✗ tasks are pending")
+            failed("fails", "tasks are pending")
         } else {
-            mark("down", "✗ cannot run")
+            failed("down", "cannot run")
         };
     }
+    if PlanExtras::broken(extras, service.name).is_some() {
+        return mark("fails certain", words::SEE_ERROR);
+    }
     match (plan.update_of(at).filter(|it| it.is_deploy), &service.change) {
-        (Some(update), _) if update.never_ends() => mark("fails", "✗ update cannot finish"),
+        (Some(update), _) if update.never_ends() => failed("fails", "update cannot finish"),
         (Some(update), _) => {
             let kind = if update.course.min_running == 0 { "restarts down" } else { "restarts" };
             mark(kind, &format!("↻ {}", words::availability(plan, update)))

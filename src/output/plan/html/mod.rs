@@ -3,17 +3,19 @@
 
 mod map;
 
-use std::io;
+use std::io::{self, Write};
 
 use serde_json::{Value, json};
 use termcolor::{NoColor, WriteColor};
 
+use crate::output::concern::{ShownConcern, verdict_word};
 use crate::output::not_checked;
 use crate::output::plan::html::map::Map;
 use crate::output::plan::words::{self, Advice, ProblemText};
 use crate::output::plan::{Cell, PlanExtras, PlanView, human, json};
 use crate::output::signs::Sign;
 use crate::plan::Plan;
+use crate::plural::count;
 
 const PAGE: &str = include_str!("page.html");
 pub(in crate::output) const STYLE: &str = include_str!("page.css");
@@ -25,32 +27,79 @@ const SCRIPT: &str = concat!(
     include_str!("page.js")
 );
 
+/// What the page has about one swarm.
+pub(in crate::output) struct SwarmPage {
+    title: String,
+    sign: Sign,
+    /// The document of `--format json`, without its layout.
+    data: String,
+    answer: Value,
+    /// The section `Not checked`, as HTML.
+    gaps: String,
+    /// The plan for a browser without scripts.
+    text: String,
+}
+
+impl SwarmPage {
+    pub(in crate::output) fn new(plan: &Plan, extras: Option<PlanExtras>) -> io::Result<Self> {
+        let (mut data, mut text) = (NoColor::new(Vec::new()), NoColor::new(Vec::new()));
+        json::write(plan, extras, &mut data)?;
+        human::write(plan, extras, &PlanView::whole(), &mut text)?;
+        Ok(Self {
+            title: plan.stack.to_owned(),
+            sign: words::verdict_with(plan, extras).sign,
+            data: String::from_utf8_lossy(data.get_ref()).lines().map(str::trim_start).collect(),
+            answer: answer(plan, extras),
+            gaps: extras.map(|it| not_checked::html(it.not_checked)).unwrap_or_default(),
+            text: String::from_utf8_lossy(text.get_ref()).into_owned(),
+        })
+    }
+}
+
 pub(super) fn write(
     plan: &Plan,
     extras: Option<PlanExtras>,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
-    let gaps = extras.map(|it| not_checked::html(it.not_checked)).unwrap_or_default();
-    let (mut data, mut text) = (NoColor::new(Vec::new()), NoColor::new(Vec::new()));
-    json::write(plan, extras, &mut data)?;
-    human::write(plan, extras, &PlanView::whole(), &mut text)?;
-    let data = String::from_utf8_lossy(data.get_ref());
-    let text = String::from_utf8_lossy(text.get_ref());
-    // Escape `<`, so that a name cannot close the enclosing script element.
-    let data = data.replace('<', "\\u003c");
-    let answer = answer(plan, extras).to_string().replace('<', "\\u003c");
+    write_pages(&[(String::new(), Some(SwarmPage::new(plan, extras)?))], out)
+}
+
+/// Writes one page for swarms and their names. Those without a plan are only named, as refused by Docker. If
+/// none has a plan, there is no page.
+pub(in crate::output) fn write_pages(
+    swarms: &[(String, Option<SwarmPage>)],
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    let pages: Vec<_> = swarms.iter().filter_map(|(name, it)| Some((name, it.as_ref()?))).collect();
+    let Some((_, first)) = pages.first() else { return Ok(()) };
+    let is_one = swarms.len() == 1;
+    let title = if is_one { first.title.clone() } else { count(swarms.len(), "swarm") };
+    let data: Vec<&str> = pages.iter().map(|it| it.1.data.as_str()).collect();
+    let data = if is_one { data.concat() } else { format!("[{}]", data.join(",")) };
+    let answers = swarms.iter().map(|(name, page)| {
+        let verdict = verdict_word(page.as_ref().map_or(Sign::Fails, |it| it.sign));
+        json!({ "name": name, "verdict": verdict, "answer": page.as_ref().map(|it| &it.answer) })
+    });
+    let answers = answers.collect::<Value>().to_string();
+    let (mut gaps, mut text) = (Vec::new(), Vec::new());
+    for (name, page) in pages {
+        gaps.push(format!("<div class=\"gaps\">{}</div>", page.gaps));
+        text.extend((!is_one).then(|| format!("The swarm of {name}:\n")));
+        text.push(page.text.clone());
+    }
     let mut rest = PAGE;
     while let Some((before, after)) = rest.split_once("{{") {
         let (name, after) = after.split_once("}}").unwrap_or((after, ""));
         write!(out, "{before}")?;
         match name {
-            "title" => write!(out, "{}", escaped(plan.stack))?,
+            "title" => write!(out, "{}", escaped(&title))?,
             "style" => write!(out, "{STYLE}{MAP_STYLE}")?,
             "script" => write!(out, "{SCRIPT}")?,
-            "data" => write!(out, "{data}")?,
-            "answer" => write!(out, "{answer}")?,
-            "not-checked" => write!(out, "{gaps}")?,
-            "text" => write!(out, "{}", escaped(&text))?,
+            // Escape `<`, so that a name cannot close the enclosing script element.
+            "data" => write!(out, "{}", data.replace('<', "\\u003c"))?,
+            "answer" => write!(out, "{}", answers.replace('<', "\\u003c"))?,
+            "not-checked" => write!(out, "{}", gaps.concat())?,
+            "text" => write!(out, "{}", escaped(&text.join("\n")))?,
             _ => {}
         }
         rest = after;
@@ -66,15 +115,21 @@ fn answer(plan: &Plan, extras: Option<PlanExtras>) -> Value {
         json!({ "lead": it.lead, "rows": it.rows, "end": it.end, "fixes": fixes })
     };
     let described = words::problems(plan).into_iter();
-    let services = human::services(plan);
-    let cell = |it: &Cell| json!({ "text": it.text, "bad": it.sign == Some(Sign::Fails) });
+    let findings: Vec<&ShownConcern> = PlanExtras::shown(extras, plan);
+    let services = human::services(plan, extras);
+    let cell = |it: &Cell| json!({ "text": it.text, "verdict": it.sign.map(verdict_word) });
     let row = |it: &Vec<Cell>| it.iter().map(cell).collect::<Value>();
+    let has_risks = plan.succeeds() && !PlanExtras::has_assumed_nodes(extras);
     json!({
+        "fault": verdict_word(PlanExtras::fault(extras)),
         "problems": described.map(problem).collect::<Value>(),
-        "map": extras.and_then(|it| Map::of(plan, it.connections)),
+        "findings": findings,
+        "map": extras.and_then(|it| Map::of(plan, it)),
         "heads": services.heads,
         "rows": services.rows.iter().map(row).collect::<Value>(),
-        "risks": if plan.succeeds() { words::unrecovered(plan) } else { Vec::new() },
+        "risks": if has_risks { words::unrecovered(plan) } else { Vec::new() },
+        "after_deploy": words::after_deploy(plan),
+        "about_nodes": words::about_nodes(plan, extras),
     })
 }
 

@@ -1,22 +1,28 @@
-(() => {
-  const plan = JSON.parse(document.getElementById("data").textContent);
-  const answer = JSON.parse(document.getElementById("answer").textContent);
-  const main = document.getElementById("plan");
-  const SIGNS = { good: "✓", doubtful: "!", bad: "✗" };
+const SIGNS = { good: "✓", doubtful: "!", bad: "✗" };
+
+/** Creates an element with attributes and children. Strings are never parsed as HTML. */
+function make(name, attributes, ...children) {
+  const drawn = ["svg", "g", "path", "line"].includes(name);
+  const it = drawn ? document.createElementNS(document.querySelector("svg").namespaceURI, name) : document.createElement(name);
+  for (const [key, value] of Object.entries(attributes || {})) {
+    if (key.startsWith("on")) it.addEventListener(key.slice(2), value);
+    else if (value !== null && value !== undefined && value !== false) it.setAttribute(key, value);
+  }
+  it.append(...children.flat(Infinity).filter((child) => child !== null && child !== undefined));
+  return it;
+}
+
+/**
+ * Fills `main` with the plan of one swarm. `prefix` has the parameters that select the swarm in the URL fragment, and `signal` ends
+ * the listeners outside `main`.
+ */
+function showPlan(main, plan, answer, prefix, signal) {
+  /** The sign of what goes wrong in the simulation. It is only a risk if it rests on a guess. */
+  const FAULT = SIGNS[answer.fault];
+  main.classList.toggle("uncertain", answer.fault !== "bad");
   const FILTERS = ["ready", "resources", "plugins", "constraints", "platform", "host-ports", "max-replicas", "volumes"];
   const HUES = [212, 28, 152, 322, 265, 186, 46, 2, 95, 295];
 
-  /** Creates an element with attributes and children. Strings are never parsed as HTML. */
-  function make(name, attributes, ...children) {
-    const drawn = ["svg", "g", "path", "line"].includes(name);
-    const it = drawn ? document.createElementNS(document.querySelector("svg").namespaceURI, name) : document.createElement(name);
-    for (const [key, value] of Object.entries(attributes || {})) {
-      if (key.startsWith("on")) it.addEventListener(key.slice(2), value);
-      else if (value !== null && value !== undefined && value !== false) it.setAttribute(key, value);
-    }
-    it.append(...children.flat(Infinity).filter((child) => child !== null && child !== undefined));
-    return it;
-  }
   const services = new Map(plan.services.map((it, at) => [it.name, { ...it, hue: HUES[at % HUES.length] }]));
   const service = (name) => services.get(name) || { name, key: null, hue: 0, reservations: { nano_cpus: 0, memory_bytes: 0 } };
   const short = (name) => (plan.stacks ? null : service(name).key) || name;
@@ -26,7 +32,7 @@
   const named = (name) => [dot(name), " ", name];
   /** Returns the parts of a message, with the text between backticks as code. */
   const withCode = (text) => text.split(/`([^`]*)`/).map((part, at) => (at % 2 ? make("code", null, part) : part));
-  const sign = (good) => make("b", { class: good ? "good" : "bad" }, good ? "✓" : "✗");
+  const sign = (good) => make("b", { class: good ? "good" : "bad" }, good ? "✓" : FAULT);
   /** A table. On a narrow screen, the style shows each row as a block, with `data-label` before each cell. */
   function table(heads, rows) {
     const cell = (content, column) => {
@@ -39,7 +45,7 @@
       make("tbody", null, rows.map((row) => make("tr", null, row.map(cell))))));
   }
   function section(id, title, ...children) {
-    main.append(make("section", { id }, make("h2", null, title), ...children));
+    main.append(make("section", { id }, make("h2", null, title), children));
   }
   function memory(bytes) {
     for (const [unit, size] of [["TiB", 2 ** 40], ["GiB", 2 ** 30], ["MiB", 2 ** 20], ["KiB", 2 ** 10]]) {
@@ -55,37 +61,50 @@
     return `${Math.floor(seconds / 3600)}h${Math.floor((seconds % 3600) / 60) ? `${Math.floor((seconds % 3600) / 60)}m` : ""}`;
   }
 
-  // The verdict.
+  // The verdict and the map come first.
   const { summary } = plan;
-  main.append(make("header", { class: `card verdict ${summary.verdict}` },
+  const problems = answer.problems.length + answer.findings.length;
+  const failures = plan.failures.concat(plan.what_if ? [plan.what_if] : []);
+  const map = answer.map && buildMap(plan, answer.map, { make, few, short, time, failures, choose, FAULT, signal });
+  const toProblems = make("button", { class: "link", type: "button", onclick: () => document.getElementById("problems").scrollIntoView() },
+    problems === 1 ? "Go to the problem" : `Go to the ${problems} problems`);
+  main.append(make("header", { class: `card verdict certain ${summary.verdict}` },
     make("span", { class: "sign", "aria-hidden": "true" }, SIGNS[summary.verdict]),
-    make("div", null, make("h1", null, `${plan.stack}: `, make("span", { class: "said" }, withCode(summary.text))))));
+    make("div", null, make("h1", null, `${plan.stack}: `, make("span", { class: "said" }, withCode(summary.text))),
+      answer.after_deploy ? make("p", null, answer.after_deploy) : null, map && problems ? make("p", null, toProblems) : null)));
+  if (map) section("map", "Map", ...map.elements);
 
   // The problems and the table of services, with the same text as in the terminal.
   const fixes = (them) => (them.length ? [make("h3", null, them.length === 1 ? "Fix" : "Fix one of these"), make("ul", { class: "helps" }, them.map((it) => make("li", null,
     withCode(it.text), it.text && it.commands.length ? ":" : "", it.commands.length ? make("pre", { class: "mono" }, it.commands.join(" &&\n")) : null)))] : null);
-  if (answer.problems.length) {
-    section("problems", answer.problems.length === 1 ? "Problem" : "Problems", answer.problems.map((it) => make("div", { class: "card" }, make("p", null, withCode(it.lead)),
-      it.rows.length ? table(["", ""], it.rows.map(([name, text]) => [name, withCode(text)])) : null, it.end ? make("p", null, withCode(it.end)) : null, fixes(it.fixes))));
+  const finding = (it) => make("div", { class: "card certain finding" },
+    make("p", null, make("b", { class: it.severity === "error" ? "bad" : "doubtful" }, it.severity), " ", withCode(it.message)),
+    make("p", { class: "soft" }, `${it.path}:${it.line} ${it.rule}`), it.help ? make("p", null, "help: ", withCode(it.help)) : null);
+  if (problems) {
+    section("problems", problems === 1 ? "Problem" : "Problems", answer.problems.map((it) => make("div", { class: "card" }, make("p", null, withCode(it.lead)),
+      it.rows.length ? table(["", ""], it.rows.map(([name, text]) => [name, withCode(text)])) : null, it.end ? make("p", null, withCode(it.end)) : null, fixes(it.fixes))),
+    answer.findings.map(finding));
   }
   if (answer.rows.length) {
-    section("services", "Services", make("div", { class: "card" }, table(answer.heads.map((it) => it.toLowerCase()), answer.rows.map((row) => row.map((it, at) => (at === 0 ? named(it.text) : make("span", { class: it.bad ? "bad" : null }, it.text))))),
+    section("services", "Services", make("div", { class: "card" }, table(answer.heads.map((it) => it.toLowerCase()), answer.rows.map((row) => row.map((it, at) => (at === 0 ? named(it.text) : make("span", { class: it.verdict && `certain ${it.verdict}` }, it.text))))),
       answer.risks.map((it) => make("p", null, make("b", { class: "doubtful" }, "!"), " ", withCode(it)))));
   }
-  const singles = plan.failures.filter((it) => it.kind === "node");
+  // Nothing follows from the failure of an assumed node, and it is plain what that of the only node does.
+  const hasFailures = !plan.assumed_nodes && plan.nodes.length > 1;
+  const singles = plan.failures.filter((it) => hasFailures && it.kind === "node");
   const critical = singles.filter((it) => !it.survived).length;
   const finishing = plan.update.filter((it) => it.duration_ms !== null).length;
   const { quorum } = plan;
   /** `color` is `bad` for a problem that fails the plan, and `doubtful` for a risk. */
   const tile = (value, label, color) => make("div", { class: "card tile" }, make("b", { class: color }, value), make("span", { class: "soft" }, label));
   main.append(make("div", { class: "tiles" },
-    tile(`${summary.tasks - summary.pending} of ${summary.tasks}`, "tasks can run", summary.pending > 0 && "bad"),
+    tile(`${summary.tasks - summary.pending} of ${summary.tasks}`, "tasks have a node", summary.pending > 0 && "bad"),
     singles.length ? tile(critical ? `${critical} of ${plural(singles.length, "node")}` : "No node",
       critical > 1 ? "are single points of failure" : "is a single point of failure", critical > 0 && "doubtful") : null,
-    quorum.managers.length && quorum.kept ? tile(quorum.spare ? `${quorum.spare} of ${quorum.managers.length} managers` : "No manager",
+    hasFailures && quorum.managers.length && quorum.kept ? tile(quorum.spare ? `${quorum.spare} of ${quorum.managers.length} managers` : "No manager",
       "can fail without losing the quorum", quorum.spare === 0 && "doubtful") : null,
     quorum.managers.length && !quorum.kept ? tile("No quorum", `${quorum.reachable} of ${plural(quorum.managers.length, "manager")} reachable`, "bad") : null,
-    plan.update.length ? tile(`${finishing} of ${plan.update.length}`, "updates can finish", finishing < plan.update.length && "bad") : null));
+    plan.update.length && !answer.findings.some((it) => it.breaks) ? tile(`${finishing} of ${plan.update.length}`, "updates can finish", finishing < plan.update.length && "bad") : null));
 
   // The nodes, and what happens without some of them.
   const MOST = 300;
@@ -93,7 +112,6 @@
   const tools = make("div", { class: "bar" });
   const nowhere = make("div", null);
   const failureCard = make("div", { "aria-live": "polite" });
-  const failures = plan.failures.concat(plan.what_if ? [plan.what_if] : []);
   const keyed = new Map(failures.map((it) => [`${it.kind}\n${it.lost}`, it]));
   const failureOf = (kind, name) => keyed.get(`${kind}\n${name}`);
   const here = new Map(plan.nodes.map((it) => [it.name, new Map()]));
@@ -101,17 +119,12 @@
     const counts = it.message === null && here.get(it.node);
     if (counts) counts.set(it.service, (counts.get(it.service) || 0) + 1);
   }
-  const map = answer.map && buildMap(plan, answer.map, { make, few, short, time, failures, choose });
-  if (map) section("map", "Map", ...map.elements);
   let lost = null;
   let wanted = "";
   function choose(failure) {
     lost = lost === failure ? null : failure || null;
     draw();
-    remember(lost ? `without=${encodeURIComponent(lost.lost)}` : "");
-  }
-  function remember(text) {
-    try { history.replaceState(null, "", text ? `#${text}` : location.pathname + location.search); } catch { /* Embedded pages have no history. */ }
+    remember([...prefix, ...(lost ? [`without=${encodeURIComponent(lost.lost)}`] : [])]);
   }
 
   function meter(label, amount, more, words) {
@@ -167,7 +180,7 @@
     const hits = failure.services.map((it) => [named(it.service), String(it.before), make("span", { class: it.at_once < it.before ? "doubtful" : null }, String(it.at_once)),
       make("span", { class: it.after < it.before ? "bad" : "good" }, String(it.after))]);
     return make("div", { class: `card told ${failure.survived ? "good" : "bad"}`, "data-lost": failure.lost },
-      make("header", null, make("h3", { class: failure.survived ? "good" : "bad" }, `${failure.survived ? "✓" : "✗"} ${failure.kind === "asked" ? "If" : "Without"} ${failure.lost}`),
+      make("header", null, make("h3", { class: failure.survived ? "good" : "bad" }, `${failure.survived ? "✓" : FAULT} ${failure.kind === "asked" ? "If" : "Without"} ${failure.lost}`),
         make("button", { class: "small", type: "button", onclick: () => choose(failure) }, "bring it back (Esc)")),
       make("p", null, withCode(failure.text)),
       hits.length ? table(["service", "running before", "after the failure", "after the recovery"], hits) : null,
@@ -230,8 +243,9 @@
     const at = step && document.activeElement && document.activeElement.matches(".node") ? [...stage.querySelectorAll(".node")] : [];
     const next = at[at.indexOf(document.activeElement) + step];
     if (next) { event.preventDefault(); next.focus(); }
-  });
-  if (plan.nodes.length) section("nodes", "Nodes", tools, stage, nowhere, failureCard);
+  }, { signal });
+  if (plan.nodes.length) section("nodes", plan.assumed_nodes ? "Assumed nodes" : "Nodes",
+    !hasFailures && answer.about_nodes ? make("p", { class: "bar" }, make("span", null, withCode(answer.about_nodes))) : null, tools, stage, nowhere, failureCard);
 
   // Tasks that stay pending: every filter on every node.
   if (plan.pending.length) {
@@ -241,7 +255,7 @@
       const row = (reason) => [few(reason.nodes), ...shown.map((filter) => {
         const refusal = reason.refusals.find((refusal) => refusal.filter === filter);
         if (!refusal) return make("td", { class: "good" }, "✓");
-        return make("td", { class: refusal === reason.refusals[0] ? "first" : null }, make("b", { class: "bad" }, "✗"), " ", withCode(refusal.lacks.join("; ")));
+        return make("td", { class: refusal === reason.refusals[0] ? "first" : null }, make("b", { class: "bad" }, FAULT), " ", withCode(refusal.lacks.join("; ")));
       })];
       return make("div", { class: "card", "data-pending": it.service },
         make("h3", null, named(it.service), " ", make("span", { class: "bad" }, `${plural(it.tasks, "task")} pending`)),
@@ -258,7 +272,7 @@
     if (it.kind === "node") return it.moves.length > 0 || !it.quorum || role.get(it.nodes[0]) === "manager";
     return it.kind !== "managers" || !it.quorum || !it.survived;
   });
-  if (relevant.length) {
+  if (hasFailures && relevant.length) {
     const rows = new Map();
     for (const it of relevant) {
       const key = `${it.survived}\n${it.text}`;
@@ -275,13 +289,13 @@
       const own = loss.moves.filter((step) => step.service === it.name);
       const good = own.every((step) => (step.outcome === "moved" || step.outcome === "gone") && step.left_behind.length === 0);
       const withoutData = own.some((step) => step.outcome === "moved" && step.left_behind.length > 0);
-      return make("td", { class: found ? (good ? "good" : "bad") : "soft" }, found ? `${found.after}/${found.before}${good ? "" : withoutData ? " ✗ without data" : " ✗"}` : `${it.placed}/${it.placed}`);
+      return make("td", { class: found ? (good ? "good" : "bad") : "soft" }, found ? `${found.after}/${found.before}${good ? "" : withoutData ? ` ${FAULT} without data` : ` ${FAULT}`}` : `${it.placed}/${it.placed}`);
     };
     const first = (them) => make("th", { scope: "row", class: "many" }, ...names(them).flat(3).filter((it) => it !== null));
     const all = plan.quorum.managers.length;
     const matrix = hit.length ? [make("p", { class: "soft" }, "Tasks that run after the recovery:"),
       table(["if this fails", ...hit.map((it) => short(it.name)), "managers"], shown.map((them) => [first(them), ...hit.map((it) => cell(them[0], it)),
-        make("td", { class: them[0].quorum ? "soft" : "bad" }, `${them[0].managers} of ${all}${them[0].quorum ? "" : " ✗"}`)]))] : null;
+        make("td", { class: them[0].quorum ? "soft" : "bad" }, `${them[0].managers} of ${all}${them[0].quorum ? "" : ` ${FAULT}`}`)]))] : null;
     section("losses", "Failures", make("div", { class: "card" }, matrix, table(["if this fails", "result"],
       [...rows.values()].slice(0, 60).map((them) => [make("th", { scope: "row", class: "many" }, ...names(them).flat(3).filter((it) => it !== null)), [sign(them[0].survived), " ", withCode(them[0].text)]])),
     more > 0 ? make("p", { class: "soft" }, `and ${more} more`) : null));
@@ -425,7 +439,7 @@
           make("b", { class: it.min_running === 0 ? "bad" : it.min_running < it.running ? "doubtful" : "good" }, `${it.min_running} of ${it.running}`), " running, ",
           it.duration_ms === null ? make("b", { class: "bad" }, "cannot finish") : `takes about ${time(it.duration_ms)}`),
         it.dead_ends.filter((end, at, all) => all.findIndex((other) => other.text === end.text) === at).map((end) =>
-          make("p", { class: "ends" }, make("b", { class: end.kind === "overlap" ? "doubtful" : "bad" }, end.kind === "overlap" ? "!" : "✗"), " ", withCode(end.text))));
+          make("p", { class: "ends" }, make("b", { class: end.kind === "overlap" ? "doubtful" : "bad" }, end.kind === "overlap" ? "!" : FAULT), " ", withCode(end.text))));
       const fill = () => {
         if (courses.has(it.service)) return;
         const made = course(it);
@@ -436,7 +450,7 @@
       details.addEventListener("toggle", fill);
       return details;
     }), make("p", { class: "legend" }, `Times assume ${time(pull_ms)} to pull an image, ${time(start_ms)} to start and ${time(stop_ms)} to stop a container (--assume). The order of the tasks is random.`));
-    window.addEventListener("beforeprint", () => { for (const it of document.querySelectorAll("details")) it.open = true; });
+    window.addEventListener("beforeprint", () => { for (const it of document.querySelectorAll("details")) it.open = true; }, { signal });
   }
 
   // Addresses, capacity and quorum.
@@ -452,7 +466,7 @@
       it.more === null ? "no limit" : String(it.more), withCode(it.limits.map((limit) => limit.what).join("; "))]))));
   }
   const { managers, reachable, needed, spare, kept, warnings } = plan.quorum;
-  if (managers.length) {
+  if (hasFailures && managers.length) {
     section("quorum", "Quorum", make("div", { class: "card" }, make("p", null,
       `${plural(managers.length, "manager")}${reachable < managers.length ? `, ${reachable} reachable` : ""}, quorum ${needed}: `,
       make("b", { class: !kept ? "bad" : spare ? "good" : "doubtful" }, !kept ? "Swarm refuses every change" : spare ? `tolerates ${plural(spare, "failure")}` : "tolerates no failure")),
@@ -462,18 +476,44 @@
   main.append(make("footer", null, `swarm-plan ${plan.version}${summary.left_out ? ` · ${summary.left_out}` : ""}`));
 
   // The URL fragment selects what to show: #without=w1, #update=shop_api&at=16000.
+  const asked = new URLSearchParams(location.hash.slice(1));
+  lost = (asked.has("without") ? failures.find((it) => it.lost === asked.get("without")) : plan.what_if) || null;
+  draw();
+  const details = [...main.querySelectorAll("[data-update]")].find((it) => it.getAttribute("data-update") === asked.get("update"));
+  if (details) {
+    details.open = true;
+    details.dispatchEvent(new Event("toggle"));
+    courses.get(asked.get("update")).jump(Number(asked.get("at")) || 0);
+    details.scrollIntoView({ block: "start" });
+  }
+}
+
+/** Puts parameters such as `without=w1` into the URL fragment. */
+function remember(parameters) {
+  try { history.replaceState(null, "", parameters.length ? `#${parameters.join("&")}` : location.pathname + location.search); } catch { /* Embedded pages have no history. */ }
+}
+
+// One swarm is shown at a time: the one that the URL fragment selects, as in #swarm=2, or else the first with the worst verdict.
+(() => {
+  const read = (id) => JSON.parse(document.getElementById(id).textContent);
+  const [swarms, plans, main] = [read("answer"), [read("data")].flat(), document.getElementById("plan")];
+  const planned = swarms.filter((it) => it.answer);
+  const worst = ["bad", "doubtful", "good"].map((verdict) => planned.find((it) => it.verdict === verdict)).find(Boolean);
+  const prefixOf = (swarm) => (swarms.length > 1 ? [`swarm=${swarms.indexOf(swarm) + 1}`] : []);
+  let listeners = new AbortController();
+  function show(swarm) {
+    listeners.abort();
+    listeners = new AbortController();
+    const button = (it) => make("button", { class: "small certain", type: "button", disabled: !it.answer, "aria-current": String(it === swarm),
+      onclick: () => { remember(prefixOf(it)); show(it); main.querySelector("[aria-current=true]").focus(); } },
+    make("b", { class: it.verdict }, SIGNS[it.verdict]), ` ${it.name}${it.answer ? "" : ": refused by Docker"}`);
+    main.replaceChildren(...(swarms.length > 1 ? [make("nav", { class: "bar" }, `${swarms.length} swarms:`, swarms.map(button))] : []));
+    document.querySelectorAll(".gaps").forEach((it, at) => { it.hidden = planned[at] !== swarm; });
+    showPlan(main, plans[planned.indexOf(swarm)], swarm.answer, prefixOf(swarm), listeners.signal);
+  }
   function follow() {
-    const asked = new URLSearchParams(location.hash.slice(1));
-    const name = asked.get("without");
-    lost = (name === null ? plan.what_if : failures.find((it) => it.lost === name)) || null;
-    draw();
-    const details = [...document.querySelectorAll("[data-update]")].find((it) => it.getAttribute("data-update") === asked.get("update"));
-    if (details) {
-      details.open = true;
-      details.dispatchEvent(new Event("toggle"));
-      courses.get(asked.get("update")).jump(Number(asked.get("at")) || 0);
-      details.scrollIntoView({ block: "start" });
-    }
+    const asked = swarms[new URLSearchParams(location.hash.slice(1)).get("swarm") - 1];
+    show(planned.includes(asked) ? asked : worst);
   }
   window.addEventListener("hashchange", follow);
   follow();

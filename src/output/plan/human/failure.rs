@@ -63,12 +63,12 @@ fn rebalance(plan: &Plan, failures: &[&Failure], page: &mut Page) -> io::Result<
 }
 
 /// Writes the table of failures and services, split into several if it is too wide.
-pub(super) fn write(plan: &Plan, page: &mut Page) -> io::Result<()> {
+pub(super) fn write(plan: &Plan, fault: Sign, page: &mut Page) -> io::Result<()> {
     let listed_failures = listed_failures(plan);
     if listed_failures.is_empty() || plan.services.is_empty() {
         return Ok(());
     }
-    let matrix = words::matrix(plan, &listed_failures);
+    let matrix = words::matrix(plan, &listed_failures, fault);
     let rows = rows(plan, &listed_failures, &matrix.lines);
     let mut services = &matrix.services[..matrix.services.len().min(MOST)];
     let mut done = 0;
@@ -96,7 +96,6 @@ pub(super) fn write(plan: &Plan, page: &mut Page) -> io::Result<()> {
     if more > 0 {
         page.line(0, &format!("and {} (--format json)", count(more, "more failure")))?;
     }
-    page.blank()?;
     explain(&listed_failures, page)?;
     rebalance(plan, &listed_failures, page)?;
     zone_hint(plan).map_or(Ok(()), |hint| page.line(0, &hint))
@@ -126,9 +125,9 @@ fn listed_failures<'p>(plan: &'p Plan) -> Vec<&'p Failure> {
 }
 
 /// Returns the failures as one table of unlimited width, or `None` if it would have no rows.
-pub(in crate::output::plan) fn failures(plan: &Plan) -> Option<Table> {
+pub(in crate::output::plan) fn failures(plan: &Plan, fault: Sign) -> Option<Table> {
     let listed_failures = listed_failures(plan);
-    let matrix = words::matrix(plan, &listed_failures);
+    let matrix = words::matrix(plan, &listed_failures, fault);
     let rows = rows(plan, &listed_failures, &matrix.lines);
     let services = &matrix.services[..matrix.services.len().min(MOST)];
     let has_managers = !plan.quorum.managers.is_empty();
@@ -149,6 +148,7 @@ fn explain(listed_failures: &[&Failure], page: &mut Page) -> io::Result<()> {
         count(now, "task"),
         time(back)
     );
+    page.blank()?;
     page.line(0, &text)
 }
 
@@ -202,13 +202,7 @@ fn part(
     heads.extend(has_managers.then_some("MANAGERS"));
     let mut table = Table::new(&heads, &[]);
     for (name, line) in rows.iter().take(MOST) {
-        let cell = |it: &words::Cell| {
-            if it.is_bad {
-                Cell::signed(&it.text, Sign::Fails)
-            } else {
-                Cell::from(it.text.as_str())
-            }
-        };
+        let cell = |it: &words::Cell| Cell { sign: it.sign, ..Cell::from(it.text.as_str()) };
         let mut row = vec![Cell::from(name.as_str())];
         row.extend(line.cells[from..from + services.len()].iter().map(cell));
         row.extend(has_managers.then(|| cell(&line.managers)));

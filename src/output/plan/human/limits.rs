@@ -10,16 +10,16 @@ use crate::plan::Plan;
 /// The percentage of used addresses above which a network is marked as nearly full.
 const NEARLY: u64 = 75;
 
-pub(super) fn write_addresses(plan: &Plan, page: &mut Page) -> io::Result<()> {
+pub(super) fn write_addresses(plan: &Plan, fault: Sign, page: &mut Page) -> io::Result<()> {
     if plan.addresses.is_empty() {
         return Ok(());
     }
     page.blank()?;
-    page.table(&addresses(plan))
+    page.table(&addresses(plan, fault))
 }
 
-/// Returns the table of the addresses that each network uses.
-pub(in crate::output::plan) fn addresses(plan: &Plan) -> Table {
+/// Returns the table of the addresses that each network uses. A shortage gets the sign `fault`.
+pub(in crate::output::plan) fn addresses(plan: &Plan, fault: Sign) -> Table {
     let mut table = Table::new(&["NETWORK", "ADDRESSES USED", "DURING AN UPDATE"], &[]);
     for network in &plan.addresses {
         let of = |used: u64| match network.size {
@@ -27,7 +27,9 @@ pub(in crate::output::plan) fn addresses(plan: &Plan) -> Table {
             None => used.to_string(),
         };
         let cell = |used: u64| match network.size {
-            Some(size) if used > size => Cell::signed(&format!("{} ✗", of(used)), Sign::Fails),
+            Some(size) if used > size => {
+                Cell::signed(&format!("{} {}", of(used), fault.sign()), fault)
+            }
             Some(size) if used * 100 > size * NEARLY => {
                 Cell::signed(&format!("{} ! nearly full", of(used)), Sign::Risk)
             }

@@ -43,28 +43,27 @@ pub(super) fn write(
         concern.write(Some(view.width), page.out)?;
     }
     failure::write_asked(plan, &PlanExtras::dependents(extras), page)?;
-    // What a failure does to nodes that are only assumed is shown on request.
-    let is_assumed = extras.is_some_and(|it| it.assumed_nodes.is_some());
-    let has_failures = !is_assumed || view.shows(PlanSection::Failures);
-    service::write(plan, view.is_whole(), has_failures, page)?;
+    let has_failures = !PlanExtras::has_assumed_nodes(extras) || view.shows(PlanSection::Failures);
+    service::write(plan, extras, view.is_whole(), has_failures, page)?;
     if verdict.sign != Sign::Fails && has_failures {
         risks(plan, view, page)?;
     }
+    let fault = PlanExtras::fault(extras);
     for section in PlanSection::ALL.into_iter().filter(|it| view.shows(*it)) {
         match section {
-            PlanSection::Updates => update::write(plan, page)?,
-            PlanSection::Failures => failure::write(plan, page)?,
+            PlanSection::Updates => update::write(plan, extras, page)?,
+            PlanSection::Failures => failure::write(plan, fault, page)?,
             PlanSection::Nodes => node::write(plan, page)?,
-            PlanSection::Addresses => limits::write_addresses(plan, page)?,
+            PlanSection::Addresses => limits::write_addresses(plan, fault, page)?,
             PlanSection::Capacity => limits::write_capacities(plan, page)?,
         }
     }
-    footer(plan, view, verdict.sign != Sign::Fails, is_assumed, page)
+    footer(plan, extras, view, verdict.sign != Sign::Fails, page)
 }
 
 /// Writes the table of services and their nodes.
 pub(in crate::output) fn placement(plan: &Plan, out: &mut dyn WriteColor) -> io::Result<()> {
-    service::write(plan, false, true, &mut Page { out, width: WIDTH })
+    service::write(plan, None, false, true, &mut Page { out, width: WIDTH })
 }
 
 /// Writes the problems of a plan with their reasons and fixes.
@@ -103,21 +102,19 @@ fn capitalized(text: &str) -> String {
 /// also names the services that the inventory describes only in part.
 fn footer(
     plan: &Plan,
+    extras: Option<PlanExtras>,
     view: &PlanView,
     works: bool,
-    is_assumed: bool,
     page: &mut Page,
 ) -> io::Result<()> {
-    let quorum = if is_assumed {
-        Some("For your real nodes, add --live, or describe them with `swarm-plan init`.".to_owned())
-    } else {
-        words::quorum(&plan.quorum)
-    };
-    let more = PlanSection::ALL.into_iter().filter(|it| !view.shows(*it));
+    let quorum = words::about_nodes(plan, extras);
+    let is_last = extras.is_none_or(|it| !it.is_followed);
+    let more = PlanSection::ALL.into_iter().filter(|it| is_last && !view.shows(*it));
     let more: Vec<&str> = more.map(PlanSection::word).collect();
     let left_out = words::left_out(plan);
-    let remarks: Vec<String> = words::resumed(plan)
+    let remarks: Vec<String> = words::after_deploy(plan)
         .into_iter()
+        .chain(words::resumed(plan))
         .chain(words::partly_known(plan).filter(|_| works))
         .collect();
     if quorum.is_some() || left_out.is_some() || !remarks.is_empty() || !more.is_empty() {

@@ -3,6 +3,7 @@
 use std::io;
 
 use crate::output::WIDTH;
+use crate::output::plan::PlanExtras;
 use crate::output::plan::page::{Cell, Page, Table};
 use crate::output::plan::words::{self, Row, RowAfter};
 use crate::plan::Plan;
@@ -17,17 +18,37 @@ const BLOCKS: usize = 10;
 /// The maximum number of node names in a row.
 const NODES: usize = 3;
 
+/// The columns of the table besides the name and the number of tasks.
+#[derive(Clone, Copy)]
+struct Columns {
+    /// The heading of the update column.
+    update: &'static str,
+    has_nodes: bool,
+    has_failures: bool,
+}
+
+impl Columns {
+    /// With one node, each row would name the same node and the same failure, so both are left out.
+    fn of(plan: &Plan, has_failures: bool) -> Self {
+        let has_nodes = plan.cluster.nodes.len() != 1;
+        let update = if words::replaces(plan) { "THIS UPDATE" } else { "NEXT UPDATE" };
+        Self { update, has_nodes, has_failures: has_failures && has_nodes }
+    }
+}
+
 /// Writes the table of services. With `whole`, no service is left out. `has_failures` adds the effect of a lost node.
 pub(super) fn write(
     plan: &Plan,
+    extras: Option<PlanExtras>,
     whole: bool,
     has_failures: bool,
     page: &mut Page,
 ) -> io::Result<()> {
+    let columns = Columns::of(plan, has_failures);
     if let Some(failure) = &plan.what_if {
-        return write_after(words::rows_after(plan, failure), whole, page);
+        return write_after(words::rows_after(plan, extras, failure), columns, whole, page);
     }
-    let mut rows = words::rows(plan);
+    let mut rows = words::rows(plan, extras);
     let all = rows.len();
     if all == 0 {
         return Ok(());
@@ -37,22 +58,14 @@ pub(super) fn write(
     }
     page.blank()?;
     if !rows.is_empty() {
-        let update = column(plan);
-        rows.iter_mut().filter(|_| !has_failures).for_each(|it| it.failure = None);
-        let tables = (2..=NODES).rev().map(|nodes| table(&rows, update, nodes));
-        let tables = tables.map(|it| {
-            if has_failures {
-                it
-            } else {
-                let [placement, _] = split(it);
-                placement
-            }
-        });
+        let mut tables = (2..=NODES).rev().map(|nodes| table(&rows, columns, nodes));
         let fits = |it: &Table| page.width >= WIDTH && it.width() <= page.width;
-        if let Some(table) = tables.into_iter().find(fits) {
+        if let Some(table) = tables.find(fits) {
             page.table(&table)?;
-        } else if let Some([placement, failures]) = Some(split(table(&rows, update, NODES)))
-            .filter(|it| has_failures && it.iter().all(fits))
+        } else if let Some([placement, failures]) = columns
+            .has_failures
+            .then(|| split(table(&rows, columns, NODES)))
+            .filter(|it| it.iter().all(fits))
         {
             page.table(&placement)?;
             page.blank()?;
@@ -61,14 +74,19 @@ pub(super) fn write(
             if !whole && rows.len() > BLOCKS {
                 rows.retain(|it| it.is_bad);
             }
-            blocks(&rows, update, page)?;
+            blocks(&rows, columns, page)?;
         }
     }
     write_rest(rows.len(), all, page)
 }
 
 /// Writes the table for `--down` and `--drain`.
-fn write_after(mut rows: Vec<RowAfter>, whole: bool, page: &mut Page) -> io::Result<()> {
+fn write_after(
+    mut rows: Vec<RowAfter>,
+    columns: Columns,
+    whole: bool,
+    page: &mut Page,
+) -> io::Result<()> {
     let all = rows.len();
     if all == 0 {
         return Ok(());
@@ -78,7 +96,7 @@ fn write_after(mut rows: Vec<RowAfter>, whole: bool, page: &mut Page) -> io::Res
     }
     page.blank()?;
     if !rows.is_empty() {
-        page.table(&table_after(&rows))?;
+        page.table(&table_after(&rows, columns))?;
     }
     write_rest(rows.len(), all, page)
 }
@@ -93,38 +111,39 @@ fn write_rest(shown: usize, all: usize, page: &mut Page) -> io::Result<()> {
 }
 
 /// Returns the table of all services, without a limit on its width.
-pub(in crate::output::plan) fn services(plan: &Plan) -> Table {
+pub(in crate::output::plan) fn services(plan: &Plan, extras: Option<PlanExtras>) -> Table {
+    let columns = Columns::of(plan, !PlanExtras::has_assumed_nodes(extras));
     match &plan.what_if {
-        Some(failure) => table_after(&words::rows_after(plan, failure)),
-        None => table(&words::rows(plan), column(plan), NODES),
+        Some(failure) => table_after(&words::rows_after(plan, extras, failure), columns),
+        None => table(&words::rows(plan, extras), columns, NODES),
     }
 }
 
-fn table_after(rows: &[RowAfter]) -> Table {
-    let mut table = Table::new(&["SERVICE", "BEFORE", "AFTER", "NODES AFTER"], &[]);
+fn table_after(rows: &[RowAfter], columns: Columns) -> Table {
+    let mut heads = vec!["SERVICE", "BEFORE", "AFTER"];
+    heads.extend(columns.has_nodes.then_some("NODES AFTER"));
+    let mut table = Table::new(&heads, &[]);
     for RowAfter { name, before, after, nodes } in rows {
-        let nodes = Cell::from(names(nodes, NODES));
-        table.rows.push(vec![Cell::from(name.as_str()), before.clone(), after.clone(), nodes]);
+        let mut row = vec![Cell::from(name.as_str()), before.clone(), after.clone()];
+        row.extend(columns.has_nodes.then(|| Cell::from(names(nodes, NODES))));
+        table.rows.push(row);
     }
     table
 }
 
-/// Returns the heading of the update column.
-fn column(plan: &Plan) -> &'static str {
-    if words::replaces(plan) { "THIS UPDATE" } else { "NEXT UPDATE" }
-}
-
 /// The table with at most `nodes` names of nodes in a row.
-fn table(rows: &[Row], update: &str, nodes: usize) -> Table {
-    let heads = vec!["SERVICE", "TASKS", "NODES", update, "IF ONE NODE FAILS"];
+fn table(rows: &[Row], columns: Columns, nodes: usize) -> Table {
+    let Columns { update, has_nodes, has_failures } = columns;
+    let mut heads = vec!["SERVICE", "TASKS"];
+    heads.extend(has_nodes.then_some("NODES"));
+    heads.push(update);
+    heads.extend(has_failures.then_some("IF ONE NODE FAILS"));
     let mut table = Table::new(&heads, &[]);
-    for service_row in rows {
-        let mut row = vec![Cell::from(service_row.name.as_str()), service_row.tasks.clone()];
-        row.push(Cell::from(names(&service_row.nodes, nodes)));
-        row.extend([
-            service_row.update.clone(),
-            Cell::from(service_row.failure.as_deref().unwrap_or("-")),
-        ]);
+    for it in rows {
+        let mut row = vec![Cell::from(it.name.as_str()), it.tasks.clone()];
+        row.extend(has_nodes.then(|| Cell::from(names(&it.nodes, nodes))));
+        row.push(it.update.clone());
+        row.extend(has_failures.then(|| Cell::from(it.failure.as_deref().unwrap_or("-"))));
         table.rows.push(row);
     }
     table
@@ -150,17 +169,18 @@ fn names(them: &[String], most: usize) -> String {
     }
 }
 
-fn blocks(rows: &[Row], update: &str, page: &mut Page) -> io::Result<()> {
+fn blocks(rows: &[Row], columns: Columns, page: &mut Page) -> io::Result<()> {
+    let Columns { update, has_nodes, has_failures } = columns;
     for service_row in rows {
         let nodes = match names(&service_row.nodes, NODES) {
-            none if none == "-" => String::new(),
+            none if none == "-" || !has_nodes => String::new(),
             some => format!(" on {some}"),
         };
         page.entry(0, &format!("{}  {}{nodes}", service_row.name, service_row.tasks.text))?;
         if service_row.update.text != "-" {
             page.entry(2, &format!("{}: {}", update.to_lowercase(), service_row.update.text))?;
         }
-        if let Some(effect) = &service_row.failure {
+        if let Some(effect) = service_row.failure.as_ref().filter(|_| has_failures) {
             page.entry(2, &format!("if one node fails: {effect}"))?;
         }
     }

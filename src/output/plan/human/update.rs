@@ -3,6 +3,7 @@
 use std::io;
 
 use crate::output::escaped;
+use crate::output::plan::PlanExtras;
 use crate::output::plan::amount::time;
 use crate::output::plan::page::Page;
 use crate::output::plan::words;
@@ -19,7 +20,7 @@ const MOST: usize = 6;
 /// The maximum number of tasks in a timeline.
 const TRACKS: usize = 6;
 
-pub(super) fn write(plan: &Plan, page: &mut Page) -> io::Result<()> {
+pub(super) fn write(plan: &Plan, extras: Option<PlanExtras>, page: &mut Page) -> io::Result<()> {
     for job in &plan.jobs {
         page.blank()?;
         page.title(&format!("{}: job, {}", plan.services[job.service].name, words::job(job)))?;
@@ -28,7 +29,7 @@ pub(super) fn write(plan: &Plan, page: &mut Page) -> io::Result<()> {
         if at <= MOST {
             page.blank()?;
         }
-        one(plan, it, at < MOST, page)?;
+        one(plan, extras, it, at < MOST, page)?;
     }
     if plan.updates.len() > MOST {
         page.line(0, "--format html draws all updates.")?;
@@ -40,9 +41,16 @@ pub(super) fn write(plan: &Plan, page: &mut Page) -> io::Result<()> {
     page.line(0, &words::assumed(plan.assumptions))
 }
 
-fn one(plan: &Plan, it: &Update, is_drawn: bool, page: &mut Page) -> io::Result<()> {
+fn one(
+    plan: &Plan,
+    extras: Option<PlanExtras>,
+    it: &Update,
+    is_drawn: bool,
+    page: &mut Page,
+) -> io::Result<()> {
     let service = &plan.services[it.service];
     let course = match it.course.done_at {
+        _ if PlanExtras::broken(extras, service.name).is_some() => words::SEE_ERROR.to_owned(),
         Some(done) if !it.never_ends() => {
             format!("{}, takes ~{}", words::availability(plan, it), time(done))
         }

@@ -18,8 +18,8 @@ use crate::output::plan::maintenance::step::Step;
 use crate::output::plan::page::{Page, Table};
 use crate::output::plan::{PlanExtras, PlanFormat, words};
 use crate::output::text::{column, few};
+use crate::plan::Plan;
 use crate::plan::maintenance::{Maintenance, Placement};
-use crate::plan::{Plan, Service};
 use crate::plural::{count, plural};
 use crate::value::shell;
 
@@ -192,12 +192,8 @@ fn notes(
     extras: PlanExtras,
 ) -> Vec<String> {
     let mut notes = Vec::new();
-    let is_changed = |it: &&Service| {
-        it.key.is_some() && it.change.as_ref().is_none_or(|it| !it.fields.is_empty())
-    };
-    let changed: Vec<&str> = plan.services.iter().filter(is_changed).map(|it| it.name).collect();
-    if plan.cluster.running.is_some() && !changed.is_empty() {
-        notes.push(format!("The steps start after a deploy, which changes {}.", few(&changed)));
+    if let Some(names) = words::changed(plan) {
+        notes.push(format!("The steps start after a deploy, which changes {names}."));
     }
     let all = 0..plan.cluster.nodes.len() as u32;
     let absent = all.filter(|node| maintenance.steps.iter().all(|it| it.node != *node));

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::output::connections::Dependents;
 use crate::output::plan::amount::time;
+use crate::output::plan::words::changed;
 use crate::output::plan::words::loss::{reason, starts_with_empty_volume};
 use crate::output::text::{either, few, listed};
 use crate::plan::{Breach, Failure, Hit, Limit, Lost, Plan};
@@ -61,7 +62,7 @@ pub(in crate::output::plan) fn hit(plan: &Plan, failure: &Failure, hit: &Hit) ->
         (true, 0) => format!("{text} with an empty volume"),
         (true, _) => format!("{text}; new tasks start with an empty volume"),
     };
-    let reasons: BTreeSet<String> = moves.iter().filter_map(|it| reason(plan, it)).collect();
+    let reasons: BTreeSet<String> = moves.iter().filter_map(|it| reason(plan, it, 1)).collect();
     match reasons.len() {
         0 => text,
         _ => format!("{text}: {}", reasons.into_iter().collect::<Vec<_>>().join("; ")),
@@ -75,6 +76,12 @@ pub(in crate::output::plan) fn affected(
     dependents: &Dependents,
 ) -> Option<String> {
     (hit.at_once == 0).then(|| dependents.of(plan.services[hit.service].name).sentence())?
+}
+
+/// Says that `--down` and `--drain` start from the deployed files, if those differ from what runs.
+pub(in crate::output::plan) fn after_deploy(plan: &Plan) -> Option<String> {
+    let names = changed(plan).filter(|_| plan.what_if.is_some())?;
+    Some(format!("This is the result after a deploy, which changes {names}."))
 }
 
 /// Names the services that `--down` or `--drain` can leave pending, if that depends on Swarm's

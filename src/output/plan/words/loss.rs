@@ -35,8 +35,9 @@ pub(super) fn starts_with_empty_volume(task: &Move) -> bool {
 }
 
 /// Explains why a task does not fully recover, such as `its data is on w1, and no other node
-/// matches …`. Returns `None` if it recovers, or if the quorum is lost.
-pub(in crate::output::plan) fn reason(plan: &Plan, it: &Move) -> Option<String> {
+/// matches …`. Returns `None` if it recovers, or if the quorum is lost. The text is about a number of `services`.
+pub(in crate::output::plan) fn reason(plan: &Plan, it: &Move, services: usize) -> Option<String> {
+    let (its, them) = if services == 1 { ("its", "it") } else { ("their", "them") };
     let from = plan.node(it.from);
     let volumes: Vec<String> = it.left_behind.iter().map(|it| format!("`{it}`")).collect();
     match &it.outcome {
@@ -47,28 +48,28 @@ pub(in crate::output::plan) fn reason(plan: &Plan, it: &Move) -> Option<String> 
         )),
         Outcome::To(_) => Some(format!("{} stays on {from}", listed(&volumes))),
         Outcome::Pending(.., is_full) => {
-            let others = others(plan, it, *is_full);
+            let others = others(plan, it, *is_full, them);
             let data = if volumes.is_empty() {
                 String::new()
             } else {
-                format!("its data is on {from}, and ")
+                format!("{its} data is on {from}, and ")
             };
             Some(format!("{data}{others}"))
         }
         Outcome::NotMoved => Some(format!(
             "Swarm does not move the tasks of a job, so it waits until {from} returns"
         )),
-        Outcome::NotRestarted => Some("its restart policy does not start a new task".to_owned()),
+        Outcome::NotRestarted => Some(format!("{its} restart policy does not start a new task")),
         Outcome::NoQuorum | Outcome::Gone => None,
     }
 }
 
-/// Explains why no other node can run the task.
-fn others(plan: &Plan, task: &Move, is_full: bool) -> String {
+/// Explains why no other node can run the task. `them` is the pronoun for its services.
+fn others(plan: &Plan, task: &Move, is_full: bool, them: &str) -> String {
     let service = &plan.services[task.service];
     if is_full {
         let needs = needs(service.spec).map(|it| format!("{it} free"));
-        let needs = needs.unwrap_or_else(|| "room for it".to_owned());
+        let needs = needs.unwrap_or_else(|| format!("room for {them}"));
         return format!("no other node has {needs}");
     }
     let constraints = service.why.iter().flat_map(|it| &it.constraints);

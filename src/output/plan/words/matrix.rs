@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 
 use crate::output::plan::words::is_harmless;
 use crate::output::plan::words::row::loses_data;
+use crate::output::signs::Sign;
 use crate::plan::{Failure, Plan};
 
 /// A table of failures and services.
@@ -24,43 +25,45 @@ pub(in crate::output::plan) struct Line {
     pub(in crate::output::plan) managers: Cell,
 }
 
-/// A count such as `2 → 4`. It is bad if tasks, data or the quorum are lost.
+/// A count such as `2 → 4`. It has a sign if tasks, data or the quorum are lost.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(in crate::output::plan) struct Cell {
     pub(in crate::output::plan) text: String,
-    pub(in crate::output::plan) is_bad: bool,
+    pub(in crate::output::plan) sign: Option<Sign>,
 }
 
-pub(in crate::output::plan) fn matrix(plan: &Plan, failures: &[&Failure]) -> Matrix {
+/// Builds the table, and marks each loss with the sign `fault`.
+pub(in crate::output::plan) fn matrix(plan: &Plan, failures: &[&Failure], fault: Sign) -> Matrix {
     let hit: BTreeSet<usize> =
         failures.iter().flat_map(|it| &it.hits).map(|it| it.service).collect();
     let services: Vec<usize> = hit.into_iter().collect();
     let all = plan.quorum.managers.len();
     let line = |it: &&Failure| {
-        let quorum = if it.has_quorum { "" } else { " ✗ no quorum" };
+        let quorum =
+            if it.has_quorum { String::new() } else { format!(" {} no quorum", fault.sign()) };
         let managers = format!("{} of {all}{quorum}", it.managers);
         Line {
-            cells: services.iter().map(|at| cell(plan, it, *at)).collect(),
-            managers: Cell { text: managers, is_bad: !it.has_quorum },
+            cells: services.iter().map(|at| cell(plan, it, *at, fault)).collect(),
+            managers: Cell { text: managers, sign: (!it.has_quorum).then_some(fault) },
         }
     };
     Matrix { lines: failures.iter().map(line).collect(), services }
 }
 
-fn cell(plan: &Plan, failure: &Failure, service: usize) -> Cell {
+fn cell(plan: &Plan, failure: &Failure, service: usize, fault: Sign) -> Cell {
     let Some(hit) = failure.hit_of(service) else {
-        return Cell { text: plan.services[service].running().to_string(), is_bad: false };
+        return Cell { text: plan.services[service].running().to_string(), sign: None };
     };
     let is_bad = !failure.moves_of(service).iter().all(is_harmless);
     let sign = match (is_bad, loses_data(failure, service)) {
-        (_, true) => " ✗ without data",
-        (true, false) => " ✗",
-        (false, false) => "",
+        (_, true) => format!(" {} without data", fault.sign()),
+        (true, false) => format!(" {}", fault.sign()),
+        (false, false) => String::new(),
     };
     let text = if hit.at_once == hit.after {
         format!("{}{sign}", hit.after)
     } else {
         format!("{} → {}{sign}", hit.at_once, hit.after)
     };
-    Cell { text, is_bad }
+    Cell { text, sign: is_bad.then_some(fault) }
 }

@@ -15,7 +15,9 @@ mod update;
 mod verdict;
 mod why;
 
-pub(super) use failure::{affected, breach, breaches, chance, hit, limit, lost, lost_short};
+pub(super) use failure::{
+    affected, after_deploy, breach, breaches, chance, hit, limit, lost, lost_short,
+};
 pub(super) use fix::{Advice, advice, remedy};
 pub(super) use holder::holders;
 pub(super) use lack::{constraint, lack, lacks, needs};
@@ -24,12 +26,16 @@ pub(super) use matrix::{Cell, Line, matrix};
 pub(in crate::output) use nowhere::nowhere;
 pub(super) use order::{example, near, order};
 pub(super) use problem::{ProblemText, problems, waiting};
-pub(super) use quorum::{lost_nodes, quorum, shared};
-pub(super) use row::{Row, RowAfter, replaces, rows, rows_after, task_count, unrecovered};
+pub(super) use quorum::{about_nodes, lost_nodes, quorum, shared};
+pub(super) use row::{
+    Row, RowAfter, SEE_ERROR, replaces, rows, rows_after, task_count, unrecovered,
+};
 pub(super) use update::{
     assumed, availability, change, crash, dead_end, dead_ends, delay, health, job, pace, place,
 };
-pub(super) use verdict::{Conclusion, partly_known, resumed, tasks, verdict, verdict_with};
+pub(super) use verdict::{
+    Conclusion, changed, partly_known, resumed, tasks, verdict, verdict_with,
+};
 pub(in crate::output) use verdict::{left_out, resumes};
 pub(super) use why::{RULE, why};
 

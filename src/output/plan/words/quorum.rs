@@ -1,5 +1,6 @@
 //! The wording of the managers' quorum.
 
+use crate::output::plan::PlanExtras;
 use crate::output::text::{few, listed};
 use crate::plan::{Plan, Quorum};
 use crate::plural::{count, plural};
@@ -17,6 +18,21 @@ pub(in crate::output) fn quorum(quorum: &Quorum) -> Option<String> {
     let text =
         format!("{}{reachable}, quorum {}: {tolerates}", count(all, "manager"), quorum.needed());
     (all > 0).then_some(text)
+}
+
+/// Returns the line about the nodes that ends a plan: the quorum, or why there is none to speak of.
+pub(in crate::output::plan) fn about_nodes(
+    plan: &Plan,
+    extras: Option<PlanExtras>,
+) -> Option<String> {
+    if PlanExtras::has_assumed_nodes(extras) {
+        let hint = "For your real nodes, add --live, or describe them with `swarm-plan init`.";
+        extras.filter(|it| !it.is_followed).map(|_| hint.to_owned())
+    } else if plan.cluster.nodes.len() == 1 && plan.quorum.is_kept() {
+        Some(format!("{} is the only node: if it fails, every service is down.", plan.node(0)))
+    } else {
+        quorum(&plan.quorum)
+    }
 }
 
 /// Names the nodes that are down already, such as `the manager m2 and the worker w1 are down`.

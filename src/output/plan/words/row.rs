@@ -3,6 +3,8 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
+use crate::output::concern::Broken;
+use crate::output::plan::PlanExtras;
 use crate::output::plan::amount::time;
 use crate::output::plan::page::Cell;
 use crate::output::plan::words::loss::reason;
@@ -10,6 +12,9 @@ use crate::output::plan::words::{availability, job};
 use crate::output::signs::Sign;
 use crate::output::text::few;
 use crate::plan::{Failure, Hit, Lost, Move, Outcome, Plan, Service, is_running};
+
+/// Stands for the course of an update that an error disproves.
+pub(in crate::output::plan) const SEE_ERROR: &str = "✗ see the error";
 
 /// The row of one service.
 pub(in crate::output::plan) struct Row {
@@ -32,18 +37,23 @@ pub(in crate::output::plan) fn replaces(plan: &Plan) -> bool {
 }
 
 /// The rows of the stack's services, those with a problem first.
-pub(in crate::output::plan) fn rows(plan: &Plan) -> Vec<Row> {
+pub(in crate::output::plan) fn rows(plan: &Plan, extras: Option<PlanExtras>) -> Vec<Row> {
     let own = (0..plan.services.len()).filter(|it| plan.services[*it].key.is_some());
     let (is_deploy, worst) = (replaces(plan), worst(plan));
-    let mut rows: Vec<Row> = own.map(|it| row(plan, it, is_deploy, worst[it])).collect();
+    let mut rows: Vec<Row> = own.map(|it| row(plan, extras, it, is_deploy, worst[it])).collect();
     rows.sort_by_key(|it| !it.is_bad);
     rows
 }
 
-fn row(plan: &Plan, at: usize, is_deploy: bool, worst: Worst) -> Row {
+fn row(plan: &Plan, extras: Option<PlanExtras>, at: usize, is_deploy: bool, worst: Worst) -> Row {
     let service = &plan.services[at];
-    let tasks = task_count(plan, at);
-    let update = update(plan, at, is_deploy);
+    let tasks = task_count(plan, extras, at);
+    let update = match update(plan, at, is_deploy, PlanExtras::fault(extras)) {
+        cell if cell.sign.is_none() && PlanExtras::broken(extras, service.name).is_some() => {
+            Cell::signed(SEE_ERROR, Sign::Fails)
+        }
+        cell => cell,
+    };
     // Jobs have no failure cell: they are not meant to keep running, and Swarm does not move their
     // tasks.
     let failure = worst
@@ -52,7 +62,7 @@ fn row(plan: &Plan, at: usize, is_deploy: bool, worst: Worst) -> Row {
     Row {
         name: service.name.to_owned(),
         nodes: places(plan, nodes_of(service)),
-        is_bad: [&tasks, &update].iter().any(|it| it.sign == Some(Sign::Fails)),
+        is_bad: [&tasks, &update].iter().any(|it| it.sign.is_some()),
         tasks,
         update,
         failure,
@@ -65,13 +75,23 @@ fn running(service: &Service) -> usize {
     if service.is_rejected() { 0 } else { service.running().saturating_sub(down) }
 }
 
-/// Returns the running and the desired number of tasks, such as `2/4`.
-pub(in crate::output::plan) fn task_count(plan: &Plan, at: usize) -> Cell {
+/// Returns the running and the desired number of tasks, such as `2/4`, or `?/4` if an error keeps them from
+/// working.
+pub(in crate::output::plan) fn task_count(
+    plan: &Plan,
+    extras: Option<PlanExtras>,
+    at: usize,
+) -> Cell {
     let service = &plan.services[at];
     let count = format!("{}/{}", running(service), service.wanted());
     let waits = plan.job_of(at).is_some_and(|it| it.done_at.is_some());
     if (service.missing() > 0 || service.is_rejected()) && !waits {
-        Cell::signed(&format!("{count} ✗"), Sign::Fails)
+        let fault = PlanExtras::fault(extras);
+        Cell::signed(&format!("{count} {}", fault.sign()), fault)
+    } else if service.wanted() > 0
+        && PlanExtras::broken(extras, service.name) == Some(Broken::Tasks)
+    {
+        Cell::from(format!("?/{}", service.wanted()))
     } else {
         Cell::from(count)
     }
@@ -88,9 +108,14 @@ pub(in crate::output::plan) struct RowAfter {
 }
 
 /// The rows of the stack's services after a failure, those with a problem first.
-pub(in crate::output::plan) fn rows_after(plan: &Plan, failure: &Failure) -> Vec<RowAfter> {
+pub(in crate::output::plan) fn rows_after(
+    plan: &Plan,
+    extras: Option<PlanExtras>,
+    failure: &Failure,
+) -> Vec<RowAfter> {
+    let fault = PlanExtras::fault(extras);
     let row = |(at, service): (usize, &Service)| {
-        let (before, moves) = (task_count(plan, at), failure.moves_of(at));
+        let (before, moves) = (task_count(plan, extras, at), failure.moves_of(at));
         let kept = nodes_of(service).filter(|node| !moves.iter().any(|it| it.from == *node));
         let started = moves.iter().filter(|_| !service.is_rejected());
         let started = started.filter_map(|it| match it.outcome {
@@ -105,9 +130,9 @@ pub(in crate::output::plan) fn rows_after(plan: &Plan, failure: &Failure) -> Vec
                 let wanted = service.wanted().saturating_sub(gone).max(1);
                 let left = hit.after.min(running(service)) as u64;
                 if left < wanted {
-                    Cell::signed(&format!("{left}/{wanted} ✗"), Sign::Fails)
+                    Cell::signed(&format!("{left}/{wanted} {}", fault.sign()), fault)
                 } else if loses_data(failure, at) {
-                    Cell::signed(&format!("{left}/{wanted} ✗ without data"), Sign::Fails)
+                    Cell::signed(&format!("{left}/{wanted} {} without data", fault.sign()), fault)
                 } else {
                     Cell::from(format!("{left}/{wanted}"))
                 }
@@ -142,10 +167,11 @@ fn places(plan: &Plan, nodes: impl Iterator<Item = u32>) -> Vec<String> {
     counts.into_iter().map(place).collect()
 }
 
-fn update(plan: &Plan, at: usize, is_deploy: bool) -> Cell {
+fn update(plan: &Plan, at: usize, is_deploy: bool, fault: Sign) -> Cell {
     let service = &plan.services[at];
+    let failed = |text: &str| Cell::signed(&format!("{} {text}", fault.sign()), fault);
     if service.is_refused() {
-        return Cell::signed("✗ refused", Sign::Fails);
+        return failed("refused");
     }
     if let Some(simulated) = plan.job_of(at) {
         return Cell::from(format!("job: {}", job(simulated)));
@@ -157,12 +183,11 @@ fn update(plan: &Plan, at: usize, is_deploy: bool) -> Cell {
         return Cell::from("-");
     };
     if update.never_ends() {
-        let text = if update.is_deploy == is_deploy {
-            "✗ cannot finish"
+        return failed(if update.is_deploy == is_deploy {
+            "cannot finish"
         } else {
-            "✗ next cannot finish"
-        };
-        return Cell::signed(text, Sign::Fails);
+            "next cannot finish"
+        });
     }
     if is_deploy && !update.is_deploy {
         return Cell::from(if service.change.is_none() { "new" } else { "-" });
@@ -223,13 +248,15 @@ fn outcome(plan: &Plan, failure: &Failure, hit: &Hit) -> String {
         _ if after == 0 => "stays down".to_owned(),
         _ => format!("stays at {after}/{wanted}"),
     };
-    format!("{effect} ({node})")
+    let is_stopped = |it: &Move| it.outcome == Outcome::NoQuorum;
+    let why = if failure.moves_of(hit.service).iter().any(is_stopped) { ": no quorum" } else { "" };
+    format!("{effect} ({node}{why})")
 }
 
 /// Returns warnings for services that stay down or lose their data if one node fails. Equal
 /// warnings are merged. Failures that break the quorum are reported separately.
 pub(in crate::output::plan) fn unrecovered(plan: &Plan) -> Vec<String> {
-    let mut found: Vec<(String, String, String, Vec<&str>)> = Vec::new();
+    let mut found: Vec<(_, &Move, Vec<&str>)> = Vec::new();
     let worst = worst(plan);
     for (at, service) in plan.services.iter().enumerate().filter(|it| it.1.key.is_some()) {
         let Some((failure, hit)) = worst[at] else { continue };
@@ -238,23 +265,24 @@ pub(in crate::output::plan) fn unrecovered(plan: &Plan) -> Vec<String> {
             continue;
         }
         let mut own = failure.moves_of(at).iter();
-        let Some(why) = own.find_map(|it| reason(plan, it)) else { continue };
-        let what = if is_lost { "without data" } else { "" };
-        let key = (what.to_owned(), name(plan, failure), why);
-        match found.iter_mut().find(|it| (&it.0, &it.1, &it.2) == (&key.0, &key.1, &key.2)) {
-            Some(same) => same.3.push(service.name),
-            None => found.push((key.0, key.1, key.2, vec![service.name])),
+        let Some((task, why)) = own.find_map(|it| Some((it, reason(plan, it, 1)?))) else {
+            continue;
+        };
+        let key = (is_lost, name(plan, failure), why);
+        match found.iter_mut().find(|it| it.0 == key) {
+            Some(same) => same.2.push(service.name),
+            None => found.push((key, task, vec![service.name])),
         }
     }
-    let line = |(what, node, why, names): (String, String, String, Vec<&str>)| {
-        let is_one = names.len() == 1;
-        let verb = match (what.is_empty(), is_one) {
-            (true, true) => "does not recover",
-            (true, false) => "do not recover",
-            (false, true) => "starts without its data",
-            (false, false) => "start without their data",
+    let lines = found.into_iter().filter_map(|((is_lost, node, _), task, names)| {
+        let verb = match (is_lost, names.len() == 1) {
+            (false, true) => "does not recover",
+            (false, false) => "do not recover",
+            (true, true) => "starts without its data",
+            (true, false) => "start without their data",
         };
-        format!("{} {verb} if {node} fails: {why}.", few(&names))
-    };
-    found.into_iter().map(line).collect()
+        let why = reason(plan, task, names.len())?;
+        Some(format!("{} {verb} if {node} fails: {why}.", few(&names)))
+    });
+    lines.collect()
 }

@@ -34,6 +34,12 @@ pub(in crate::output::plan) fn verdict_with(plan: &Plan, extras: Option<PlanExtr
             format!("this rests on an assumption about {}", crate::output::few(names)),
         )
     });
+    // If the simulated order loses tasks too, the plan has that problem already.
+    let varies = extras.is_some_and(|it| it.recovery_varies);
+    let chance = plan.what_if.as_ref().filter(|it| varies && it.is_survived()).map(|it| {
+        let event = lost(plan, &it.lost);
+        (Cause::OrderMatters, format!("whether all tasks recover if {event} depends on chance"))
+    });
     let mut causes: Vec<_> = blockers.chain(causes(plan)).chain(concerns).chain(assumed).collect();
     if extras.is_some_and(|it| !it.is_certain) {
         let (first, count) = (extras.map_or(0, |it| it.blockers.len()), self::causes(plan).len());
@@ -42,6 +48,7 @@ pub(in crate::output::plan) fn verdict_with(plan: &Plan, extras: Option<PlanExtr
             *cause = Cause::OrderMatters;
         }
     }
+    causes.splice(..0, chance);
     causes.sort_by_key(|it| !it.0.is_fatal());
     let fatal = causes.iter().filter(|it| it.0.is_fatal()).count();
     let sign = extras.map_or_else(|| outcome::sign(None, Some(plan), None), |it| it.sign);
@@ -97,6 +104,16 @@ fn success(plan: &Plan) -> String {
 /// Returns the desired number of tasks in the stack, without the extra tasks of updates.
 pub(in crate::output::plan) fn tasks(plan: &Plan) -> u64 {
     plan.services.iter().filter(|it| it.key.is_some()).map(Service::wanted).sum()
+}
+
+/// Names the services that the deploy creates or changes in a running swarm. Returns `None` if there are none,
+/// or if it is not known what runs.
+pub(in crate::output::plan) fn changed(plan: &Plan) -> Option<String> {
+    let is_changed = |it: &&Service| {
+        it.key.is_some() && it.change.as_ref().is_none_or(|it| !it.fields.is_empty())
+    };
+    let names: Vec<&str> = plan.services.iter().filter(is_changed).map(|it| it.name).collect();
+    (plan.cluster.running.is_some() && !names.is_empty()).then(|| few(&names))
 }
 
 /// Names the simulations that were skipped because the swarm is large.

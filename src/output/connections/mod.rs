@@ -1,5 +1,7 @@
 //! The calls and public routes of a swarm as reports show them, and who depends on a service.
 
+mod caddy;
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Serialize;
@@ -9,6 +11,7 @@ use crate::output::mask::veil;
 use crate::output::text::few;
 use crate::output::{Checked, place};
 use crate::plural::plural;
+use crate::rules::calls::routes::Route;
 use crate::rules::calls::{self, Balancing, Call, Calls, Resolution, ServiceId};
 use crate::source::Sources;
 use crate::stack::{Service, Stack};
@@ -21,7 +24,7 @@ pub(crate) struct Connections {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(test, schemars(default))]
     pub(in crate::output) calls: Vec<ShownCall>,
-    /// The public hosts in the Traefik labels of the services and of their callers.
+    /// The public hosts in the Traefik and Caddy labels of the services and of their callers.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(test, schemars(default))]
     pub(in crate::output) routes: Vec<ShownRoute>,
@@ -52,7 +55,7 @@ pub(in crate::output) struct ShownCall {
     pub place: Option<Line>,
     /// Whether the call only collects metrics, so that the caller works without it.
     #[serde(skip)]
-    is_scrape: bool,
+    pub is_scrape: bool,
 }
 
 /// A line of a file.
@@ -64,7 +67,7 @@ pub(in crate::output) struct Line {
     line: usize,
 }
 
-/// A public address that Traefik forwards to a service.
+/// A public address that Traefik or Caddy forwards to a service.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(in crate::output) struct ShownRoute {
@@ -72,7 +75,7 @@ pub(in crate::output) struct ShownRoute {
     path: Option<String>,
     /// The name of the service in the swarm.
     pub service: String,
-    /// The service that runs Traefik; null unless exactly one is known.
+    /// The service that runs that proxy; null unless exactly one is known.
     pub proxy: Option<String>,
 }
 
@@ -122,20 +125,22 @@ impl Connections {
                 )
             })
             .collect();
-        let proxies: Vec<_> = all.iter().filter(|it| is_traefik(it.2)).collect();
-        let proxy = proxies.first().filter(|_| proxies.len() == 1);
-        let has_proxy = proxy.is_some_and(|it| it.0 == own.name);
         let callers: BTreeSet<&str> = calls.iter().map(|it| it.caller.as_str()).collect();
         let mut routes = Vec::new();
-        for (stack, name, service) in &all {
-            let is_related = has_proxy || callers.contains(name.as_str());
-            if *stack == own.name || (is_related && !has_own_table(stack)) {
-                routes.extend(calls::routes(service).into_iter().map(|it| ShownRoute {
-                    host: it.host,
-                    path: it.path,
-                    service: name.clone(),
-                    proxy: proxy.map(|it| it.1.clone()),
-                }));
+        for Proxy { runs_in, routes_to } in PROXIES {
+            let proxies: Vec<_> = all.iter().filter(|it| runs_in(it.2)).collect();
+            let proxy = proxies.first().filter(|_| proxies.len() == 1);
+            let has_proxy = proxy.is_some_and(|it| it.0 == own.name);
+            for (stack, name, service) in &all {
+                let is_related = has_proxy || callers.contains(name.as_str());
+                if *stack == own.name || (is_related && !has_own_table(stack)) {
+                    routes.extend(routes_to(service).into_iter().map(|it| ShownRoute {
+                        host: it.host,
+                        path: it.path,
+                        service: name.clone(),
+                        proxy: proxy.map(|it| it.1.clone()),
+                    }));
+                }
             }
         }
         let mut connections = Self::default();
@@ -192,6 +197,17 @@ impl CallingStack<'_> {
     }
 }
 
+/// A reverse proxy that takes its routes from the labels of services.
+struct Proxy {
+    runs_in: fn(&Service) -> bool,
+    routes_to: fn(&Service) -> Vec<Route>,
+}
+
+const PROXIES: [Proxy; 2] = [
+    Proxy { runs_in: is_traefik, routes_to: calls::routes },
+    Proxy { runs_in: caddy::is_proxy, routes_to: caddy::routes },
+];
+
 fn is_traefik(service: &Service) -> bool {
     service.image.as_ref().is_some_and(|it| image::repository(&it.value) == "traefik")
 }
@@ -246,7 +262,7 @@ impl<'a> Dependents<'a> {
         let (mut routes, mut addresses) = (Vec::new(), BTreeSet::new());
         let mut next = 0;
         while let Some(&name) = reached.get(next).filter(|_| !self.routes.is_empty()) {
-            // Traefik serves its other routes without the services that it calls.
+            // A proxy serves its other routes without the services that it calls.
             let own = self.routes.get(name).into_iter().flatten();
             let own = own.filter(|it| next == 0 || it.service == name).map(|it| it.address());
             routes.extend(own.filter(|it| addresses.insert(it.clone())));

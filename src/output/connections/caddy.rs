@@ -1,0 +1,51 @@
+//! The public routes in the labels of `caddy-docker-proxy`.
+//!
+//! The label `caddy` or `caddy_NUMBER` has the addresses of a site, and the labels below it are its directives.
+
+use crate::image;
+use crate::rules::calls::routes::Route;
+use crate::stack::Service;
+
+pub(super) fn is_proxy(service: &Service) -> bool {
+    let name =
+        service.image.as_ref().and_then(|it| image::repository(&it.value).rsplit('/').next());
+    name == Some("caddy-docker-proxy")
+}
+
+/// Returns a route for each host of each site that forwards to the tasks of the service.
+pub(super) fn routes(service: &Service) -> Vec<Route> {
+    let labels = service.deploy.iter().flat_map(|it| &it.labels);
+    let labels = labels.map(|it| (it.name.value.as_str(), it.value.value.as_str()));
+    let labels: Vec<_> = labels.filter(|it| it.0.starts_with("caddy")).collect();
+    let value = |name: &str| labels.iter().find(|it| it.0 == name).map(|it| it.1);
+    let mut found = Vec::new();
+    for (name, upstreams) in labels.iter().filter(|it| it.1.contains("upstreams")) {
+        let Some((site, _)) = name.split_once('.').filter(|it| is_site(it.0)) else { continue };
+        // The directive, or a block around it such as `handle`, can start with a matcher.
+        let blocks = name.rmatch_indices('.').map(|it| &name[..it.0]).filter(|it| *it != site);
+        let texts = [*upstreams].into_iter().chain(blocks.filter_map(value));
+        let mut matchers = texts.filter_map(|it| it.split_whitespace().next());
+        let path = matchers.clone().find(|it| it.starts_with('/'));
+        let path = path.map(|it| it.trim_end_matches(['*', '/'])).filter(|it| !it.is_empty());
+        let hosts = matchers.find(|it| it.starts_with('@')).and_then(|matcher| {
+            let name = format!("{site}.{matcher}");
+            value(&format!("{name}.host")).or_else(|| value(&name)?.strip_prefix("host "))
+        });
+        let addresses = hosts.or_else(|| value(site)).unwrap_or_default().split([',', ' ']);
+        let route = |host: &str| Route { host: host.to_owned(), path: path.map(str::to_owned) };
+        found.extend(addresses.filter_map(host).map(route));
+    }
+    found
+}
+
+fn is_site(name: &str) -> bool {
+    name == "caddy" || name.strip_prefix("caddy_").is_some_and(|it| it.parse::<u32>().is_ok())
+}
+
+/// Returns the host of a site's address, such as `https://example.org:8443`. A port alone has none, and neither
+/// has the name of a snippet.
+fn host(address: &str) -> Option<&str> {
+    let address = address.split_once("://").map_or(address, |it| it.1);
+    let host = address.rsplit_once(':').filter(|it| it.1.parse::<u16>().is_ok());
+    Some(host.map_or(address, |it| it.0)).filter(|it| !it.is_empty() && !it.starts_with('('))
+}

@@ -1,0 +1,17 @@
+# The table must not promise what the error above it rules out.
+. "$LIB/lib.sh"
+put stack.yml <<'YAML'
+services:
+  db:
+    image: postgres:16
+    volumes: [data:/var/lib/postgresql/data]
+    deploy: {update_config: {order: start-first}}
+volumes: {data: {}}
+YAML
+for options in "" "--show updates" "--format markdown"; do
+    run plan $options; exits 1; says '2 copies'; says '✗ see the error'; lacks 'no downtime'
+done
+run plan; says 'shop_db 1/1'
+
+sed -i 's/postgres:16/postgres:18/; s/start-first/stop-first/' stack.yml
+run plan; exits 1; says 'does not start'; says 'shop_db \?/1 ✗ see the error'

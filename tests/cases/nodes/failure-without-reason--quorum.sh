@@ -1,0 +1,12 @@
+# The worker has room for the task. It stays down because no manager is left to move it.
+. "$LIB/lib.sh"
+put stack.yml <<'YAML'
+services:
+  web: {image: "example/web:1.0", deploy: {replicas: 2}}
+  db: {image: "example/db:1.0", volumes: ["db:/data"], deploy: {placement: {constraints: [node.hostname == elm]}}}
+  files: {image: "example/files:1.0", volumes: ["files:/data"], deploy: {placement: {constraints: [node.hostname == elm]}}}
+volumes: {db: {}, files: {}}
+YAML
+echo 'nodes: {oak: {role: manager}, elm: {}}' | put nodes.yml
+run plan; says 'stays at 1/2 \(oak: no quorum\)'; says 'stays down \(elm\)'
+says 'shop_db and shop_files do not recover if elm fails: their data is on elm'
