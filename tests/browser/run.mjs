@@ -348,6 +348,8 @@ const tests = {
 
   async "assumed nodes cause no cross, also when one fails"() {
     const folder = mkdtempSync(join(work, "assumed-"));
+    // Other tests leave an inventory in the directory above.
+    rmSync(join(work, "nodes.yml"), { force: true });
     const ports = (published) => [{ target: 80, published, mode: "host" }];
     const web = { image: "web:1", ports: ports(80), deploy: { replicas: 2 } };
     const api = { image: "api:1", ports: ports(81), deploy: { update_config: { order: "start-first" } } };
