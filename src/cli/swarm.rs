@@ -14,8 +14,8 @@ use crate::cli::terminal::Terminal;
 use crate::cli::{live, refusal};
 use crate::cluster::{Cluster, inventory};
 use crate::deploy::{StackDeploy, Workspace, neighbors, together};
+use crate::output::escaped;
 use crate::output::views::planned::{Deploys, Planned, Rejected};
-use crate::output::{escaped, few};
 use crate::plural::count;
 use crate::secrecy::escape::write_json;
 use crate::source::SourceId;
@@ -136,8 +136,6 @@ pub(super) enum Joining {
     Markdown,
     /// The first document has the others under `other_swarms`.
     Json,
-    /// The page is that of the first swarm.
-    Page,
 }
 
 /// Calls `report` for each swarm, with the place to write to. Returns whether all calls succeeded.
@@ -149,17 +147,9 @@ pub(super) fn report_each(
 ) -> Result<bool, Error> {
     let (mut succeeds, is_one, mut documents) = (true, swarms.len() == 1, Vec::new());
     let out = if joining == Joining::Text { terminal.text() } else { terminal.out() };
-    let all: Vec<_> =
-        swarms.iter().flat_map(Deploys::chosen).map(StackDeploy::stack_name).collect();
-    let title = |deploy: &StackDeploy| {
-        let name = deploy.stack_name();
-        let is_repeated = all.iter().filter(|it| **it == name).nth(1).is_some();
-        let file = deploy.files.last().filter(|_| is_repeated);
-        file.map_or_else(|| name.clone(), |it| format!("{name} ({})", crate::cli::error::shown(it)))
-    };
-    for (index, deploys) in swarms.into_iter().enumerate() {
-        let names: Vec<_> = deploys.chosen().map(title).collect();
-        let (names, gap) = (few(&names), if index == 0 { "" } else { "\n" });
+    let titles = Deploys::titles(&swarms);
+    for (index, (deploys, names)) in swarms.into_iter().zip(titles).enumerate() {
+        let gap = if index == 0 { "" } else { "\n" };
         let mut held = NoColor::new(Vec::new());
         let target: &mut dyn WriteColor = match joining {
             _ if is_one => out,
@@ -170,14 +160,6 @@ pub(super) fn report_each(
             Joining::Markdown => {
                 write!(out, "{gap}")?;
                 out
-            }
-            Joining::Page if index == 0 => out,
-            Joining::Page => {
-                let names = escaped(&names);
-                crate::cli::terminal::complain(&format!(
-                    "the page shows one swarm; for {names}, pass the stacks by name"
-                ));
-                &mut held
             }
             Joining::Json => &mut held,
         };

@@ -4,6 +4,7 @@ mod changes;
 mod check;
 mod checkstyle;
 mod concern;
+pub(crate) mod conflict;
 mod connections;
 mod convert;
 mod diagnosis;

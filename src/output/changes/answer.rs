@@ -275,6 +275,13 @@ impl RowBuilder<'_, '_> {
             return text;
         }
         if let Some((plan, update)) = self.simulation(change) {
+            // The simulation assumes that the new tasks work.
+            let mut concerns = self.comparison.review.concerns.iter();
+            if !update.never_ends()
+                && concerns.any(|it| it.breaks && it.service == change.key && !it.is_in_plan(plan))
+            {
+                return format!("{text}, but see the error");
+            }
             return simulated_update(plan, update);
         }
         let spec = self.spec(change).filter(|_| change.replaced() != Some(0));

@@ -4,4 +4,5 @@ mod about;
 pub(crate) mod compare;
 mod concerns;
 mod connections;
+pub(crate) mod pages;
 pub(crate) mod planned;

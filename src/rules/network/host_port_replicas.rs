@@ -57,7 +57,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { warns_of_failure: true, ..Traits::STOPS_TASKS };
+pub(crate) const TRAITS: Traits =
+    Traits { warns_of_failure: true, is_in_plan: true, ..Traits::STOPS_TASKS };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(count) = replicas(service).filter(|it| *it > 1) else { return };

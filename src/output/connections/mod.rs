@@ -1,20 +1,21 @@
 //! The calls and public routes of a swarm as reports show them, and who depends on a service.
 
+mod caddy;
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Serialize;
 
-use crate::image;
 use crate::output::mask::veil;
 use crate::output::text::few;
 use crate::output::{Checked, place};
 use crate::plural::plural;
 use crate::rules::calls::incoming;
+use crate::rules::calls::routes::Route;
 use crate::rules::calls::{self, Balancing, Call, Calls, Resolution, ServiceId};
 use crate::rules::reach::Proxy;
 use crate::source::Named;
 use crate::source::Sources;
-use crate::stack::neighbors::Neighbors;
 use crate::stack::{Service, Stack};
 
 /// Who calls whom, with the services by their names in the swarm.
@@ -25,7 +26,7 @@ pub(crate) struct Connections {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(test, schemars(default))]
     pub(in crate::output) calls: Vec<ShownCall>,
-    /// The public hosts in the Traefik labels of the services and of their callers.
+    /// The public hosts in the Traefik and Caddy labels of the services and of their callers.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(test, schemars(default))]
     pub(in crate::output) routes: Vec<ShownRoute>,
@@ -56,7 +57,7 @@ pub(in crate::output) struct ShownCall {
     pub place: Option<Line>,
     /// Whether the call only collects metrics, so that the caller works without it.
     #[serde(skip)]
-    is_scrape: bool,
+    pub is_scrape: bool,
 }
 
 /// A line of a file.
@@ -68,7 +69,7 @@ pub(in crate::output) struct Line {
     line: usize,
 }
 
-/// A public address that Traefik forwards to a service.
+/// A public address that Traefik or Caddy forwards to a service.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(in crate::output) struct ShownRoute {
@@ -76,7 +77,7 @@ pub(in crate::output) struct ShownRoute {
     path: Option<String>,
     /// The name of the service in the swarm.
     pub service: String,
-    /// The service that runs Traefik; null unless exactly one is known.
+    /// The service that runs that proxy; null unless exactly one is known.
     pub proxy: Option<String>,
 }
 
@@ -113,38 +114,9 @@ impl Connections {
             })
             .collect();
         calls.extend(incoming.iter().map(|it| ShownCall::of(it, None)));
-        let full_name = |stack: &str, service: &Named<Service>| {
-            ServiceId { stack: stack.to_owned(), service: service.name.value.clone() }.full_name()
-        };
-        let mut all: Vec<_> =
-            own.stack.services.iter().map(|it| (full_name(own.name, it), it)).collect();
-        let neighbors = own.stack.neighborhood();
-        let mut proxies: Vec<_> =
-            all.iter().filter(|it| is_traefik(it.1)).map(|it| it.0.clone()).collect();
-        let has_proxy = !proxies.is_empty();
-        let others = neighbors.services(Proxy::Traefik).take(2);
-        proxies.extend(others.map(|it| full_name(&it.stack.name, &it.service.service)));
-        let proxy = proxies.first().filter(|_| proxies.len() == 1);
-        // The proxy of this stack routes to all others.
-        let routed =
-            if has_proxy && proxy.is_some() { neighbors.all() } else { Neighbors::default() };
-        for stack in routed.0.iter().map(|it| &it.stack).filter(|it| !has_own_table(&it.name)) {
-            all.extend(
-                stack.services.iter().map(|it| (full_name(&stack.name, &it.service), &it.service)),
-            );
-        }
-        let callers: BTreeSet<&ServiceId> = incoming.iter().map(|it| &it.caller).collect();
-        let callers = callers.into_iter().filter(|_| routed.0.is_empty());
-        all.extend(callers.filter_map(|it| Some((it.full_name(), it.find(own.stack)?))));
-        let mut routes = Vec::new();
-        for (name, service) in &all {
-            routes.extend(calls::routes(service).into_iter().map(|it| ShownRoute {
-                host: it.host,
-                path: it.path,
-                service: name.clone(),
-                proxy: proxy.cloned(),
-            }));
-        }
+        let callers = incoming.iter().map(|it| &it.caller).collect();
+        let routes =
+            PROXIES.iter().flat_map(|it| it.routes(&own, &callers, &has_own_table)).collect();
         let mut connections = Self::default();
         connections.extend(Self { calls, routes }.masked(own.hidden));
         connections
@@ -199,8 +171,55 @@ impl CallingStack<'_> {
     }
 }
 
-fn is_traefik(service: &Service) -> bool {
-    service.image.as_ref().is_some_and(|it| image::repository(&it.value) == "traefik")
+/// A reverse proxy that takes its routes from the labels of services.
+struct Router {
+    proxy: Proxy,
+    routes_to: fn(&Service) -> Vec<Route>,
+}
+
+const PROXIES: [Router; 2] = [
+    Router { proxy: Proxy::Traefik, routes_to: calls::routes },
+    Router { proxy: Proxy::Caddy, routes_to: caddy::routes },
+];
+
+impl Router {
+    /// Returns the routes to the services of a stack and to their `callers` in other stacks. If the stack
+    /// runs the proxy, returns the routes to all stacks for which `has_own_table` does not hold.
+    fn routes(
+        &self,
+        own: &CallingStack,
+        callers: &BTreeSet<&ServiceId>,
+        has_own_table: &dyn Fn(&str) -> bool,
+    ) -> Vec<ShownRoute> {
+        fn named<'a>(stack: &str, it: &'a Named<Service>) -> (String, &'a Named<Service>) {
+            (ServiceId { stack: stack.to_owned(), service: it.name.value.clone() }.full_name(), it)
+        }
+        let neighbors = own.stack.neighborhood();
+        let mut all: Vec<_> = own.stack.services.iter().map(|it| named(own.name, it)).collect();
+        let mut proxies: Vec<_> =
+            all.iter().filter(|it| self.proxy.runs_in(it.1)).cloned().collect();
+        let has_proxy = !proxies.is_empty();
+        let others = neighbors.services(self.proxy).take(2);
+        proxies.extend(others.map(|it| named(&it.stack.name, &it.service.service)));
+        let proxy = proxies.first().filter(|_| proxies.len() == 1).map(|it| &it.0);
+        let routed = (has_proxy && proxy.is_some()).then(|| neighbors.all());
+        if let Some(routed) = &routed {
+            for stack in routed.0.iter().map(|it| &it.stack).filter(|it| !has_own_table(&it.name)) {
+                all.extend(stack.services.iter().map(|it| named(&stack.name, &it.service)));
+            }
+        } else {
+            all.extend(callers.iter().filter_map(|it| Some(named(&it.stack, it.find(own.stack)?))));
+        }
+        let shown = all.iter().flat_map(|(name, service)| {
+            (self.routes_to)(service).into_iter().map(|Route { host, path }| ShownRoute {
+                host,
+                path,
+                service: name.clone(),
+                proxy: proxy.cloned(),
+            })
+        });
+        shown.collect()
+    }
 }
 
 /// Returns the services that answer to the host of a call.
@@ -253,7 +272,7 @@ impl<'a> Dependents<'a> {
         let (mut routes, mut addresses) = (Vec::new(), BTreeSet::new());
         let mut next = 0;
         while let Some(&name) = reached.get(next).filter(|_| !self.routes.is_empty()) {
-            // Traefik serves its other routes without the services that it calls.
+            // A proxy serves its other routes without the services that it calls.
             let own = self.routes.get(name).into_iter().flatten();
             let own = own.filter(|it| next == 0 || it.service == name).map(|it| it.address());
             routes.extend(own.filter(|it| addresses.insert(it.clone())));

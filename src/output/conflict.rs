@@ -1,0 +1,40 @@
+//! Recognizes a conflict between stacks, which each of them reports from its own side.
+
+use std::collections::BTreeSet;
+
+use crate::diagnostic::Severity;
+use crate::rules;
+
+/// What the findings on all sides of one conflict have in common.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Conflict<'a> {
+    rule: &'static str,
+    severity: Severity,
+    stacks: BTreeSet<&'a str>,
+    /// The parts of the message that name no stack, service or file.
+    rest: String,
+}
+
+impl<'a> Conflict<'a> {
+    /// Returns the conflict that a finding of the stack `own` is about, if it involves another of the `stacks`.
+    pub(crate) fn of(
+        (rule, severity, message): (&'static str, Severity, &str),
+        own: &'a str,
+        stacks: &BTreeSet<&'a str>,
+    ) -> Option<Self> {
+        if !rules::id::CONFLICTS.contains(&rule) {
+            return None;
+        }
+        let (mut sides, mut rest) = (BTreeSet::from([own]), String::new());
+        for (at, part) in message.split('`').enumerate() {
+            let mut prefixes = part.rmatch_indices('_').map(|it| &part[..it.0]);
+            let stack = stacks.get(part).or_else(|| prefixes.find_map(|it| stacks.get(it)));
+            match stack.filter(|_| at % 2 == 1) {
+                Some(stack) => drop(sides.insert(*stack)),
+                None if matches!(part.rsplit_once('.'), Some((_, "yml" | "yaml"))) => {}
+                None => rest.push_str(part),
+            }
+        }
+        (sides.len() > 1).then_some(Self { rule, severity, stacks: sides, rest })
+    }
+}

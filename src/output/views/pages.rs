@@ -1,0 +1,29 @@
+//! The plans of several swarms, collected for one HTML page.
+
+use std::io::{self, Write};
+
+use crate::output::PlanExtras;
+use crate::output::plan::{SwarmPage, write_pages};
+use crate::output::views::planned::Deploys;
+use crate::plan::Plan;
+
+/// The name of each swarm, with its part of the page. A swarm has none if Docker refuses all of its stacks.
+pub(crate) struct Pages(Vec<(String, Option<SwarmPage>)>);
+
+impl Pages {
+    /// Names each swarm after its chosen stacks. Stacks with the same name get the name of their last file too.
+    pub(crate) fn new(swarms: &[Deploys]) -> Self {
+        Self(Deploys::titles(swarms).into_iter().map(|it| (it, None)).collect())
+    }
+
+    /// Sets the plan of the swarm with this index.
+    pub(crate) fn set(&mut self, swarm: usize, plan: &Plan, extras: PlanExtras) -> io::Result<()> {
+        self.0[swarm].1 = Some(SwarmPage::new(plan, Some(extras))?);
+        Ok(())
+    }
+
+    /// Writes the page, or nothing if no swarm has a plan.
+    pub(crate) fn write(&self, out: &mut dyn Write) -> io::Result<()> {
+        write_pages(&self.0, out)
+    }
+}
