@@ -8,6 +8,7 @@ use crate::cluster::running::RunningService;
 use crate::deploy::{StackDeploy, Texts, Workspace};
 use crate::disk::Disk;
 use crate::source::Files;
+use crate::stack::Stack;
 
 /// A service with mounts that an earlier revision of another stack has, and today's does not.
 #[derive(Clone, Debug)]
@@ -24,7 +25,7 @@ pub(super) fn services(old: &StackDeploy, files: &Texts) -> Vec<Departed> {
     };
     let mut specs = prepare(&mut inputs.sources.clone(), inputs.context()).specs;
     let today = deploy.read_from(&today).ok().map(|mut it| it.load());
-    if today.as_ref().is_some_and(|it| it.is_broken()) {
+    if today.as_ref().is_some_and(Stack::is_broken) {
         return Vec::new();
     }
     specs.services.retain(|key, spec| {

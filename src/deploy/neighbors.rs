@@ -25,7 +25,9 @@ pub(crate) fn introduce(
         return BTreeMap::new();
     }
     let Related { footprints, mut loaded, swarms } = relate(deploys, others, false, workspace);
-    loaded.iter_mut().for_each(|(at, it)| it.meet(&deploys[*at]));
+    for (at, it) in &mut loaded {
+        it.meet(&deploys[*at]);
+    }
     let all: Vec<&StackDeploy> = deploys.iter().chain(others).collect();
     let strongest = all.iter().map(|it| it.evidence).max().unwrap_or_default();
     let mut seats = Vec::new();
@@ -43,7 +45,9 @@ pub(crate) fn introduce(
             deploy.seat = seat;
         }
     }
-    loaded.iter_mut().for_each(|(at, it)| it.inputs.deploy.seat.clone_from(&deploys[*at].seat));
+    for (at, it) in &mut loaded {
+        it.inputs.deploy.seat.clone_from(&deploys[*at].seat);
+    }
     loaded
 }
 

@@ -119,7 +119,9 @@ impl AddressUsage {
                 0 => tasks,
                 at_once => at_once.min(tasks),
             };
-            networks(spec).into_iter().for_each(|it| *surges.entry(it).or_default() += surge);
+            for name in networks(spec) {
+                *surges.entry(name).or_default() += surge;
+            }
         }
         let network = |(name, surge): (&str, u64)| {
             let (subnet, size) = subnet_of(name, specs, cluster)?;

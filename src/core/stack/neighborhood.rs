@@ -38,8 +38,10 @@ pub struct Relation {
 /// Takes the indexes of a stack and of another one. Returns `None` if they do not share a swarm.
 type Relate = Box<dyn Fn(usize, usize) -> Option<Relation> + Send + Sync + RefUnwindSafe>;
 
-/// The owners of each key, in the order of the stacks. Each is the index of a stack and of its service.
-type Index<K> = FxHashMap<K, Arc<Vec<(usize, Option<usize>)>>>;
+/// The owners of a key, in the order of the stacks. Each is the index of a stack and of its service.
+type Owners = Arc<Vec<(usize, Option<usize>)>>;
+
+type Index<K> = FxHashMap<K, Owners>;
 
 /// The stacks of a run.
 pub struct Directory {
@@ -63,7 +65,7 @@ impl Directory {
         Neighborhood { directory: Some(Arc::clone(self)), own }
     }
 
-    fn owners<K: Key>(&self, key: &K) -> Option<Arc<Vec<(usize, Option<usize>)>>> {
+    fn owners<K: Key>(&self, key: &K) -> Option<Owners> {
         let mut indexes = self.indexes.lock().unwrap_or_else(PoisonError::into_inner);
         let index = indexes.entry(TypeId::of::<K>()).or_insert_with(|| Box::new(self.index::<K>()));
         index.downcast_ref::<Index<K>>()?.get(key).cloned()

@@ -255,12 +255,12 @@ impl Revision {
 /// Whether Git stores `content` under this hexadecimal hash.
 fn has_hash(content: &[u8], hash: &str) -> bool {
     let algorithm = if hash.len() == 40 { &SHA1_FOR_LEGACY_USE_ONLY } else { &SHA256 };
-    let mut context = Context::new(algorithm);
-    context.update(format!("blob {}\0", content.len()).as_bytes());
-    context.update(content);
+    let mut hasher = Context::new(algorithm);
+    hasher.update(format!("blob {}\0", content.len()).as_bytes());
+    hasher.update(content);
     let bytes =
         (0..hash.len()).step_by(2).map(|at| u8::from_str_radix(hash.get(at..at + 2)?, 16).ok());
-    bytes.eq(context.finish().as_ref().iter().copied().map(Some))
+    bytes.eq(hasher.finish().as_ref().iter().copied().map(Some))
 }
 
 impl Files for Revision {

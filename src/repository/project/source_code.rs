@@ -38,7 +38,8 @@ pub(super) fn reads_secret_paths(tree: &Tree) -> Option<bool> {
             && SIGNS.iter().any(|it| text.contains(it))
     };
     let files: Vec<_> = tree.files.iter().filter(is_source).collect();
-    let is_complete = files.len() <= MAX_FILES && files.iter().any(|it| !it.ends_with(".sh"));
+    let is_complete =
+        files.len() <= MAX_FILES && files.iter().any(|it| it.rsplit('.').next() != Some("sh"));
     if files.iter().take(MAX_FILES).any(has_sign) {
         Some(true)
     } else {

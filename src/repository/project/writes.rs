@@ -37,9 +37,9 @@ impl<'f, T> ByFile<'f, T> {
         for command in all {
             match sources(command).iter().map(existing).collect::<Option<Vec<_>>>() {
                 Some(files) => {
-                    files
-                        .into_iter()
-                        .for_each(|it| index.existing.entry(it).or_default().push(command));
+                    for file in files {
+                        index.existing.entry(file).or_default().push(command);
+                    }
                 }
                 None => index.others.push(command),
             }

@@ -215,7 +215,7 @@ fn elsewhere(stack: &Stack, found: &mut Findings) {
                 continue;
             }
             stacks.push(&stack.surroundings.stack_name);
-            stacks.sort();
+            stacks.sort_unstable();
             stacks.dedup();
             let aliases = service.networks.iter().filter_map(|it| it.value.as_ref());
             let alias = aliases.flat_map(|it| &it.aliases).find(|it| it.value == name);

@@ -84,8 +84,8 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     if names.is_empty() {
         return;
     }
-    let lost: BTreeSet<&str> = names.iter().map(|it| it.name).collect();
-    let outside: Vec<_> = lost.into_iter().flat_map(|it| incoming::anywhere(stack, it)).collect();
+    let hosts: BTreeSet<&str> = names.iter().map(|it| it.name).collect();
+    let outside: Vec<_> = hosts.into_iter().flat_map(|it| incoming::anywhere(stack, it)).collect();
     let own = found.calls().iter().map(|it| (it, true));
     let mut reported = FxHashSet::default();
     for (call, is_own) in own.chain(outside.iter().map(|it| (it, false))) {

@@ -130,7 +130,9 @@ pub(crate) fn related_stacks(
     groups.extend(by_network(&on_networks, &stacks).map(|(name, all)| (Bond::Network(name), all)));
     let mut bonds = vec![Vec::new(); members.len()];
     for (number, group) in groups.values().filter(|it| it.len() > 1).enumerate() {
-        group.iter().for_each(|at| bonds[*at].push(number));
+        for at in group {
+            bonds[*at].push(number);
+        }
     }
     let has_bond: Vec<bool> = bonds[..chosen].iter().map(|it| !it.is_empty()).collect();
     let strongest = members.iter().map(|it| it.evidence).max().unwrap_or_default();
@@ -139,7 +141,9 @@ pub(crate) fn related_stacks(
     let mut ties = Ties { members, traits, bonds, swarm_of, strongest };
     let swarms = if is_grouped { ties.swarms(&stacks) } else { Vec::new() };
     for (number, swarm) in swarms.iter().enumerate() {
-        swarm.iter().for_each(|at| ties.swarm_of[*at] = number);
+        for at in swarm {
+            ties.swarm_of[*at] = number;
+        }
     }
     let directory = Directory::new(stacks, Box::new(move |own, at| ties.relation(own, at)));
     let around = |own| if has_bond[own] { directory.around(own) } else { Neighborhood::default() };
