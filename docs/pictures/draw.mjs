@@ -97,6 +97,8 @@ const pictures = {
     await page.screenshot({ path: join(here, "plan.png"), fullPage: true, clip: { x: 0, y: 0, width: 1100, height } });
   },
   async map() {
+    // The scripts of a page cannot run twice in one window.
+    await page.goto("about:blank");
     await page.setContent(run(tutorial(), "plan", "--format", "html"));
     const failure = page.locator("#map option", { hasText: /\bw1\b/ }).first();
     await page.locator("#map select").selectOption(await failure.getAttribute("value"));

@@ -3,7 +3,7 @@
 
 use rustc_hash::FxHashSet;
 use std::cell::OnceCell;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::disk::discover::{Kind, kind_of};
 use crate::project::deployment::{Deployment, LeftOut, Origin, Reason};
@@ -20,6 +20,8 @@ use crate::yaml::{self, Node};
 pub(super) struct RepositoryContext {
     /// The directories that contain a deployed stack file.
     pub(super) folders: BTreeSet<String>,
+    /// The directories named `stacks` in which most files have a sign of Swarm.
+    pub(super) collections: BTreeSet<String>,
     /// Files that Compose starts.
     pub(super) started: BTreeSet<String>,
     /// Whether no deploy command was resolved to a stack.
@@ -94,10 +96,25 @@ pub(super) fn skip_reason(
     // Require more evidence if the repository has deployed stacks but none in this directory.
     let enough =
         if is_near || context.folders.is_empty() || path::name(folder) == "stacks" { 1 } else { 2 };
-    if stack_file.is_for_swarm || stack_file.signs >= enough || is_called_stack(file) {
+    if stack_file.is_for_swarm
+        || stack_file.signs >= enough
+        || is_called_stack(file)
+        || context.collections.contains(folder) && !stack_file.is_unreadable
+    {
         return None;
     }
     Some(if stack_file.is_unreadable { Reason::Unreadable } else { Reason::NoSign })
+}
+
+/// Returns the directories for [`RepositoryContext::collections`].
+pub(super) fn collections(world: &World) -> BTreeSet<String> {
+    let mut balances: BTreeMap<&str, isize> = BTreeMap::new();
+    for (file, it) in world.stack_files.iter().filter(|it| it.1.has_services) {
+        if path::name(path::folder(file)) == "stacks" {
+            *balances.entry(path::folder(file)).or_default() += if it.signs > 0 { 1 } else { -1 };
+        }
+    }
+    balances.into_iter().filter(|it| it.1 > 0).map(|it| it.0.to_owned()).collect()
 }
 
 /// Returns whether the path of a file shows that it is a sample, a test or a copy.

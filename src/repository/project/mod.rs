@@ -215,6 +215,7 @@ fn repository_context(
     let files = deployed.iter().flat_map(|it| &it.stack.files);
     RepositoryContext {
         folders: files.map(|it| path::folder(it).to_owned()).collect(),
+        collections: heuristics::collections(world),
         started: started_files(world, facts),
         nothing_deployed: deployed.is_empty(),
     }
