@@ -29,12 +29,14 @@ struct KeptStack {
     footprint: Arc<Footprint>,
 }
 
+/// The kept stacks, by their files and their name.
+type Stacks = FxHashMap<(Vec<PathBuf>, Option<String>), Arc<KeptStack>>;
+
 /// The inventories and stacks that a workspace has parsed. Each is used only while its inputs are the same.
 #[derive(Default)]
 pub(crate) struct Memory {
     inventories: Mutex<Inventories>,
-    /// By their files and their name.
-    stacks: Mutex<FxHashMap<(Vec<PathBuf>, Option<String>), Arc<KeptStack>>>,
+    stacks: Mutex<Stacks>,
 }
 
 impl std::fmt::Debug for Memory {

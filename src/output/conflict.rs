@@ -25,7 +25,7 @@ impl<'a> Conflict<'a> {
         if !rules::id::CONFLICTS.contains(&rule) {
             return None;
         }
-        let (mut sides, mut rest) = (BTreeSet::from([own]), String::new());
+        let (mut sides, mut rest) = (BTreeSet::new(), String::new());
         for (at, part) in message.split('`').enumerate() {
             let mut prefixes = part.rmatch_indices('_').map(|it| &part[..it.0]);
             let stack = stacks.get(part).or_else(|| prefixes.find_map(|it| stacks.get(it)));
@@ -34,6 +34,10 @@ impl<'a> Conflict<'a> {
                 None if matches!(part.rsplit_once('.'), Some((_, "yml" | "yaml"))) => {}
                 None => rest.push_str(part),
             }
+        }
+        // A message that lists several stacks is the same on each side.
+        if sides.len() == 1 {
+            sides.insert(own);
         }
         (sides.len() > 1).then_some(Self { rule, severity, stacks: sides, rest })
     }

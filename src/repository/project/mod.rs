@@ -18,6 +18,7 @@ mod deployment;
 mod earlier;
 mod evidence;
 mod facts;
+mod followed;
 mod forgotten;
 mod gather;
 mod heuristics;
@@ -164,16 +165,19 @@ fn interpret_scripts(
     world: &World,
     scripts: &[Script],
     possible_callers: &[Script],
-) -> ScriptFacts {
+) -> std::rc::Rc<ScriptFacts> {
     let is_caller =
         |it: &&Script| script::starts(world, &it.text) || script::may_write(world, &it.text);
-    let mut facts = ScriptFacts::default();
     let all = scripts.iter().chain(possible_callers.iter().filter(is_caller));
-    for script in all.filter(|it| !evidence::is_test(&it.path)) {
-        script::find_deploys(world, script, &mut facts);
-    }
-    facts.drop_uncalled();
-    facts
+    let all: Vec<_> = all.filter(|it| !evidence::is_test(&it.path)).collect();
+    followed::once(world, &all, |world| {
+        let mut facts = ScriptFacts::default();
+        for script in &all {
+            script::find_deploys(world, script, &mut facts);
+        }
+        facts.drop_uncalled();
+        facts
+    })
 }
 
 /// Maps each file that cannot be checked to the missing or generated file that it is deployed with.

@@ -32,7 +32,7 @@ use crate::project::world::World;
 use crate::yaml::{Node, Value};
 
 /// A file that can contain deploys.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) struct Script {
     pub(super) path: String,
     pub(super) kind: Kind,

@@ -1,0 +1,137 @@
+//! Keeps the result of following the scripts of a repository. The search in another revision, or after an
+//! edit, usually has the same scripts, and need not follow them again.
+
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+use std::io;
+use std::path::{Path, PathBuf};
+use std::rc::Rc;
+use std::sync::{Mutex, PoisonError};
+
+use crate::project::Tree;
+use crate::project::script::Script;
+use crate::project::script_facts::ScriptFacts;
+use crate::project::stack_file::StackFile;
+use crate::project::world::World;
+use crate::source::Files;
+
+/// A call of a method of [`Files`].
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Question {
+    Content,
+    Size,
+    Names,
+    IsTracked,
+    IsIgnored,
+}
+
+#[derive(PartialEq)]
+enum Answer {
+    Content(Option<Vec<u8>>),
+    Size(Option<u64>),
+    Names(Vec<String>),
+    Flag(bool),
+}
+
+impl Question {
+    fn ask(self, files: &dyn Files, path: &Path) -> Answer {
+        match self {
+            Self::Content => Answer::Content(files.read(path).ok()),
+            Self::Size => Answer::Size(files.size(path).ok()),
+            Self::Names => Answer::Names(files.file_names(path)),
+            Self::IsTracked => Answer::Flag(files.is_tracked(path)),
+            Self::IsIgnored => Answer::Flag(files.is_ignored(path)),
+        }
+    }
+}
+
+type Answers = BTreeMap<(Question, PathBuf), Answer>;
+
+/// The files of a tree, with the answers that they have given.
+struct Witness<'a> {
+    files: &'a (dyn Files + Sync),
+    answers: Mutex<Answers>,
+}
+
+impl Witness<'_> {
+    fn note(&self, question: Question, path: &Path) {
+        let mut answers = self.answers.lock().unwrap_or_else(PoisonError::into_inner);
+        answers
+            .entry((question, path.to_owned()))
+            .or_insert_with(|| question.ask(self.files, path));
+    }
+}
+
+impl Files for Witness<'_> {
+    fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
+        self.note(Question::Content, path);
+        self.files.read(path)
+    }
+
+    fn size(&self, path: &Path) -> io::Result<u64> {
+        self.note(Question::Size, path);
+        self.files.size(path)
+    }
+
+    fn file_names(&self, directory: &Path) -> Vec<String> {
+        self.note(Question::Names, directory);
+        self.files.file_names(directory)
+    }
+
+    fn is_tracked(&self, path: &Path) -> bool {
+        self.note(Question::IsTracked, path);
+        self.files.is_tracked(path)
+    }
+
+    fn is_ignored(&self, path: &Path) -> bool {
+        self.note(Question::IsIgnored, path);
+        self.files.is_ignored(path)
+    }
+}
+
+/// The facts in some scripts, and all that they depend on.
+struct Followed {
+    root: PathBuf,
+    files: Vec<String>,
+    stack_files: BTreeMap<String, StackFile>,
+    callable: BTreeMap<String, String>,
+    scripts: Vec<Script>,
+    answers: Answers,
+    facts: Rc<ScriptFacts>,
+}
+
+impl Followed {
+    fn holds_for(&self, world: &World, scripts: &[&Script]) -> bool {
+        let tree = world.tree;
+        (&self.root, &self.files) == (&tree.root, &tree.files)
+            && (&self.stack_files, &self.callable) == (&world.stack_files, &world.scripts)
+            && self.scripts.iter().eq(scripts.iter().copied())
+            && self.answers.iter().all(|((it, path), answer)| it.ask(tree.texts, path) == *answer)
+    }
+}
+
+/// Returns the result of `follow` for the scripts, or that of the last call if all of its inputs are the same.
+pub(super) fn once(
+    world: &World,
+    scripts: &[&Script],
+    follow: impl FnOnce(&World) -> ScriptFacts,
+) -> Rc<ScriptFacts> {
+    thread_local!(static LAST: RefCell<Option<Followed>> = const { RefCell::new(None) });
+    if scripts.is_empty() {
+        return Rc::default();
+    }
+    let followed = LAST.take().filter(|it| it.holds_for(world, scripts)).unwrap_or_else(|| {
+        let witness = Witness { files: world.tree.texts, answers: Mutex::default() };
+        let tree = Tree::new(world.tree.root.clone(), world.tree.files.clone(), &witness);
+        let own = World::new(&tree, world.stack_files.clone(), world.scripts.clone());
+        let facts = Rc::new(follow(&own));
+        let World { stack_files, scripts: callable, .. } = own;
+        let Tree { root, files, .. } = tree;
+        let scripts = scripts.iter().copied().cloned().collect();
+        let answers = witness.answers.into_inner().unwrap_or_else(PoisonError::into_inner);
+        Followed { root, files, stack_files, callable, scripts, answers, facts }
+    });
+    let facts = Rc::clone(&followed.facts);
+    LAST.set(Some(followed));
+    facts
+}
