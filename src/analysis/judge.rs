@@ -79,7 +79,7 @@ pub fn knows_tasks(cluster: &Cluster, running: &Running) -> bool {
 
 impl Prepared<'_> {
     /// Returns the stack's rows in the plan of its swarm, if the swarm is known well enough.
-    pub(crate) fn plan(&self, sources: &Sources, request: PlanRequest) -> Option<Plan<'_>> {
+    fn plan(&self, sources: &Sources, request: PlanRequest) -> Option<Plan<'_>> {
         let PlanRequest { assumptions, is_brief } = request;
         let seat = self.seat(sources).filter(|_| self.refusal().is_none())?;
         let simulation = seat.simulation();

@@ -71,7 +71,7 @@ fn applies_hundreds_of_fixes_in_one_run() {
     let mut text = "services:\n".to_owned();
     for at in 0..300 {
         let service = format!(
-            "  s{at}:\n    image: a:1\n    mem_limit: 50M\n    container_name: c{at}\n    labels: {{on: true}}\n    networks: [n{at}]\n"
+            "  s{at}:\n    image: a:1\n    mem_limit: 50M\n    container_name: s{at}\n    labels: {{on: true}}\n    networks: [n{at}]\n"
         );
         text.push_str(&service);
     }

@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use crate::source::{Named, Place};
 use crate::stack::model::{Text, is_true, text};
+use crate::stack::neighborhood::Key;
 use crate::stack::{Network, Service, Stack};
 
 /// The other stacks of the swarm.
@@ -26,11 +27,18 @@ impl Stack {
     /// neighbor has the same services.
     #[doc(hidden)]
     pub fn may_share_files(&self) -> bool {
-        let is_copy = |other: &Neighbor| {
-            let names = other.stack.services.iter().map(|it| &it.service.name.value);
-            names.eq(self.services.iter().map(|it| &it.name.value))
-        };
-        self.unknown.shared || self.neighbors.0.iter().any(is_copy)
+        let names = ServiceNames(self.services.iter().map(|it| it.name.value.clone()).collect());
+        self.unknown.shared || self.neighborhood().stacks(names).next().is_some()
+    }
+}
+
+/// The keys of all services of a stack, in order.
+#[derive(PartialEq, Eq, Hash)]
+struct ServiceNames(Vec<String>);
+
+impl Key for ServiceNames {
+    fn of_stack(stack: &NeighborStack) -> Vec<Self> {
+        vec![Self(stack.services.iter().map(|it| it.service.name.value.clone()).collect())]
     }
 }
 

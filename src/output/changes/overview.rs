@@ -15,8 +15,8 @@ use crate::output::changes::markdown::{self, PlanText, fold};
 use crate::output::changes::value::SecretFilter;
 use crate::output::changes::{Comparison, Review, Reviewed, View, together};
 use crate::output::markdown::{Comment, code, plain, with_code};
-use crate::output::plan::causes;
 use crate::output::plan::problems;
+use crate::output::plan::{causes, nowhere};
 #[cfg(test)]
 use crate::output::schema;
 use crate::output::signs::Sign;
@@ -331,7 +331,15 @@ fn untouched(it: &Reviewed, answer: &Answer, verdict: &str) -> String {
         Some(format!("{} ({}:{})", worst.message, worst.path, worst.line))
     };
     let rest = || verdict.trim_start_matches("no changes").trim_start_matches([',', ';', ' ']);
-    let problem = refusal.or_else(finding).unwrap_or_else(|| rest().to_owned());
+    let pending = || {
+        let (plan, first) = it.plan.and_then(|plan| Some((plan, plan.pending.first()?)))?;
+        Some(format!(
+            "a task of {} cannot run: {}",
+            plan.services[first.service].name,
+            nowhere(plan, first)
+        ))
+    };
+    let problem = refusal.or_else(pending).or_else(finding).unwrap_or_else(|| rest().to_owned());
     let way_out = if it.succeeds() { "" } else { "; `--changed` leaves it out" };
     format!("its files are untouched, but {problem}{way_out}")
 }

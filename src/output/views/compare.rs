@@ -121,15 +121,13 @@ pub(crate) fn unchanged<T>(
     let running = running(old_name, &prepared.specs);
     outcome.diff = Some(diff::unchanged(&inputs.name, &prepared.specs, &running));
     let has_concern = !outcome.concerns().is_empty();
-    if has_concern && !is_brief {
-        return None;
-    }
-    let is_in_plan = |it: &Concern| {
+    // Whether such a problem fails the deploy depends on the tasks that already run.
+    let needs_plan = |it: &Concern| {
         let traits = rules::traits(it.finding.rule);
-        traits.stops == Stops::Tasks || traits.is_of_room
+        inputs.cluster.is_some() && (traits.stops == Stops::Tasks || traits.is_of_room)
     };
-    if inputs.cluster.is_some() && outcome.concerns().iter().any(is_in_plan) {
-        outcome.plan = Some(prepared.plan(&sources, PlanRequest::default())?);
+    if has_concern && !is_brief || outcome.concerns().iter().any(needs_plan) {
+        return None;
     }
     let is_masked = !options.show_secrets && (has_concern || with_calls);
     let hidden = is_masked.then(|| inputs.secrets(&sources, &prepared.stack));

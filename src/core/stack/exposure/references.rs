@@ -11,6 +11,8 @@ use crate::source::{Files, Sources};
 use crate::stack::Stack;
 use crate::stack::environment::Environment;
 use crate::stack::model::text;
+use crate::stack::neighborhood::Key;
+use crate::stack::neighbors::{NeighborService, NeighborStack};
 use crate::yaml::Document;
 
 /// Returns the names that Docker looks up because a secret in a stack file contains `$`. They are parts
@@ -43,6 +45,10 @@ pub(super) fn remove(
     }
     let variables: FxHashSet<&str> = stack.variables.iter().map(|it| it.name.as_str()).collect();
     let names = secret_names(stack);
+    let is_secret_name = |name: &str| {
+        names.contains(name)
+            || stack.neighborhood().services(UsedSecret(name.to_owned())).next().is_some()
+    };
     let is_declared_elsewhere = |value: &str| {
         let candidates = stack.unknown.candidates.as_ref();
         candidates.is_some_and(|it| it.declares("secrets", value, disk))
@@ -59,7 +65,7 @@ pub(super) fn remove(
             return false;
         }
         let is_like_name = secret::looks_like_name(value);
-        if !(names.contains(value) || is_like_name && is_declared_elsewhere(value)) {
+        if !(is_secret_name(value) || is_like_name && is_declared_elsewhere(value)) {
             return true;
         }
         exposure.leak.confidence = Confidence::Low;
@@ -78,11 +84,19 @@ fn is_address(exposure: &Exposure, value: &str, stack: &Stack) -> bool {
     stack.service(host.strip_prefix("tasks.").unwrap_or(host)).is_some()
 }
 
-/// Returns the names of the secrets of a stack, and of those that its neighbors use.
+/// Returns the names of the secrets of a stack.
 fn secret_names(stack: &Stack) -> FxHashSet<&str> {
-    let own = stack.secrets.iter().flat_map(|it| [&it.name.value, text(it.value.name.as_ref())]);
-    let used = stack.neighbors.services().flat_map(|it| &it.service.secrets);
-    own.chain(used.map(|it| text(it.source.as_ref()))).collect()
+    stack.secrets.iter().flat_map(|it| [&it.name.value, text(it.value.name.as_ref())]).collect()
+}
+
+/// The name of a secret that a service of another stack uses.
+#[derive(PartialEq, Eq, Hash)]
+struct UsedSecret(String);
+
+impl Key for UsedSecret {
+    fn of_service(_: &NeighborStack, it: &NeighborService) -> Vec<Self> {
+        it.service.secrets.iter().map(|it| Self(text(it.source.as_ref()).to_owned())).collect()
+    }
 }
 
 /// Whether the value itself is known to become the password, even if it names a secret.
