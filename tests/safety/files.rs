@@ -115,7 +115,8 @@ fn tracked_secrets_are_found_in_every_kind_of_repository() {
 #[test]
 fn a_preview_shows_only_the_lines_that_a_fix_changes() {
     let repository = committed();
-    for (line, fix) in [("container_name: db", "-    container_name: db"), ("tty: \"true\"", "")] {
+    for (line, fix) in [("container_name: web", "-    container_name: web"), ("tty: \"true\"", "")]
+    {
         let rest = "    secrets: [pg_password]\nsecrets:\n  pg_password: {external: true}\n";
         let mistake = if fix.is_empty() { STACK.replace("2}", "\"2\"}") } else { STACK.to_owned() };
         repository.write("stack.yml", format!("{mistake}    {line}\n{rest}"));
