@@ -78,7 +78,7 @@ impl Kind {
             Self::RefusedStacks => "see `swarm-plan check`",
             Self::ConfigCalls => "check the host or the syntax there",
             Self::ChangedFiles => "check by hand which services need it",
-            Self::UnreadParts => "check by hand, or list the stack under `[[stacks]]`",
+            Self::UnreadParts => "check it by hand",
             Self::Ports => "set the values, or use --env-file",
         }
     }
@@ -99,7 +99,7 @@ pub(crate) struct Gap {
     pub reason: Option<String>,
 }
 
-/// A part of a file that its reader does not follow. Every reader's result has these.
+/// A part of a file that its reader does not follow.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct GivenUp {
     pub path: String,

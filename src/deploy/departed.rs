@@ -10,12 +10,9 @@ use crate::disk::Disk;
 use crate::source::Files;
 use crate::stack::Stack;
 
-/// A service with mounts that an earlier revision of another stack has, and today's does not.
-#[derive(Clone, Debug)]
-pub(crate) struct Departed(pub Arc<RunningService>);
-
-/// Returns such services of `old`, a deploy of the revision with these `files`.
-pub(super) fn services(old: &StackDeploy, files: &Texts) -> Vec<Departed> {
+/// Returns the services with mounts that `old`, a deploy of the revision with these `files`, has and that
+/// today's files of the stack lack.
+pub(super) fn services(old: &StackDeploy, files: &Texts) -> Vec<Arc<RunningService>> {
     if old.files.iter().all(|it| files.read(it).ok() == Disk.read(it).ok()) {
         return Vec::new();
     }
@@ -25,7 +22,9 @@ pub(super) fn services(old: &StackDeploy, files: &Texts) -> Vec<Departed> {
     };
     let mut specs = prepare(&mut inputs.sources.clone(), inputs.context()).specs;
     let today = deploy.read_from(&today).ok().map(|mut it| it.load());
-    if today.as_ref().is_some_and(Stack::is_broken) {
+    // A stack that cannot be read has not lost its services, unless its files are gone.
+    let is_gone = || old.files.iter().any(|it| Disk.size(it).is_err());
+    if today.as_ref().map_or_else(|| !is_gone(), Stack::is_broken) {
         return Vec::new();
     }
     specs.services.retain(|key, spec| {
@@ -34,5 +33,5 @@ pub(super) fn services(old: &StackDeploy, files: &Texts) -> Vec<Departed> {
         !spec.task_template.container_spec.mounts.is_empty()
             && today.as_ref().is_none_or(|it| it.service(key).is_none())
     });
-    running("", &specs).services.into_values().map(|it| Departed(Arc::new(it))).collect()
+    running("", &specs).services.into_values().map(Arc::new).collect()
 }

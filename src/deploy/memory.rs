@@ -1,4 +1,4 @@
-//! What a workspace has parsed, so that the next deploy need not parse it again.
+//! A cache of parsed inventories and stacks, shared by the deploys of a workspace.
 
 use std::path::PathBuf;
 use std::sync::{Arc, Mutex, PoisonError};

@@ -41,6 +41,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use crate::analysis::swarm::Seat;
+use crate::cluster::running::RunningService;
 use crate::deploy::footprint::Created;
 use crate::deploy::lookups::Lookups;
 use crate::deployers::{Flags, Method};
@@ -108,7 +109,7 @@ pub(crate) struct StackDeploy {
     /// What the deploys of those stacks create before this one runs.
     pub created_earlier: Arc<Created>,
     /// The services that have left those stacks since the revision that this deploy is compared with.
-    pub departed: Vec<departed::Departed>,
+    pub departed: Vec<Arc<RunningService>>,
     /// Its place among them, if they share an inventory.
     pub seat: Option<Seat>,
     /// The signs of a second node in the repository.

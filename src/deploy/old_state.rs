@@ -125,7 +125,7 @@ impl OldState {
                 cluster = swarm::before_deploy(&stack.specs, inputs.deploy.seat.as_ref(), cluster);
             }
             let mut running = self.running.clone();
-            for service in inputs.deploy.departed.iter().map(|it| &*it.0) {
+            for service in inputs.deploy.departed.iter().map(|it| &**it) {
                 running
                     .services
                     .entry(service.spec.name.clone())

@@ -93,10 +93,11 @@ fn read(
     Ok(reading.variables)
 }
 
-/// Whether a line that is no plain assignment can decide the value of a variable in a shell.
+/// Returns whether a shell could set a variable through a line that is not `NAME=value`.
 fn may_set_variables(line: &str) -> bool {
     let command = line.split_whitespace().next().unwrap_or_default();
-    line.contains('=') && !line.trim_end().ends_with(['=', '"', '\''])
+    // The last line of a key in Base64 can end with padding and a quote.
+    line.trim_end().trim_end_matches(['=', '"', '\'']).contains('=')
         || matches!(command, "." | "source" | "eval" | "if" | "case" | "for" | "read" | "unset")
 }
 

@@ -68,7 +68,8 @@ impl ShownConcern {
         outcome::DeploySign::of_concern(self.breaks)
     }
 
-    /// Returns what the finding breaks in its service, unless a simulation finds that by itself.
+    /// Returns whether the finding breaks the service's tasks or its update. Returns `None` if it breaks neither,
+    /// or if the simulation already shows the failure.
     pub(super) fn broken(&self) -> Option<Broken> {
         let entry = rules::find(self.rule).filter(|_| self.breaks && !self.is_of_placement)?;
         match entry.traits.stops {

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use crate::diagnostic::Severity;
 use crate::rules;
 
-/// What the findings on all sides of one conflict have in common.
+/// A key that is equal for all findings about the same conflict.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Conflict<'a> {
     rule: &'static str,

@@ -47,14 +47,17 @@ struct Line<'a> {
     remedy: String,
 }
 
-/// Returns a line for each kind, and for each cause of a failed lookup. The gaps that are most likely
+/// Returns a line for each kind, and for each cause of a failed lookup or an unread part. The gaps that are most likely
 /// to hide a failure come first.
 fn lines(not_checked: &NotChecked) -> Vec<Line<'_>> {
     let mut lines = Vec::new();
     for (kind, gaps) in not_checked.iter() {
         let mut by_cause: BTreeMap<Option<&str>, Vec<&Gap>> = BTreeMap::new();
         for gap in gaps {
-            let cause = gap.reason.as_deref().filter(|_| kind == Kind::ImageLookups);
+            let cause = gap
+                .reason
+                .as_deref()
+                .filter(|_| matches!(kind, Kind::ImageLookups | Kind::UnreadParts));
             by_cause.entry(cause).or_default().push(gap);
         }
         lines.extend(by_cause.into_iter().map(|(cause, gaps)| {

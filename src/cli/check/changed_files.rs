@@ -57,7 +57,7 @@ fn referenced_files(
     Ok(files)
 }
 
-/// Whether a text may have the key `file` or `env_file`.
+/// Returns whether YAML text contains `file:` or `env_file:`, without parsing it.
 fn has_file_key(text: &str) -> bool {
     text.match_indices("file").any(|(at, _)| {
         !text[..at].ends_with(|it: char| it.is_alphanumeric() || it == '-')

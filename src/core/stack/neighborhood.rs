@@ -27,7 +27,7 @@ pub trait Key: Eq + Hash + Send + Sync + Sized + 'static {
     }
 }
 
-/// How one stack sees another in its swarm.
+/// The relation of a stack to one of its neighbors.
 #[derive(Clone, Copy, Debug)]
 pub struct Relation {
     pub tie: Tie,
@@ -91,7 +91,7 @@ impl Directory {
     }
 }
 
-/// The other stacks of the swarm of one stack. By default, there are none.
+/// The stacks that share a swarm with one stack. The default value is empty.
 #[derive(Clone, Default)]
 pub struct Neighborhood {
     directory: Option<Arc<Directory>>,
@@ -127,7 +127,7 @@ impl Neighborhood {
         Directory::new(stacks, Box::new(relate)).around(own)
     }
 
-    /// Whether it is known without a search that there is no neighbor.
+    /// Returns `true` if the stack certainly has no neighbors. `false` does not imply that it has any.
     pub fn is_alone(&self) -> bool {
         self.directory.is_none()
     }

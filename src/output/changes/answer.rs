@@ -54,7 +54,7 @@ pub(super) struct Row {
     pub(super) key: String,
     pub(super) name: String,
     pub(super) text: String,
-    /// The names and texts for other stacks, in which the same change has another effect.
+    /// The object's name and the row's text for each further stack in which the change has a different effect.
     pub(super) others: Vec<(String, String)>,
     pub(super) place: Option<String>,
     pub(super) fields: Vec<Entry>,

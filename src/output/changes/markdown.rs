@@ -75,7 +75,7 @@ pub(super) fn body(
     Ok(())
 }
 
-/// What a comment shows of the plan of a stack.
+/// The parts of a stack's plan that appear in a pull request comment.
 #[derive(Default)]
 pub(super) struct PlanText {
     stack: String,

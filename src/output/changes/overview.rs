@@ -39,7 +39,7 @@ pub struct StackChange {
     verdict: String,
     /// The complete report for this stack alone, in the requested format.
     report: Vec<u8>,
-    /// What the overview can show below the line of the stack. `None` for JSON and HTML.
+    /// The details that the overview can print below the stack's summary line. `None` for JSON and HTML.
     details: Option<Box<Details>>,
     /// Whether Docker refuses the deploy, or a part of it.
     is_refused: bool,

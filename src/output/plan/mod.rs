@@ -121,7 +121,7 @@ pub(crate) struct PlanExtras<'a> {
     pub assumed: &'a [String],
     /// The findings that affect the verdict.
     pub concerns: &'a [ShownConcern],
-    /// What the errors among the findings break, by the name of the service in the swarm.
+    /// The part of each service that an error breaks, by the service's full name.
     pub broken: &'a BTreeMap<String, Broken>,
     /// Whether Swarm's random order decides how many tasks recover from `--down` or `--drain`.
     pub recovery_varies: bool,

@@ -69,7 +69,7 @@ pub(crate) fn compare<T>(
     })
 }
 
-/// How a stack is shown whose files may be unchanged.
+/// The options for showing a stack whose files may be unchanged.
 pub(crate) struct Unchanged<'a> {
     /// The name of the old state.
     pub old_name: &'a str,

@@ -109,10 +109,7 @@ impl Project {
         }
         let Discovery { stacks: found, left_out, has_second_node, given_up } = discover(tree);
         project.has_second_node = has_second_node;
-        // The settings may list what such a command deploys.
-        if listed.iter().all(|it| it.settings.stacks.is_empty()) {
-            project.given_up = given_up;
-        }
+        project.given_up = given_up;
         let named = listed
             .iter()
             .flat_map(|it| it.settings.stacks.iter().map(|stack| project.listed(stack, it)));

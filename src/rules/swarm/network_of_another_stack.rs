@@ -63,7 +63,7 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits { warns_of_failure: true, ..Traits::STOPS_DEPLOY };
 
-/// How a stack relates to a network, which is given by its name.
+/// A use of a network by a stack. Each variant holds the network's name or key.
 #[derive(PartialEq, Eq, Hash)]
 enum Use {
     /// It creates the network with this explicit `name`.

@@ -15,7 +15,7 @@ lacks 'without its data'
 grep -v 'db:\|^volumes' <<< "$before" > shop.yml
 for command in 'diff --git HEAD' 'diff --git HEAD base' 'check --changed base.yml'; do
     run $command
-    says 'without its data, unless you have copied it from .?shop_data.? to .?base_data'
+    says 'if .?shop_db.? has moved here, it starts without its data, unless you have copied it from .?shop_data.? to .?base_data'
 done
 
 sed -i 's/{data: {}}/{data: {name: shop_data}}/' base.yml

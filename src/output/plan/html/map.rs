@@ -66,7 +66,8 @@ struct Arrow {
     is_needed: bool,
 }
 
-/// What an arrow means to its start, from least to most. An arrow has the most of any of its calls.
+/// How strongly a caller depends on the target of an arrow, from weakest to strongest. An arrow takes the
+/// strongest value among its calls.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Link {
     Broken,

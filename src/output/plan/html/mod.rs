@@ -27,7 +27,7 @@ const SCRIPT: &str = concat!(
     include_str!("page.js")
 );
 
-/// What the page has about one swarm.
+/// The content of the page for one swarm.
 pub(in crate::output) struct SwarmPage {
     title: String,
     sign: Sign,

@@ -150,7 +150,7 @@ pub(crate) fn related_stacks(
     Relations { neighbors: (0..chosen).map(around).collect(), swarms }
 }
 
-/// What decides whether two members share a swarm. Each list has an item for each member.
+/// The data for deciding whether two members share a swarm. Each list has an item for each member.
 struct Ties {
     members: Arc<[Member]>,
     /// `None` for a stack that was not loaded.

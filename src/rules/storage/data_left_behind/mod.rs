@@ -173,6 +173,10 @@ fn replaced_mounts(
             continue;
         }
         let (name, source) = (code(&service.name.value), code(&before.source));
+        // The same key and image in another stack only suggest a move.
+        let is_guess = old.labels.get(NAMESPACE_LABEL) != new.labels.get(NAMESPACE_LABEL);
+        let name =
+            if is_guess { format!("if {} has moved here, it", code(&old.name)) } else { name };
         let message = match mounts(new).iter().find(|it| it.target == before.target) {
             Some(after) if !after.source.is_empty() => format!(
                 "{name} starts without its data, unless you have copied it from {source} to {}",
