@@ -8,11 +8,13 @@ use std::path::{Path, PathBuf};
 use std::rc::Rc;
 use std::sync::{Mutex, PoisonError};
 
+use rustc_hash::FxHashSet;
+
 use crate::project::Tree;
 use crate::project::script::Script;
 use crate::project::script_facts::ScriptFacts;
 use crate::project::stack_file::StackFile;
-use crate::project::world::World;
+use crate::project::world::{Lookup, World};
 use crate::source::Files;
 
 /// A call of a method of [`Files`].
@@ -97,17 +99,40 @@ struct Followed {
     callable: BTreeMap<String, String>,
     scripts: Vec<Script>,
     answers: Answers,
+    lookups: FxHashSet<Lookup>,
     facts: Rc<ScriptFacts>,
 }
 
 impl Followed {
     fn holds_for(&self, world: &World, scripts: &[&Script]) -> bool {
         let tree = world.tree;
-        (&self.root, &self.files) == (&tree.root, &tree.files)
-            && (&self.stack_files, &self.callable) == (&world.stack_files, &world.scripts)
+        (&self.root, &self.callable) == (&tree.root, &world.scripts)
+            && self.stack_files == outlines(world)
             && self.scripts.iter().eq(scripts.iter().copied())
+            && (self.files == tree.files || self.finds_the_same_files(world))
             && self.answers.iter().all(|((it, path), answer)| it.ask(tree.texts, path) == *answer)
     }
+
+    /// Whether the scripts looked for none of the files that were added or removed since.
+    fn finds_the_same_files(&self, world: &World) -> bool {
+        let tree = Tree::new(self.root.clone(), self.files.clone(), world.tree.texts);
+        let old = World::new(&tree, self.stack_files.clone(), BTreeMap::new());
+        old.search_cost() == world.search_cost()
+            && self.lookups.iter().all(|it| old.agrees_with(world, it))
+    }
+}
+
+/// Returns the stack files without the details that scripts do not need, and that most edits change.
+fn outlines(world: &World) -> BTreeMap<String, StackFile> {
+    let outline = |it: &StackFile| StackFile {
+        has_services: it.has_services,
+        is_template: it.is_template,
+        is_unread: it.is_unread,
+        signs: it.signs.min(1),
+        files: it.files.clone(),
+        ..StackFile::default()
+    };
+    world.stack_files.iter().map(|(path, it)| (path.clone(), outline(it))).collect()
 }
 
 /// Returns the result of `follow` for the scripts, or that of the last call if all of its inputs are the same.
@@ -123,15 +148,54 @@ pub(super) fn once(
     let followed = LAST.take().filter(|it| it.holds_for(world, scripts)).unwrap_or_else(|| {
         let witness = Witness { files: world.tree.texts, answers: Mutex::default() };
         let tree = Tree::new(world.tree.root.clone(), world.tree.files.clone(), &witness);
-        let own = World::new(&tree, world.stack_files.clone(), world.scripts.clone());
+        let mut own = World::new(&tree, outlines(world), world.scripts.clone());
+        own.lookups = Some(Mutex::default());
         let facts = Rc::new(follow(&own));
-        let World { stack_files, scripts: callable, .. } = own;
+        let World { stack_files, scripts: callable, lookups, .. } = own;
+        let lookups = lookups.and_then(|it| it.into_inner().ok()).unwrap_or_default();
         let Tree { root, files, .. } = tree;
         let scripts = scripts.iter().copied().cloned().collect();
         let answers = witness.answers.into_inner().unwrap_or_else(PoisonError::into_inner);
-        Followed { root, files, stack_files, callable, scripts, answers, facts }
+        Followed { root, files, stack_files, callable, scripts, answers, lookups, facts }
     });
     let facts = Rc::clone(&followed.facts);
     LAST.set(Some(followed));
     facts
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeMap;
+    use std::rc::Rc;
+
+    use super::once;
+    use crate::project::Tree;
+    use crate::project::kind::Kind;
+    use crate::project::script::{Script, find_deploys};
+    use crate::project::script_facts::ScriptFacts;
+    use crate::project::world::World;
+    use crate::source::NoFiles;
+
+    fn follow(files: &[&str]) -> Rc<ScriptFacts> {
+        let text = "[ -f local.yml ] && docker stack deploy -c local.yml local\n\
+                    for it in apps/*.yml; do docker stack deploy -c $it app; done\n";
+        let script = Script { path: "deploy.sh".into(), kind: Kind::Shell, text: text.into() };
+        let tree = Tree::new("/shop".into(), files.iter().map(|&it| it.into()).collect(), &NoFiles);
+        once(&World::new(&tree, BTreeMap::new(), BTreeMap::new()), &[&script], |world| {
+            let mut facts = ScriptFacts::default();
+            find_deploys(world, &script, &mut facts);
+            facts
+        })
+    }
+
+    #[test]
+    fn scripts_are_followed_again_only_for_files_that_they_look_for() {
+        let files = ["README", "apps/a.yml", "deploy.sh"];
+        let first = follow(&files);
+        assert!(Rc::ptr_eq(&first, &follow(&["README", "apps/a.yml", "deploy.sh", "notes"])));
+        let more = follow(&["README", "apps/a.yml", "apps/b.yml", "deploy.sh"]);
+        assert!(more.deploys.len() > first.deploys.len());
+        let first = follow(&files);
+        assert!(!Rc::ptr_eq(&first, &follow(&["README", "apps/a.yml", "deploy.sh", "local.yml"])));
+    }
 }

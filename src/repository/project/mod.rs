@@ -72,6 +72,7 @@ use crate::project::kind::Kind;
 use crate::project::read::ClassifiedFiles;
 use crate::project::script::Script;
 use crate::project::script_facts::ScriptFacts;
+use crate::project::shell::ParsedScripts;
 use crate::project::stack_file::StackFile;
 use crate::project::world::{Among, World};
 
@@ -176,6 +177,7 @@ fn interpret_scripts(
             script::find_deploys(world, script, &mut facts);
         }
         facts.drop_uncalled();
+        facts.parsed = ParsedScripts::default();
         facts
     })
 }

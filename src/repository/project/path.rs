@@ -7,12 +7,16 @@ const ROOT: &str = "//";
 
 /// Returns the directory of a path, which is empty for the root.
 pub(super) fn folder(path: &str) -> &str {
-    path.rsplit_once('/').map_or("", |it| it.0)
+    last_slash(path).map_or("", |it| &path[..it])
 }
 
 /// Returns the last component of a path.
 pub(super) fn name(path: &str) -> &str {
-    path.rsplit_once('/').map_or(path, |it| it.1)
+    last_slash(path).map_or(path, |it| &path[it + 1..])
+}
+
+fn last_slash(path: &str) -> Option<usize> {
+    memchr::memrchr(b'/', path.as_bytes())
 }
 
 /// Resolves `path` against `folder`, removing `.`, empty components and `..` if possible.

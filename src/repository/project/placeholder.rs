@@ -29,11 +29,16 @@ pub(super) enum Part<'t> {
 /// dropped.
 pub(super) fn variable(name: &str, default: Option<&str>) -> String {
     // Sanitize the name, because the placeholder can end up in text that is parsed as a script.
-    let name = name.replace(|it: char| !(it.is_alphanumeric() || "_.-%#*@/:".contains(it)), "_");
-    match default.filter(|it| is_known(it) && !it.is_empty()) {
-        Some(it) => format!("{VARIABLE}{name}{DEFAULT}{it}{END}"),
-        None => format!("{VARIABLE}{name}{END}"),
+    let is_safe = |it: char| it == '_' || it.is_alphanumeric() || ".-%#*@/:".contains(it);
+    let mut text = String::with_capacity(name.len() + 8);
+    text.push(VARIABLE);
+    text.extend(name.chars().map(|it| if is_safe(it) { it } else { '_' }));
+    if let Some(default) = default.filter(|it| is_known(it) && !it.is_empty()) {
+        text.push(DEFAULT);
+        text.push_str(default);
     }
+    text.push(END);
+    text
 }
 
 /// Returns a placeholder for an unknown value that has no name.
@@ -54,7 +59,7 @@ pub(super) fn stream(number: usize) -> String {
 }
 
 pub(super) fn is_known(text: &str) -> bool {
-    !text.contains([VARIABLE, CONTENT, STREAM])
+    text.is_ascii() || !text.contains([VARIABLE, CONTENT, STREAM])
 }
 
 /// Splits a string into its known and unknown parts.

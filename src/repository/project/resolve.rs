@@ -322,7 +322,12 @@ impl Resolver<'_, '_> {
             *it = placeholder::bind(it, &reading.values);
         }
         let (target, run, position) = (trail.target(), deploy.run.clone(), deploy.position);
-        facts.routes.push(Route { target, run, position, branches: trail.branches });
+        facts.routes.push(Route {
+            target,
+            run,
+            position,
+            branches: trail.branches.iter().map(|it| (**it).clone()).collect(),
+        });
         let is_filtered = !reading.processing.filters.is_empty();
         let name = deploy.name.as_ref().map(|it| placeholder::bind(it, &reading.values));
         let name = name

@@ -11,7 +11,7 @@ use crate::project::Evidence;
 use crate::project::path;
 use crate::project::placeholder;
 use crate::project::script::budget::{Budget, SEARCH};
-use crate::project::shell::{FileEdit, Output, Source, State, Trail};
+use crate::project::shell::{FileEdit, Output, ParsedScripts, Source, State, Trail};
 
 /// The deploys and related commands found so far, in the order in which they were read.
 #[derive(Debug, Default)]
@@ -44,6 +44,7 @@ pub(super) struct ScriptFacts {
     /// The scripts that were not followed to their end.
     pub(super) given_up: Vec<GivenUp>,
     pub(super) budget: Rc<Budget>,
+    pub(super) parsed: ParsedScripts,
 }
 
 /// The text of a script, with a mapping to the lines of the file that contains it.
@@ -258,8 +259,8 @@ impl ScriptFacts {
             },
             name,
             files,
-            env_files: state.env_files.clone(),
-            given: BTreeSet::clone(&state.given),
+            env_files: state.env_files.to_vec(),
+            given: state.given.iter().map(str::to_owned).collect(),
             others: state.others,
             method,
             partial: None,

@@ -16,6 +16,7 @@ use crate::project::stack_file::StackFile;
 use crate::project::tree::Tree;
 
 pub(super) struct World<'t> {
+    /// Scripts must not use its list of files directly, because [`World::lookups`] would miss that.
     pub(super) tree: &'t Tree<'t>,
     /// The stack files and their override files, by path.
     pub(super) stack_files: BTreeMap<String, StackFile>,
@@ -32,6 +33,17 @@ pub(super) struct World<'t> {
     by_name: OnceLock<HashMap<&'t str, Vec<&'t String>>>,
     /// The results of earlier searches. Scripts often name the same files repeatedly.
     cache: Mutex<HashMap<Query, Vec<Match>>>,
+    /// All that was asked about the list of files, if the caller wants to know.
+    pub(super) lookups: Option<Mutex<FxHashSet<Lookup>>>,
+}
+
+/// A question about the list of files.
+#[derive(Debug, PartialEq, Eq, Hash)]
+pub(super) enum Lookup {
+    Has(String, Among),
+    Matching(String, Among),
+    Below(String, bool),
+    Missing,
 }
 
 /// The arguments of a search: the working directories, the path, and the kind of entry.
@@ -70,7 +82,35 @@ impl<'t> World<'t> {
             folders,
             by_name,
             cache,
+            lookups: None,
         }
+    }
+
+    /// Returns whether another world gives the same answer.
+    pub(super) fn agrees_with(&self, other: &World, lookup: &Lookup) -> bool {
+        match lookup {
+            Lookup::Has(path, among) => self.has(path, *among) == other.has(path, *among),
+            Lookup::Matching(path, among) => {
+                self.matching(path, *among) == other.matching(path, *among)
+            }
+            Lookup::Below(path, folders) => {
+                self.below(path, *folders).eq(other.below(path, *folders))
+            }
+            Lookup::Missing => {
+                self.missing().map(Regex::as_str) == other.missing().map(Regex::as_str)
+            }
+        }
+    }
+
+    fn note(&self, lookup: impl FnOnce() -> Lookup) {
+        if let Some(lookups) = &self.lookups {
+            lookups.lock().unwrap_or_else(PoisonError::into_inner).insert(lookup());
+        }
+    }
+
+    /// Returns the budget that a search of all files takes. It is rounded, so that one more file rarely changes it.
+    pub(super) fn search_cost(&self) -> usize {
+        self.tree.files.len().next_power_of_two()
     }
 
     /// Fully reads those of `files` that only have a summary from [`StackFile::glance`].
@@ -103,6 +143,11 @@ impl<'t> World<'t> {
 
     /// Returns whether `text` names a file or directory that a stack file needs and the tree lacks.
     pub(super) fn mentions_missing(&self, text: &str) -> bool {
+        self.note(|| Lookup::Missing);
+        self.missing().is_some_and(|it| it.is_match(text))
+    }
+
+    fn missing(&self) -> Option<&Regex> {
         let pattern = self.missing.get_or_init(|| {
             let needed = self
                 .stack_files
@@ -120,7 +165,7 @@ impl<'t> World<'t> {
                 names.into_iter().filter(|it| it.starts_with(|it| it != '/')).collect();
             Regex::new(&names.join("|")).ok().filter(|_| !names.is_empty())
         });
-        pattern.as_ref().is_some_and(|it| it.is_match(text))
+        pattern.as_ref()
     }
 
     /// Returns every directory that contains a file, sorted.
@@ -153,8 +198,12 @@ impl<'t> World<'t> {
         by_name.get(name).map_or(&[], Vec::as_slice)
     }
 
+    pub(super) fn has_file(&self, path: &str) -> bool {
+        self.has(path, Among::Files)
+    }
+
     pub(super) fn has_folder(&self, path: &str) -> bool {
-        path.is_empty() || self.folders().binary_search_by(|it| it.as_str().cmp(path)).is_ok()
+        self.has(path, Among::Folders)
     }
 
     /// Returns the entries that `wanted` can refer to, relative to one of `folders`. Falls back to
@@ -201,10 +250,14 @@ impl<'t> World<'t> {
     }
 
     fn has(&self, path: &str, among: Among) -> bool {
+        self.note(|| Lookup::Has(path.to_owned(), among));
         match among {
             Among::StackFiles => self.stack_files.contains_key(path),
             Among::Files => self.tree.has(path),
-            Among::Folders => self.has_folder(path),
+            Among::Folders => {
+                path.is_empty()
+                    || self.folders().binary_search_by(|it| it.as_str().cmp(path)).is_ok()
+            }
         }
     }
 
@@ -241,6 +294,7 @@ impl<'t> World<'t> {
     /// Returns the files under `folder`, or the directories if `folders` is set, relative to
     /// `folder`.
     pub(super) fn below(&self, folder: &str, folders: bool) -> impl Iterator<Item = &str> {
+        self.note(|| Lookup::Below(folder.to_owned(), folders));
         let all = if folders { self.folders() } else { &self.tree.files };
         let start = if folder.is_empty() { String::new() } else { format!("{folder}/") };
         let first = all.partition_point(|it| it.as_str() < start.as_str());
@@ -257,6 +311,7 @@ impl<'t> World<'t> {
         if wanted.starts_with('/') {
             return Vec::new();
         }
+        self.note(|| Lookup::Matching(wanted.to_owned(), among));
         // Filter by the literal prefix and suffix first, so that few paths are tested against the
         // regular expression.
         let (start, end) = ends(wanted);

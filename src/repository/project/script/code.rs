@@ -48,7 +48,7 @@ fn constants(path: &str, lines: &[&str]) -> State {
             value.len() > 1 && value.starts_with(['"', '\'']) && value.ends_with(['"', '\'']);
         let value = value.trim_matches(['"', '\'']);
         if is_name(name) && is_text && !value.contains(['"', '\'', '$', '{', ' ']) {
-            state.variables.insert(name.to_owned(), value.to_owned());
+            state.variables.insert(name, value);
         }
     }
     state

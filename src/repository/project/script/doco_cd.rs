@@ -91,7 +91,7 @@ fn deployments(world: &World, root: &Node, budget: &Budget) -> Vec<Deployment> {
         // A configuration next to the Compose file overrides the one at the root.
         let paths = [".doco-cd.yaml", ".doco-cd.yml"].map(|it| path::join(child, it));
         let nested =
-            paths.iter().find(|it| world.tree.has(it)).and_then(|it| read_script(world.tree, it));
+            paths.iter().find(|it| world.has_file(it)).and_then(|it| read_script(world.tree, it));
         let nested = nested.filter(|it| budget.spend(it.len() * 8)).unwrap_or_default();
         let nested = yaml::parse(SourceId::default(), &nested).root;
         let name =
@@ -122,7 +122,7 @@ fn deployment(
     let files = files.filter(|it| it.iter().any(exists))?;
     let mut state = State::default();
     for file in paths("env_files").unwrap_or_else(|| vec![path::join(directory, ".env")]) {
-        if world.tree.has(&file) {
+        if world.has_file(&file) {
             state.read_env_file(world, &file, true, budget);
         }
     }

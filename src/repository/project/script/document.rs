@@ -29,7 +29,7 @@ pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFac
         if !facts.budget.spend(after.iter().map(State::size).sum::<usize>() / 4) {
             return;
         }
-        state.given.extend(after.iter().flat_map(|it| it.given.iter().cloned()));
+        state.given.extend(after.iter().flat_map(|it| it.given.iter()));
         if let Some(it) = after.first() {
             state.env_files.clone_from(&it.env_files);
             state.others |= it.others;

@@ -188,7 +188,7 @@ impl Scope<'_> {
         let name = text("dotenv-path").or_else(|| text("dotenv-filename"));
         if let Some(name) = name.or_else(|| is_loaded.then(|| ".env".to_owned())) {
             let mut candidates = state.folders.iter().map(|it| path::join(it, &name));
-            match candidates.find(|it| world.tree.has(it)) {
+            match candidates.find(|it| world.has_file(it)) {
                 Some(file) => state.read_env_file(world, &file, true, self.budget),
                 None => state.others = true,
             }

@@ -112,7 +112,7 @@ fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
         state.trail.host = Some(format!("komodo/{}", config.swarm));
         for file in config.additional_env_files.items() {
             let file = path::join(&directory, file);
-            if world.tree.has(&file) {
+            if world.has_file(&file) {
                 state.read_env_file(world, &file, true, &facts.budget);
             }
         }

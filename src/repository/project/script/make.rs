@@ -254,7 +254,7 @@ impl<'s, 't> Scope<'s, 't> {
             {
                 let name = name.trim_start_matches("export ").trim();
                 if is_name(name) {
-                    self.state.variables.insert(name.to_owned(), value.trim().to_owned());
+                    self.state.variables.insert(name, value.trim());
                     if let Some(included) = &mut self.included {
                         included.insert(name.to_owned());
                     }
@@ -275,7 +275,7 @@ impl<'s, 't> Scope<'s, 't> {
     /// Returns the set of variables that decides the value of `name`, or `None` if the environment does.
     fn layer_of(&self, name: &str) -> Option<&'s Variables> {
         let layer = self.layers().into_iter().find(|it| it.values.contains_key(name))?;
-        let is_passed = self.base.given.contains(name) && self.base.variables.contains_key(name);
+        let is_passed = self.base.given.contains(name) && self.base.variables.get(name).is_some();
         Some(layer).filter(|it| !is_passed || !it.defaulted.contains(name))
     }
 
@@ -322,7 +322,7 @@ impl<'s, 't> Scope<'s, 't> {
                 None => self.make.exports_all || !is_included || self.included.is_none(),
             };
             if is_open || is_included && is_global {
-                self.state.given.insert(name.clone());
+                self.state.given.insert(name);
                 continue;
             }
             self.is_exact = true;
@@ -410,7 +410,7 @@ impl<'s, 't> Scope<'s, 't> {
         if let Some(it) = self.state.variables.get(name) {
             self.budget.spend(it.len());
             self.is_exact &= !it.contains(['$', '#']);
-            return it.clone();
+            return it.to_owned();
         }
         match name {
             "CURDIR" | "PWD" => path::rooted(self.state.folders.first().map_or("", |it| it)),
@@ -435,7 +435,7 @@ impl<'s, 't> Scope<'s, 't> {
             ("wildcard", _) => {
                 let pattern = self.expand(words, depth);
                 let found = pattern.split_whitespace().take_while(|it| {
-                    budget.spend(SEARCH + 64 * it.len() + self.world.tree.files.len())
+                    budget.spend(SEARCH + 64 * it.len() + self.world.search_cost())
                 });
                 let found = found.flat_map(|one| {
                     let folder = self.state.folders.first().map_or("", |it| it);
@@ -539,7 +539,7 @@ fn read(world: &World, path: &str, text: &str, budget: &Budget) -> Makefile {
     let mut make = Makefile::default();
     let included = |file: &str| {
         let file = path::join(path::folder(path), file);
-        let is_known = world.tree.has(&file) && !path::name(&file).contains("env");
+        let is_known = world.has_file(&file) && !path::name(&file).contains("env");
         is_known
             .then(|| read_script(world.tree, &file))?
             .filter(|it| budget.spend(SEARCH + 8 * it.len()))

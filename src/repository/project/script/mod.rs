@@ -76,9 +76,10 @@ pub(super) fn command_name(path: &str) -> &str {
 /// Returns whether `text` has `command` as a whole word.
 pub(super) fn calls(text: &str, command: &str) -> bool {
     let is_name = |it: char| it.is_alphanumeric() || matches!(it, '_' | '-');
-    text.match_indices(command).any(|(at, _)| {
-        !text[..at].ends_with(is_name) && !text[at + command.len()..].starts_with(is_name)
-    })
+    text.contains(command)
+        && text.match_indices(command).any(|(at, _)| {
+            !text[..at].ends_with(is_name) && !text[at + command.len()..].starts_with(is_name)
+        })
 }
 
 /// Returns whether `text` names one of the repository's deploy scripts.
@@ -172,10 +173,10 @@ fn find_plain_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
 /// Returns the state in which a script starts: in its own directory, or in one above it.
 fn start(path: &str) -> State {
     let mut state = State::default();
-    state.folders = path::ancestors(path::folder(path));
+    state.folders = path::ancestors(path::folder(path)).into();
     let own = path::rooted(path);
     for name in ["0", "BASH_SOURCE", "BASH_SOURCE[0]"] {
-        state.variables.insert(name.to_owned(), own.clone());
+        state.variables.insert(name, &own);
     }
     state
 }

@@ -93,7 +93,7 @@ impl Scope {
             let file = self.state.resolve(&expressions(file), budget);
             let file = placeholder::settled(&file).unwrap_or_default();
             let mut candidates = self.state.folders.iter().map(|it| path::join(it, &file));
-            match candidates.find(|it| world.tree.has(it)) {
+            match candidates.find(|it| world.has_file(it)) {
                 Some(file) => self.state.read_env_file(world, &file, true, budget),
                 None => self.state.others = true,
             }
@@ -110,8 +110,8 @@ impl Scope {
     ) {
         let lines = written.text.iter().flat_map(|it| it.lines());
         for (name, value) in lines.filter_map(|it| it.split_once('=')) {
-            self.state.given.insert(name.trim().to_owned());
-            self.state.variables.insert(name.trim().to_owned(), value.to_owned());
+            self.state.given.insert(name.trim());
+            self.state.variables.insert(name.trim(), value);
             self.state.set_literal(
                 name.trim(),
                 Some(value).filter(|it| is_certain && placeholder::is_known(it)),
@@ -136,9 +136,9 @@ impl Scope {
                 self.state.set_literal(name, None);
             }
         } else {
-            self.state.given.insert(name.clone());
+            self.state.given.insert(name);
             if let Some(value) = entry.node.as_text() {
-                self.state.variables.insert(name.clone(), expressions(value));
+                self.state.variables.insert(name, &expressions(value));
             }
             let is_literal =
                 |it: &String| !is_reference && !it.contains(['$', '`']) && !it.contains("{{");
@@ -167,7 +167,7 @@ fn surround(key: &str, node: &Node, scope: &mut Scope, budget: &Budget) {
         "vars" => {
             for it in node.as_map().map_or(&[][..], |it| &it.entries) {
                 if let Some(value) = scalar(&it.node) {
-                    scope.state.variables.insert(it.key.text.clone(), expressions(&value));
+                    scope.state.variables.insert(&it.key.text, &expressions(&value));
                 }
             }
         }
@@ -178,9 +178,10 @@ fn surround(key: &str, node: &Node, scope: &mut Scope, budget: &Budget) {
                 scope.state.folders = before
                     .iter()
                     .map(|it| path::join(it, &folder))
-                    .chain(before.clone())
+                    .chain(before.to_vec())
                     .take(MAX_DIRECTORIES)
-                    .collect();
+                    .collect::<Vec<_>>()
+                    .into();
             }
         }
         "args" | "defaults" | "run" => {
@@ -227,7 +228,7 @@ pub(super) fn turns(scope: &Scope, budget: &Budget) -> Vec<State> {
             pairs.take(TURNS).take_while(|(state, value)| budget.spend(state.size() + value.len()));
         let next = pairs.map(|(state, value)| {
             let mut state = state.clone();
-            state.variables.insert(name.clone(), value.clone());
+            state.variables.insert(name, value);
             if name.starts_with("matrix.") {
                 state.trail.take(name, value);
             }

@@ -4,7 +4,6 @@ use crate::deployers::{Method, Tool, template};
 use crate::project::path;
 use crate::project::script::{Script, ToolReader, read_script, start};
 use crate::project::script_facts::{Place, ScriptFacts, Wanted};
-use crate::project::shell::Source;
 use crate::project::world::{Among, World};
 use crate::source::{self, SourceId};
 use crate::yaml::{self, Entry, Node};
@@ -36,14 +35,13 @@ fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
         let line = stack.node.get("compose_file").map_or(0, |it| lines.line_of(it.span().start()));
         let locate = |file| world.find(&state.folders, file, Among::Files).into_iter().next();
         let mut method = Method { keeps_names, ..Method::with_tool(Tool::SwarmCd) };
-        let mut wanted =
-            Wanted::File(Source { path: file.to_owned(), folders: state.folders.clone() });
+        let mut wanted = Wanted::File(state.source(file));
         let mut partial = None;
         if let Some(values_file) = text("values_file")
             && let Some(file) = locate(file).map(|it| it.path)
         {
             let values_file = locate(values_file).map_or(values_file.to_owned(), |it| it.path);
-            let read = |path: &str| world.tree.has(path).then(|| world.tree.text(path)).flatten();
+            let read = |path: &str| world.has_file(path).then(|| world.tree.text(path)).flatten();
             let (template, values) =
                 (read(&file).unwrap_or_default(), read(&values_file).unwrap_or_default());
             if !facts.budget.spend(8 * (template.len() + values.len())) {
@@ -71,7 +69,7 @@ fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
 fn rotates(world: &World, list: &str) -> bool {
     let configs = ["config.yaml", "config.yml"].map(|it| path::join(path::folder(list), it));
     let texts =
-        configs.iter().filter(|it| world.tree.has(it)).filter_map(|it| read_script(world.tree, it));
+        configs.iter().filter(|it| world.has_file(it)).filter_map(|it| read_script(world.tree, it));
     let mut roots = texts.map(|it| yaml::parse(SourceId::default(), &it).root);
     roots.all(|it| it.get("auto_rotate").and_then(Node::as_bool) != Some(false))
 }

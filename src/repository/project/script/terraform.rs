@@ -16,10 +16,12 @@ pub(super) const STACK: &str = "resource \"portainer_stack\"";
 pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
     let folder = path::folder(&script.path);
     let mut values = BTreeMap::new();
-    for file in &world.tree.files {
-        let is_near = path::folder(file) == folder;
-        if is_near && matches!(file.rsplit_once('.'), Some((_, "tf" | "tfvars"))) {
-            read(&read_script(world.tree, file).unwrap_or_default(), &mut values);
+    for name in world.below(folder, false).filter(|it| !it.contains('/')) {
+        if matches!(name.rsplit_once('.'), Some((_, "tf" | "tfvars"))) {
+            read(
+                &read_script(world.tree, &path::join(folder, name)).unwrap_or_default(),
+                &mut values,
+            );
         }
     }
     let mut text = script.text.replace("${path.module}", &path::rooted(folder));

@@ -59,7 +59,7 @@ pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFac
     };
     let mut state = start(&script.path);
     if is_workflow(&script.path) {
-        state.folders = vec![String::new()];
+        state.folders = vec![String::new()].into();
     }
     let is_taskfile = path::name(&script.path).to_ascii_lowercase().starts_with("taskfile");
     let has_final_values = is_taskfile || document.root.as_list().is_some();
@@ -101,7 +101,7 @@ impl Reader<'_, '_> {
             let name = format!("inputs.{}", input.key.text);
             let default = input.node.get("default").and_then(scalar).map(|it| expressions(&it));
             let value = placeholder::variable(&name, default.as_deref());
-            state.variables.insert(name, value);
+            state.variables.insert(&name, &value);
         }
         let (directory, own) = (path::folder(self.path), format!("./{}", self.path));
         let siblings = self
@@ -128,7 +128,7 @@ impl Reader<'_, '_> {
                 {
                     let value = scalar(&input.node)
                         .map_or_else(placeholder::unknown, |it| expressions(&it));
-                    state.variables.insert(format!("inputs.{}", input.key.text), value);
+                    state.variables.insert(&format!("inputs.{}", input.key.text), &value);
                 }
                 states.push(state);
             }

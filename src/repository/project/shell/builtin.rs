@@ -131,7 +131,8 @@ impl Runner<'_, '_> {
         // A directory that is not in the repository is probably on a server. Files in it are later
         // matched by the end of their paths.
         let first = state.folders.first().map_or("", String::as_str);
-        state.folders = if there.is_empty() { vec![path::join(first, wanted)] } else { there };
+        state.folders =
+            if there.is_empty() { vec![path::join(first, wanted)] } else { there }.into();
     }
 
     fn listed(&self, state: &State, words: &[String]) -> Vec<String> {
@@ -201,12 +202,13 @@ fn set(state: &mut State, words: &[String]) {
 /// Interprets `shift`, which drops the first positional argument.
 fn shift(state: &mut State) {
     let mut at = 1;
-    while let Some(next) = state.variables.get(&(at + 1).to_string()).cloned() {
-        state.variables.insert(at.to_string(), next);
+    let before = state.variables.clone();
+    while let Some(next) = before.get(&(at + 1).to_string()) {
+        state.variables.insert(&at.to_string(), next);
         at += 1;
     }
     state.variables.remove(&at.to_string());
-    if let Some(all) = state.variables.get_mut("@") {
-        *all = all.split_once(' ').map(|it| it.1.to_owned()).unwrap_or_default();
+    if let Some(all) = before.get("@") {
+        state.variables.insert("@", all.split_once(' ').map_or("", |it| it.1));
     }
 }

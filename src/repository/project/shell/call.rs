@@ -45,7 +45,9 @@ impl Runner<'_, '_> {
         let mut inner = State { output: Output::default(), ..state.clone() };
         inner.exports_all = false;
         inner.variables.retain(|it, _| state.given.contains(it));
-        inner.variables.extend(state.known_values());
+        for (name, value) in state.known_values() {
+            inner.variables.insert(&name, &value);
+        }
         self.facts.calls.push(call);
         let after = if is_make {
             let with_value = ["-C", "--directory", "-f", "--file"];
@@ -73,13 +75,13 @@ impl Runner<'_, '_> {
     ) -> Vec<State> {
         state.folders.extend(path::ancestors(path::folder(path)));
         for name in ["0", "BASH_SOURCE", "BASH_SOURCE[0]"] {
-            state.variables.insert(name.to_owned(), path::rooted(path));
+            state.variables.insert(name, &path::rooted(path));
         }
         for (at, it) in arguments.iter().enumerate() {
-            state.variables.insert((at + 1).to_string(), it.clone());
+            state.variables.insert(&(at + 1).to_string(), it);
         }
         if !arguments.is_empty() {
-            state.variables.insert("@".to_owned(), arguments.join(" "));
+            state.variables.insert("@", &arguments.join(" "));
         }
         let place = Place::whole(path, text);
         let mut runner = Runner::new(self.world, &place, self.facts);
@@ -96,6 +98,6 @@ impl Runner<'_, '_> {
         }
         let folders = state.folders.iter().map(|it| path::join(it, &directory));
         let mut files = folders.flat_map(|it| names.iter().map(move |name| path::join(&it, name)));
-        files.find(|it| self.world.tree.has(it))
+        files.find(|it| self.world.has_file(it))
     }
 }

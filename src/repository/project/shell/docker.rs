@@ -70,7 +70,9 @@ impl Runner<'_, '_> {
             .iter()
             .flat_map(|it| it.split(','))
             .map(|it| match placeholder::parts(it).as_slice() {
-                _ if matches!(it, "-" | "/dev/stdin") => Wanted::Printed(state.input.clone()),
+                _ if matches!(it, "-" | "/dev/stdin") => {
+                    Wanted::Printed(Output::clone(&state.input))
+                }
                 [Part::Stream(number)] => {
                     Wanted::Printed(self.streams.get(*number).cloned().unwrap_or_default())
                 }
@@ -113,12 +115,13 @@ impl Runner<'_, '_> {
                 it.split_once('=').is_some_and(|it| it.0 == name) || !placeholder::is_known(it)
             })
         };
-        if names.is_empty() || !self.facts.budget.spend(self.at / 16 + 128 * names.len()) {
+        if names.len() == 0 || !self.facts.budget.spend(self.at / 16 + 128 * names.len()) {
             return Vec::new();
         }
         let (path, line) = (&self.place.path, self.place.line(self.at));
         let lost = names.iter().filter(|it| !is_passed(it));
-        lost.map(|it| LostVariable { name: it.clone(), path: path.clone(), line, cause }).collect()
+        lost.map(|it| LostVariable { name: it.to_owned(), path: path.clone(), line, cause })
+            .collect()
     }
 
     /// Interprets a Compose command. `config` prints a stack, while `up`, `run` and `start` run one
@@ -219,7 +222,7 @@ impl Runner<'_, '_> {
             return files.split(':').map(str::to_owned).collect();
         }
         let is_there =
-            |name: &str| state.folders.iter().any(|it| self.world.tree.has(&path::join(it, name)));
+            |name: &str| state.folders.iter().any(|it| self.world.has_file(&path::join(it, name)));
         let Some(base) = DEFAULTS.into_iter().find(|it| is_there(it)) else { return Vec::new() };
         let (stem, ending) = base.rsplit_once('.').unwrap_or((base, "yml"));
         let other = if ending == "yml" { "yaml" } else { "yml" };
@@ -233,7 +236,7 @@ impl Runner<'_, '_> {
     fn has_example(&self, state: &State, path: &str) -> bool {
         ["example", "sample", "template", "dist"].iter().any(|ending| {
             let name = format!("{path}.{ending}");
-            state.folders.iter().any(|it| self.world.tree.has(&path::join(it, &name)))
+            state.folders.iter().any(|it| self.world.has_file(&path::join(it, &name)))
         })
     }
 }
@@ -248,7 +251,9 @@ fn aimed(state: &State, words: &[String]) -> State {
         let assigned = wrappers.iter().find_map(|it| it.strip_prefix(name)?.strip_prefix('='));
         let is_exported = remote.is_none() && state.given.contains(name);
         let exported = is_exported.then(|| {
-            placeholder::resolve(&state.value(name), |it| state.variables.get(it).cloned())
+            placeholder::resolve(&state.value(name), |it| {
+                state.variables.get(it).map(str::to_owned)
+            })
         });
         assigned.map(str::to_owned).or(exported).filter(|it| !it.is_empty())
     };

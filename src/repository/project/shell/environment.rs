@@ -39,7 +39,7 @@ impl Runner<'_, '_> {
         }
         if let Some(key) = key {
             let (key, value) = (self.string(state, key), self.string(state, right));
-            entry(state, name, &key, value, &self.facts.budget);
+            entry(state, name, &key, &value, &self.facts.budget);
             return Some(name.to_owned());
         }
         let value = if let Some(list) = right.strip_prefix('(') {
@@ -54,7 +54,7 @@ impl Runner<'_, '_> {
             _ => value,
         };
         if self.facts.budget.allocate(value.len()) {
-            state.set(name, value);
+            state.set(name, &value);
             state.set_literal(name, literal);
         }
         Some(name.to_owned())
@@ -65,7 +65,7 @@ impl Runner<'_, '_> {
     pub(super) fn read(&mut self, state: &State, name: &str) -> String {
         if let Some(value) = state.variables.get(name) {
             let fits = self.facts.budget.spend(4 * value.len());
-            return if fits { value.clone() } else { placeholder::unknown() };
+            return if fits { value.to_owned() } else { placeholder::unknown() };
         }
         if name.starts_with(|it: char| it.is_ascii_alphabetic() || it == '_') {
             self.inputs.insert(name.to_owned());
@@ -102,7 +102,7 @@ impl Runner<'_, '_> {
             rest = after;
             if let Some((key, value)) = word.strip_prefix('[').and_then(|it| it.split_once("]=")) {
                 let (key, value) = (self.string(state, key), self.string(state, value));
-                entry(state, name, &key, value.clone(), &self.facts.budget);
+                entry(state, name, &key, &value, &self.facts.budget);
                 elements.push(value);
             } else {
                 for it in self.fields(state, word) {
@@ -213,7 +213,7 @@ impl State {
             let value = value.trim().trim_matches(['"', '\'']);
             let is_known = !is_encrypted && !value.contains(['$', '`']);
             let value = if is_known { value.to_owned() } else { placeholder::variable(name, None) };
-            self.variables.insert(name.to_owned(), value);
+            self.variables.insert(name, &value);
             // The exact value is read from the file, together with the stack.
             self.set_literal(name, None);
             if exports || is_exported {
@@ -235,15 +235,16 @@ fn literal(word: &str) -> Option<&str> {
 }
 
 /// Sets an element of an associative array, which is stored as a variable of its own.
-fn entry(state: &mut State, name: &str, key: &str, value: String, budget: &Budget) {
-    let keys = state.variables.entry(format!("!{name}")).or_default();
+fn entry(state: &mut State, name: &str, key: &str, value: &str, budget: &Budget) {
+    let list = format!("!{name}");
+    let keys = state.variables.get(&list).unwrap_or_default();
     if !budget.allocate(keys.len() + key.len() + value.len()) {
         return;
     }
-    if !keys.split(' ').any(|it| it == key) {
-        format!("{keys} {key}").trim().clone_into(keys);
-    }
-    state.variables.insert(format!("{name}[{key}]"), value);
+    let is_listed = keys.split(' ').any(|it| it == key);
+    let keys = if is_listed { keys.to_owned() } else { format!("{keys} {key}") };
+    state.variables.insert(&list, keys.trim());
+    state.variables.insert(&format!("{name}[{key}]"), value);
 }
 
 fn is_script(path: &str) -> bool {

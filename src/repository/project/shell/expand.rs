@@ -74,7 +74,12 @@ impl Runner<'_, '_> {
         self.nesting += 1;
         let mut rest = word;
         while let Some(first) = rest.chars().next() {
-            let length = quote::step(rest).max(first.len_utf8());
+            let plain =
+                rest.bytes().take_while(|it| !quote::is_special(*it) && !matches!(it, b'<' | b'>'));
+            let length = match plain.count() {
+                0 => quote::step(rest).max(first.len_utf8()),
+                length => length,
+            };
             let (piece, after) = rest.split_at(length.min(rest.len()));
             rest = after;
             match first {
@@ -203,14 +208,17 @@ impl Runner<'_, '_> {
         if name.is_empty() {
             return placeholder::unknown();
         }
-        let set =
-            state.variables.get(&name).filter(|it| self.facts.budget.spend(it.len())).cloned();
+        let set = state
+            .variables
+            .get(&name)
+            .filter(|it| self.facts.budget.spend(it.len()))
+            .map(str::to_owned);
         if let Some(word) = rest.strip_prefix(":-").or_else(|| rest.strip_prefix('-')) {
             return self.or_default(state, &name, set, word);
         }
         if let Some(word) = rest.strip_prefix(":=").or_else(|| rest.strip_prefix('=')) {
             let value = self.or_default(state, &name, set, word);
-            state.set(&name, value.clone());
+            state.set(&name, &value);
             return value;
         }
         if let Some(word) = rest.strip_prefix(":+").or_else(|| rest.strip_prefix('+')) {

@@ -23,7 +23,7 @@ impl Runner<'_, '_> {
         if let Some(with_value) = copy_options(program) {
             return self.copy(state, &positionals(words, with_value));
         }
-        let mut printed = std::mem::take(&mut state.input);
+        let mut printed = std::mem::take(&mut *state.input);
         self.record_edits(state, program, words);
         if printed.text.is_some() && matches!(program, "sed" | "grep" | "egrep") {
             self.facts.budget.spend(words.iter().map(|it| SEARCH / 2 + 256 * it.len()).sum());

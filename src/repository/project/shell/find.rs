@@ -15,12 +15,12 @@ impl Runner<'_, '_> {
         let folder = folder.trim_end_matches('/');
         let wants_folders = words.windows(2).any(|it| it[0] == "-type" && it[1] == "d");
         let size: usize = words.iter().map(String::len).sum();
-        let cost = words.len() * (SEARCH / 4 + self.world.tree.files.len()) + 64 * size;
+        let cost = words.len() * (SEARCH / 4 + self.world.search_cost()) + 64 * size;
         if !self.facts.budget.spend(cost) {
             return Vec::new();
         }
         let conditions = Conditions::new(folder, words);
-        for at in &state.folders {
+        for at in &*state.folders {
             let top = path::join(at, folder);
             let below = self.world.below(&top, wants_folders);
             let named = below.map(|it| format!("{folder}/{it}"));

@@ -7,7 +7,8 @@ use crate::project::shell::command::Simple;
 use crate::project::shell::docker::options;
 use crate::project::shell::docker::ssh_destination;
 use crate::project::shell::run::{Runner, distinct};
-use crate::project::shell::state::{Output, Shared, State};
+use crate::project::shell::state::{Output, State};
+use crate::project::shell::table::Names;
 
 /// Programs that end at once, unlike `sleep` or a build.
 const INSTANT: [&str; 10] = ["tee", "[", "[[", "test", ":", "cat", "grep", "sed", "envsubst", "cp"];
@@ -192,8 +193,8 @@ impl Runner<'_, '_> {
         let mut ways = vec![state.clone()];
         if let Some(host) = ssh_destination(words) {
             let remote = &mut ways[0];
-            remote.given = Shared::default();
-            remote.unexported = Shared::default();
+            remote.given = Names::default();
+            remote.unexported = Names::default();
             remote.env_files.clear();
             remote.others = false;
             remote.trail.host = Some(host);

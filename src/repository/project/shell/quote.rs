@@ -15,7 +15,8 @@ pub(super) fn word(text: &str) -> usize {
             b' ' | b'\t' | b'\n' | b'\r' | b';' | b'&' | b'|' | b')' | b'(' | b'<' | b'>' => {
                 return at;
             }
-            _ => at + step(&text[at..]),
+            it if is_special(it) => at + step(&text[at..]),
+            _ => at + 1,
         };
     }
     at.min(text.len())
@@ -43,7 +44,11 @@ fn deep_step(text: &str, depth: usize) -> usize {
             let mut at = 1;
             while at < bytes.len() && bytes[at] != b'"' {
                 // A single quote is an ordinary character inside double quotes.
-                at += if bytes[at] == b'\'' { 1 } else { deep_step(&text[at..], depth + 1) };
+                at += if is_special(bytes[at]) && bytes[at] != b'\'' {
+                    deep_step(&text[at..], depth + 1)
+                } else {
+                    1
+                };
             }
             at + 1
         }
@@ -66,10 +71,11 @@ fn until(text: &str, open: u8, close: u8, depth: usize) -> usize {
         match bytes[at] {
             it if it == open => open_ones += 1,
             it if it == close => open_ones -= 1,
-            _ => {
+            it if is_special(it) => {
                 at += deep_step(&text[at..], depth);
                 continue;
             }
+            _ => {}
         }
         at += 1;
         if open_ones == 0 {
@@ -77,4 +83,9 @@ fn until(text: &str, open: u8, close: u8, depth: usize) -> usize {
         }
     }
     text.len()
+}
+
+/// Whether a byte can start an escape, a quoted string or an expansion.
+pub(super) fn is_special(byte: u8) -> bool {
+    matches!(byte, b'\\' | b'\'' | b'"' | b'`' | b'$')
 }

@@ -12,44 +12,64 @@ const MARKS: [&str; 17] = [
 /// The maximum number of assignments that are considered in one line.
 const MAX_PER_LINE: usize = 16;
 
-/// Adds the relevant variables of a script to `names`.
-pub(super) fn add(text: &str, names: &mut BTreeSet<String>) {
-    let mut functions = BTreeSet::new();
-    let mut assignments: Vec<(&str, &str)> = Vec::new();
-    let mut is_open = false;
-    for line in text.lines() {
-        let trimmed = line.trim_start();
-        if trimmed.starts_with('#') {
-            continue;
-        }
-        if let Some((name, _)) = trimmed.split_once("()") {
-            functions.insert(name.trim_start_matches("function ").trim());
-        }
-        let first = trimmed.split_whitespace().next().unwrap_or_default();
-        let is_marked = MARKS.iter().any(|it| trimmed.contains(it)) || functions.contains(&first);
-        if is_marked || is_open {
-            names.extend(used(trimmed));
-        }
-        is_open = (is_marked || is_open) && trimmed.ends_with('\\');
-        for (at, _) in trimmed.match_indices('=').take(MAX_PER_LINE) {
-            let left = trimmed[..at].trim_end_matches('+');
-            let before = left.trim_end_matches(|it: char| it.is_ascii_alphanumeric() || it == '_');
-            let name = &left[before.len()..];
-            if !name.is_empty() && assignments.len() < 5000 {
-                assignments.push((name, &trimmed[at + 1..]));
+/// The uses of variables in one script.
+#[derive(Debug, Default)]
+pub(super) struct Mentions {
+    /// The variables in marked lines.
+    marked: BTreeSet<String>,
+    /// The assigned variables, each with those in the rest of its line.
+    assignments: Vec<(String, Vec<String>)>,
+}
+
+impl Mentions {
+    pub(super) fn of(text: &str) -> Self {
+        let (mut found, mut functions) = (Self::default(), BTreeSet::new());
+        let mut is_open = false;
+        for line in text.lines().map(str::trim_start).filter(|it| !it.starts_with('#')) {
+            if let Some((name, _)) = line.split_once("()") {
+                functions.insert(name.trim_start_matches("function ").trim());
+            }
+            let first = line.split_whitespace().next().unwrap_or_default();
+            let is_marked =
+                is_open || MARKS.iter().any(|it| line.contains(it)) || functions.contains(&first);
+            if is_marked {
+                found.marked.extend(used(line));
+            }
+            is_open = is_marked && line.ends_with('\\');
+            for (at, _) in line.match_indices('=').take(MAX_PER_LINE) {
+                let (left, value) = (line[..at].trim_end_matches('+'), &line[at + 1..]);
+                let before =
+                    left.trim_end_matches(|it: char| it.is_ascii_alphanumeric() || it == '_');
+                let name = &left[before.len()..];
+                if !name.is_empty() && value.contains('$') && found.assignments.len() < 5000 {
+                    found.assignments.push((name.to_owned(), used(value).collect()));
+                }
             }
         }
+        found
     }
-    // A variable that is assigned to a relevant one is relevant too.
-    for _ in 0..6 {
-        let before = names.len();
-        for (name, value) in &assignments {
-            if names.contains(*name) && value.contains('$') {
-                names.extend(used(value));
+
+    /// Adds the relevant variables of the script to `names`.
+    pub(super) fn add_to(&self, names: &mut BTreeSet<String>) {
+        let add = |names: &mut BTreeSet<String>, name: &String| {
+            if !names.contains(name) {
+                names.insert(name.clone());
             }
+        };
+        for name in &self.marked {
+            add(names, name);
         }
-        if names.len() == before {
-            break;
+        // A variable that is assigned to a relevant one is relevant too.
+        for _ in 0..6 {
+            let before = names.len();
+            for (name, sources) in &self.assignments {
+                for source in if names.contains(name) { &sources[..] } else { &[] } {
+                    add(names, source);
+                }
+            }
+            if names.len() == before {
+                break;
+            }
         }
     }
 }

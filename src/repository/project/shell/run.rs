@@ -9,9 +9,8 @@ use crate::project::script::budget::COMMAND;
 use crate::project::script_facts::{Place, ScriptFacts};
 use crate::project::shell::command::{Command, Redirect};
 use crate::project::shell::condition::asks_for_stack;
-use crate::project::shell::parse;
-use crate::project::shell::relevant;
 use crate::project::shell::state::{Flow, Output, State};
+use crate::project::shell::table::Table;
 use crate::project::world::{World, has_glob};
 
 /// The maximum number of paths through a script that are followed.
@@ -82,11 +81,11 @@ impl<'w, 't> Runner<'w, 't> {
         if !self.facts.budget.spend(COMMAND + 8 * text.len()) {
             return vec![state];
         }
-        relevant::add(text, &mut self.relevant);
-        let commands = parse::parse(text);
+        let parsed = self.facts.parsed.get(text);
+        parsed.mentions.add_to(&mut self.relevant);
         let first = self.facts.deploys.len();
         let trail = state.trail.clone();
-        let states = self.list(vec![state], &commands);
+        let states = self.list(vec![state], &parsed.commands);
         let idle: Vec<_> = self.functions.iter().filter(|it| !self.called.contains(it.0)).collect();
         let idle: Vec<_> = idle.into_iter().map(|it| (it.0.clone(), it.1.clone())).collect();
         for (name, body) in idle {
@@ -118,8 +117,9 @@ impl<'w, 't> Runner<'w, 't> {
         }
         self.depth += 1;
         self.inner += 1;
-        relevant::add(text, &mut self.relevant);
-        let states = self.list(states, &parse::parse(text));
+        let parsed = self.facts.parsed.get(text);
+        parsed.mentions.add_to(&mut self.relevant);
+        let states = self.list(states, &parsed.commands);
         self.inner -= 1;
         self.depth -= 1;
         states
@@ -209,17 +209,18 @@ impl<'w, 't> Runner<'w, 't> {
                 Redirect::From(word) => {
                     let path = self.string(&mut state, word);
                     let known = placeholder::parts(&path);
-                    state.input = if let [placeholder::Part::Stream(number)] = known.as_slice() {
+                    let input = if let [placeholder::Part::Stream(number)] = known.as_slice() {
                         self.streams.get(*number).cloned().unwrap_or_default()
                     } else {
                         Output { sources: vec![state.source(&path)], ..Output::default() }
                     };
+                    state.input = input.into();
                 }
                 Redirect::To(word) => made = Some(self.string(&mut state, word)),
                 Redirect::Other => {}
                 Redirect::Here { text, .. } => {
                     self.facts.budget.spend(text.len());
-                    state.input = Output { text: Some(text.clone()), ..Output::default() };
+                    state.input = Output { text: Some(text.clone()), ..Output::default() }.into();
                 }
             }
         }
@@ -241,7 +242,7 @@ impl<'w, 't> Runner<'w, 't> {
         for (at, stage) in stages.iter().enumerate() {
             if at > 0 {
                 for it in &mut ways {
-                    it.input = std::mem::take(&mut it.output);
+                    it.input = std::mem::take(&mut it.output).into();
                 }
             }
             let is_piped = usize::from(at + 1 < stages.len());
@@ -305,7 +306,7 @@ impl<'w, 't> Runner<'w, 't> {
         let trails: Vec<_> = removing.filter_map(|it| State::common_trail(it)).collect();
         let mut done: Vec<State> = ends.into_iter().flatten().collect();
         for state in &mut done {
-            for trail in &trails {
+            for trail in trails.iter().filter(|it| it.has_removals()) {
                 state.trail.add_removals(trail);
             }
         }
@@ -328,11 +329,13 @@ impl<'w, 't> Runner<'w, 't> {
                 if !self.facts.budget.spend(word.len() + state.copied_size(state.addresses())) {
                     return vec![state];
                 }
+                let is_decided =
+                    placeholder::is_known(&word) && (!has_glob(&pattern) || pattern == "*");
+                if is_decided && pattern != word && pattern != "*" {
+                    continue;
+                }
                 let mut way = state.clone();
-                if placeholder::is_known(&word) && (!has_glob(&pattern) || pattern == "*") {
-                    if pattern != word && pattern != "*" {
-                        continue;
-                    }
+                if is_decided {
                     is_open = false;
                 } else if let [placeholder::Part::Variable(name, _)] =
                     placeholder::parts(&word).as_slice()
@@ -365,16 +368,14 @@ impl<'w, 't> Runner<'w, 't> {
         self.depth += 1;
         let (at, outer) = (self.at, state.variables.clone());
         let mut inner = state;
-        inner.variables.retain(|it, _| !is_position(it));
-        for (at, value) in arguments.iter().enumerate() {
-            inner.variables.insert((at + 1).to_string(), value.clone());
-        }
-        inner.variables.insert("@".to_owned(), arguments.join(" "));
+        let all = arguments.join(" ");
+        let numbers: Vec<String> = (1..=arguments.len()).map(|it| it.to_string()).collect();
+        let own = numbers.iter().zip(arguments).map(|it| (it.0.as_str(), it.1.as_str()));
+        set_arguments(&mut inner.variables, &own.chain([("@", all.as_str())]).collect());
         let mut states = self.list(vec![inner], &body);
+        let outer = self::arguments(&outer);
         for it in &mut states {
-            it.variables.retain(|it, _| !is_position(it));
-            let old = outer.iter().filter(|it| is_position(it.0));
-            it.variables.extend(old.map(|(name, value)| (name.clone(), value.clone())));
+            set_arguments(&mut it.variables, &outer);
             it.flow = if it.flow == Flow::Returned { Flow::On } else { it.flow };
         }
         self.depth -= 1;
@@ -383,9 +384,22 @@ impl<'w, 't> Runner<'w, 't> {
     }
 }
 
-/// Whether a variable is an argument of a script or a function.
-fn is_position(name: &str) -> bool {
-    name == "@" || name.bytes().all(|it| it.is_ascii_digit()) && name != "0"
+/// Returns the variables that are arguments of a script or a function.
+fn arguments(variables: &Table) -> BTreeMap<&str, &str> {
+    let is_position = |name: &str| name.bytes().all(|it| it.is_ascii_digit()) && name != "0";
+    let numbered = variables.numbered().filter(|it| is_position(it.0));
+    numbered.chain(variables.get("@").map(|it| ("@", it))).collect()
+}
+
+/// Replaces all such variables.
+fn set_arguments(variables: &mut Table, new: &BTreeMap<&str, &str>) {
+    let stale = arguments(variables).into_keys().filter(|it| !new.contains_key(it));
+    for name in stale.map(str::to_owned).collect::<Vec<_>>() {
+        variables.remove(&name);
+    }
+    for (name, value) in new {
+        variables.insert(name, value);
+    }
 }
 
 /// Merges equivalent states, and drops those beyond the limit.

@@ -1,12 +1,13 @@
 //! The state of a script at one point of its execution.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::ops::{Deref, DerefMut};
 use std::rc::Rc;
 
 use crate::project::path;
 use crate::project::placeholder;
 use crate::project::script::budget::Budget;
+use crate::project::shell::table::{ENTRY, Names, Table};
 use crate::project::shell::{Processing, Trail};
 
 /// The longest value that is recorded as known, in bytes.
@@ -18,46 +19,48 @@ const MAX_BOUND: usize = 256;
 /// The maximum number of variables that are remembered as not exported.
 const MAX_UNEXPORTED: usize = 100;
 
-/// The memory that an entry of a collection takes in addition to its text, in bytes.
-const ENTRY: usize = 48;
-
 /// One path through a script. If a condition cannot be decided, there is a state for each branch.
 #[derive(Clone, Debug, Default)]
 pub(in crate::repository::project) struct State {
     /// The variables that can affect a deploy command. Their values can contain placeholders.
-    pub(in crate::repository::project) variables: Shared<BTreeMap<String, String>>,
+    pub(in crate::repository::project) variables: Table,
     /// The variables that programs see, because they are exported or come from outside.
-    pub(in crate::repository::project) given: Shared<BTreeSet<String>>,
+    pub(in crate::repository::project) given: Names,
     /// The variables that the shell has assigned. Those that are not in `given` reach no program.
-    pub(super) unexported: Shared<BTreeSet<String>>,
+    pub(super) unexported: Names,
     /// The variables whose exact values are written in the script.
-    pub(super) literals: Shared<BTreeMap<String, Rc<str>>>,
+    pub(super) literals: Table,
     /// Whether the environment may have variables other than those in `given`.
     pub(in crate::repository::project) others: bool,
     /// Files that were read into the environment.
-    pub(in crate::repository::project) env_files: Vec<String>,
+    pub(in crate::repository::project) env_files: Shared<Vec<String>>,
     /// The possible working directories, the most likely first.
-    pub(in crate::repository::project) folders: Vec<String>,
+    pub(in crate::repository::project) folders: Shared<Vec<String>>,
     /// Whether `set -a` is in effect, which exports every assignment.
     pub(super) exports_all: bool,
-    pub(super) input: Output,
+    pub(super) input: Shared<Output>,
     pub(super) output: Output,
     pub(super) flow: Flow,
     pub(in crate::repository::project) trail: Shared<Trail>,
 }
 
-/// A collection that states share until one of them changes it.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(in crate::repository::project) struct Shared<T: Eq>(Rc<T>);
+/// A value that states share until one of them changes it.
+#[derive(Clone, Debug, Default)]
+pub(in crate::repository::project) struct Shared<T>(Rc<T>);
 
-impl<T: Eq> Shared<T> {
-    /// Returns a number that changes when the collection is copied.
-    fn address(&self) -> usize {
-        Rc::as_ptr(&self.0).addr()
+impl<T: PartialEq> PartialEq for Shared<T> {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.0, &other.0) || self.0 == other.0
     }
 }
 
-impl<T: Eq> Deref for Shared<T> {
+impl<T> From<T> for Shared<T> {
+    fn from(value: T) -> Self {
+        Self(Rc::new(value))
+    }
+}
+
+impl<T> Deref for Shared<T> {
     type Target = T;
 
     fn deref(&self) -> &T {
@@ -65,7 +68,7 @@ impl<T: Eq> Deref for Shared<T> {
     }
 }
 
-impl<T: Clone + Eq> DerefMut for Shared<T> {
+impl<T: Clone> DerefMut for Shared<T> {
     fn deref_mut(&mut self) -> &mut T {
         Rc::make_mut(&mut self.0)
     }
@@ -102,7 +105,7 @@ pub(in crate::repository::project) struct Output {
 }
 
 /// A path as a script writes it, with the working directories that it may be relative to.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(in crate::repository::project) struct Source {
     pub(in crate::repository::project) path: String,
     pub(in crate::repository::project) folders: Vec<String>,
@@ -111,46 +114,41 @@ pub(in crate::repository::project) struct Source {
 impl State {
     /// Returns the value of a variable, or a placeholder if it is not set.
     pub(super) fn value(&self, name: &str) -> String {
-        self.variables.get(name).cloned().unwrap_or_else(|| placeholder::variable(name, None))
+        self.variables.get(name).map_or_else(|| placeholder::variable(name, None), str::to_owned)
     }
 
     /// Replaces the placeholders in `text` with the values of this state's variables.
     pub(in crate::repository::project) fn resolve(&self, text: &str, budget: &Budget) -> String {
         placeholder::resolve(text, |name| {
-            self.variables.get(name).filter(|it| budget.spend(it.len())).cloned()
+            self.variables.get(name).filter(|it| budget.spend(it.len())).map(str::to_owned)
         })
     }
 
-    pub(super) fn set(&mut self, name: &str, value: String) {
+    pub(super) fn set(&mut self, name: &str, value: &str) {
         if self.exports_all {
             self.give(name);
         }
         self.set_literal(name, None);
-        self.variables.insert(name.to_owned(), value);
+        self.variables.insert(name, value);
     }
 
     /// Records that the shell assigns a variable.
     pub(super) fn declare(&mut self, name: &str) {
-        if self.unexported.len() < MAX_UNEXPORTED
-            && !self.unexported.contains(name)
-            && !self.given.contains(name)
-        {
-            self.unexported.insert(name.to_owned());
+        if self.unexported.len() < MAX_UNEXPORTED && !self.given.contains(name) {
+            self.unexported.insert(name);
         }
     }
 
     /// Makes a variable visible to programs.
     pub(super) fn give(&mut self, name: &str) {
-        if !self.given.contains(name) {
-            self.given.insert(name.to_owned());
-        }
+        self.given.insert(name);
     }
 
     /// Sets and exports a variable. An empty value counts as unknown, because it is usually overridden.
     pub(in crate::repository::project) fn export(&mut self, name: &str, value: &str) {
         let known =
             if value.is_empty() { placeholder::variable(name, None) } else { value.to_owned() };
-        self.variables.insert(name.to_owned(), known);
+        self.variables.insert(name, &known);
         self.give(name);
         // The absolute path of the repository is not known.
         let literal = placeholder::settled(value).filter(|it| !it.contains(&path::rooted("")));
@@ -160,27 +158,26 @@ impl State {
     /// Records the exact value of a variable, or that it is not known.
     pub(in crate::repository::project) fn set_literal(&mut self, name: &str, value: Option<&str>) {
         match value.filter(|it| (1..=MAX_LITERAL).contains(&it.len())) {
-            Some(value) => drop(self.literals.insert(name.to_owned(), value.into())),
-            None if self.literals.contains_key(name) => drop(self.literals.remove(name)),
-            None => {}
+            Some(value) => self.literals.insert(name, value),
+            None => self.literals.remove(name),
         }
     }
 
     /// Forgets all exact values, after a command that can set or export any variable.
     pub(in crate::repository::project) fn forget_literals(&mut self) {
-        self.literals = Shared::default();
-        self.unexported = Shared::default();
+        self.literals = Table::default();
+        self.unexported = Names::default();
     }
 
     /// Returns the exact value that programs see for a variable.
     pub(in crate::repository::project) fn known_value(&self, name: &str) -> Option<&str> {
-        self.literals.get(name).filter(|_| self.given.contains(name)).map(|it| &**it)
+        self.literals.get(name).filter(|_| self.given.contains(name))
     }
 
     /// Returns all variables that have a [`Self::known_value`].
     pub(in crate::repository::project) fn known_values(&self) -> BTreeMap<String, String> {
-        let exported = self.literals.iter().filter(|(name, _)| self.given.contains(*name));
-        exported.map(|(name, value)| (name.clone(), value.to_string())).collect()
+        let exported = self.literals.iter().filter(|(name, _)| self.given.contains(name));
+        exported.map(|(name, value)| (name.to_owned(), value.to_owned())).collect()
     }
 
     /// Returns whether two states differ at most in their literals and their past, which affect no command.
@@ -195,14 +192,10 @@ impl State {
 
     /// Keeps only the literals and the past that another state has too.
     pub(super) fn intersect(&mut self, other: &Self) {
-        if self.unexported != other.unexported {
-            self.unexported.retain(|it| other.unexported.contains(it));
-        }
+        self.unexported.0.intersect(&other.unexported.0);
+        self.literals.intersect(&other.literals);
         if self.trail != other.trail {
             self.trail.intersect(&other.trail);
-        }
-        if self.literals != other.literals {
-            self.literals.retain(|name, value| other.literals.get(name) == Some(value));
         }
     }
 
@@ -217,7 +210,7 @@ impl State {
 
     /// Continues after a subshell or another script, which ended in one of `states`.
     pub(in crate::repository::project) fn resume(&mut self, states: &[Self]) {
-        if states.iter().any(|it| it.trail != self.trail)
+        if states.iter().any(|it| !it.trail.resumes_like(&self.trail))
             && let Some(trail) = Self::common_trail(states)
         {
             self.trail.resume(&trail);
@@ -233,19 +226,14 @@ impl State {
 
     /// Returns numbers that change when a shared part of the state is copied.
     pub(super) fn addresses(&self) -> [usize; 3] {
-        [self.variables.address(), self.given.address(), self.literals.address()]
+        [self.variables.address(), self.given.0.address(), self.literals.address()]
     }
 
     /// Returns the approximate number of bytes of the parts that were copied since [`Self::addresses`].
     pub(super) fn copied_size(&self, before: [usize; 3]) -> usize {
-        let text = |name: &String| ENTRY + name.len();
-        let sizes: [&dyn Fn() -> usize; 3] = [
-            &|| self.variables.iter().map(|(name, value)| text(name) + value.len()).sum(),
-            &|| self.given.iter().map(text).sum(),
-            &|| self.literals.keys().map(text).sum(),
-        ];
+        let sizes = [self.variables.size(), self.given.0.size(), self.literals.size_of_names()];
         let now = self.addresses();
-        let copied: usize = (0..3).filter(|it| now[*it] != before[*it]).map(|it| sizes[it]()).sum();
+        let copied: usize = (0..3).filter(|it| now[*it] != before[*it]).map(|it| sizes[it]).sum();
         copied
             + 8 * self.trail.branches.len()
             + list_size(&self.folders)
@@ -261,7 +249,7 @@ impl State {
 
     /// Pairs a path with the current working directories.
     pub(in crate::repository::project) fn source(&self, path: &str) -> Source {
-        Source { path: path.to_owned(), folders: self.folders.clone() }
+        Source { path: path.to_owned(), folders: self.folders.to_vec() }
     }
 
     /// Returns the same state with values for some unknown variables.
@@ -271,12 +259,12 @@ impl State {
         if values.is_empty() || is_long || !budget.spend(self.size()) {
             return state;
         }
-        for it in state.variables.values_mut() {
-            *it = placeholder::bind(it, values);
+        for (name, value) in self.variables.iter().filter(|it| !placeholder::is_known(it.1)) {
+            state.variables.insert(name, &placeholder::bind(value, values));
         }
         for (name, value) in values {
-            if !name.is_empty() {
-                state.variables.entry(name.clone()).or_insert_with(|| value.clone());
+            if !name.is_empty() && state.variables.get(name).is_none() {
+                state.variables.insert(name, value);
             }
         }
         state

@@ -1,6 +1,7 @@
 //! What one path through a run has done so far: its branches, its target, and the stacks that it removed.
 
 use std::fmt::Display;
+use std::rc::Rc;
 
 use crate::deployers::Removal;
 use crate::project::placeholder::{self, Part};
@@ -12,7 +13,7 @@ const MAX_ENTRIES: usize = 64;
 /// The part of a state that outlives a shell, and passes from one step or command of a run to the next.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(in crate::repository::project) struct Trail {
-    pub(in crate::repository::project) branches: Vec<Branch>,
+    pub(in crate::repository::project) branches: Vec<Rc<Branch>>,
     /// The `environment` of the CI job.
     pub(in crate::repository::project) environment: Option<String>,
     /// The machine on which the commands run, or the server of a tool. `None` for the local machine.
@@ -39,7 +40,8 @@ impl Trail {
         if self.branches.len() == MAX_ENTRIES {
             self.branches.remove(0);
         }
-        self.branches.push(Branch { condition: condition.to_string(), arm: arm.to_string() });
+        self.branches
+            .push(Rc::new(Branch { condition: condition.to_string(), arm: arm.to_string() }));
     }
 
     /// Returns the swarm that a Docker command reaches.
@@ -82,6 +84,10 @@ impl Trail {
         found.map(|it| it.removal.clone())
     }
 
+    pub(super) fn has_removals(&self) -> bool {
+        !self.removed.is_empty()
+    }
+
     /// Returns whether a stack was removed, and nothing has taken time since.
     pub(in crate::repository::project) fn is_removing(&self) -> bool {
         self.removed.iter().any(|it| !it.removal.waits)
@@ -96,7 +102,9 @@ impl Trail {
 
     /// Keeps only what also holds for another path.
     pub(in crate::repository::project) fn intersect(&mut self, other: &Self) {
-        self.branches.retain(|it| other.branches.contains(it));
+        // Two paths usually start with the same branches.
+        let mut counterparts = other.branches.iter();
+        self.branches.retain(|it| counterparts.next() == Some(it) || other.branches.contains(it));
         self.removed.retain_mut(|own| {
             let same =
                 other.removed.iter().find(|it| it.name == own.name && it.target == own.target);
@@ -112,6 +120,11 @@ impl Trail {
         for it in &other.removed {
             self.remove(&it.name, it.target.clone(), it.removal.clone());
         }
+    }
+
+    /// Whether [`Self::resume`] takes the same from both trails.
+    pub(super) fn resumes_like(&self, other: &Self) -> bool {
+        self.removed == other.removed && self.context == other.context
     }
 
     /// Continues after a subshell, script or step that ended with `other`.

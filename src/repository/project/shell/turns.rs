@@ -41,7 +41,7 @@ impl Runner<'_, '_> {
                 break;
             }
             for it in &mut states {
-                it.set(name, value.clone());
+                it.set(name, value);
             }
             states = self.list(states, body);
             for it in &mut states {
@@ -76,9 +76,9 @@ impl Runner<'_, '_> {
     /// print them.
     pub(super) fn glob(&self, state: &State, word: &str) -> Vec<String> {
         let wants_folders = word.ends_with('/');
-        for folder in &state.folders {
+        for folder in &*state.folders {
             let pattern = path::join(folder, word);
-            let cost = SEARCH + 64 * pattern.len() + self.world.tree.files.len();
+            let cost = SEARCH + 64 * pattern.len() + self.world.search_cost();
             if pattern.len() > MAX_PATH || !self.facts.budget.spend(cost) {
                 break;
             }

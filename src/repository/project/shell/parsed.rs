@@ -1,0 +1,41 @@
+//! Parses each text once. A script is run again for each of its callers, and a `$(…)` on each path.
+
+use std::rc::Rc;
+
+use rustc_hash::FxHashMap;
+
+use crate::project::shell::command::Command;
+use crate::project::shell::parse;
+use crate::project::shell::relevant::Mentions;
+
+/// The total size in bytes of the texts after which all are forgotten.
+const MAX_KEPT: usize = 2 << 20;
+
+/// A script, ready to be run.
+#[derive(Debug)]
+pub(super) struct Parsed {
+    pub(super) commands: Vec<Command>,
+    pub(super) mentions: Mentions,
+}
+
+/// The scripts that were parsed recently, by their text.
+#[derive(Debug, Default)]
+pub(in crate::repository::project) struct ParsedScripts {
+    by_text: FxHashMap<String, Rc<Parsed>>,
+    bytes: usize,
+}
+
+impl ParsedScripts {
+    pub(super) fn get(&mut self, text: &str) -> Rc<Parsed> {
+        if let Some(known) = self.by_text.get(text) {
+            return Rc::clone(known);
+        }
+        if self.bytes > MAX_KEPT {
+            *self = Self::default();
+        }
+        let parsed = Rc::new(Parsed { commands: parse::parse(text), mentions: Mentions::of(text) });
+        self.by_text.insert(text.to_owned(), Rc::clone(&parsed));
+        self.bytes += text.len();
+        parsed
+    }
+}
