@@ -49,8 +49,8 @@ pub(super) struct Projects<'a> {
     pub named_settings: Option<PathBuf>,
     by_root: FxHashMap<OsString, Box<Project>>,
     disk: Remembered,
-    /// The named files that were already read, for the search for stacks.
-    texts: Arc<ReadAhead>,
+    /// The disk, with the stack files that were already read.
+    pub texts: Arc<ReadAhead>,
     /// The settings by directory. They are cached separately, so that directories outside a
     /// repository share one search.
     settings: SettingsCache,
@@ -81,23 +81,20 @@ impl<'a> Projects<'a> {
     }
 
     /// Reads the named files in parallel, and caches the listings of their directories.
-    pub(super) fn read_ahead(&mut self, paths: &[PathBuf]) -> Arc<ReadAhead> {
+    pub(super) fn read_ahead(&mut self, paths: &[PathBuf]) {
+        let texts = &self.texts;
         let parts = in_parallel(paths.chunks(BATCH_SIZE).collect(), |paths| {
-            let (mut texts, mut disk) = (ReadAhead::default(), Remembered::default());
+            let mut disk = Remembered::default();
             for path in paths {
                 if let Some(folder) = texts.add(path).as_deref().and_then(Path::parent) {
                     disk.list(folder);
                 }
             }
-            (texts, disk)
+            disk
         });
-        let mut texts = ReadAhead::default();
-        for (more, disk) in parts {
-            texts.append(more);
+        for disk in parts {
             self.disk.append(disk);
         }
-        self.texts = Arc::new(texts);
-        self.texts.clone()
     }
 
     /// Returns the repository that contains an absolute directory.

@@ -125,6 +125,13 @@ impl EarlierProject {
     /// Tells each of today's deploys which services have left the other stacks of its swarm.
     fn add_departed(&mut self, deploys: &mut [StackDeploy]) {
         for index in 0..self.project.stacks.len() {
+            if self.project.stacks[index]
+                .files
+                .iter()
+                .all(|it| self.revision.is_known_unchanged(it))
+            {
+                continue;
+            }
             let Ok(old) = self.deploy(index) else { continue };
             let name = old.stack_name();
             let is_other = |it: &StackDeploy| it.stack_name() != name && !it.is_apart_from(&old);

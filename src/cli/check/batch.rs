@@ -34,6 +34,8 @@ struct LoadedStack {
     inputs: Inputs,
     /// The stack, if it was parsed for its neighbors.
     parsed: Mutex<Option<Stack>>,
+    /// Whether it was in memory together with all its neighbors, so that freeing it lowers no peak.
+    was_kept: bool,
 }
 
 impl LoadedStack {
@@ -67,13 +69,19 @@ fn load(
     let (mut loaded, mut errors) = (Vec::new(), Vec::new());
     for (deploy, earlier) in deploys {
         if let Some(Loaded { inputs, sources, stack, .. }) = earlier {
-            loaded.push(LoadedStack { sources, inputs, parsed: Mutex::new(Some(stack)) });
+            let parsed = Mutex::new(Some(stack));
+            loaded.push(LoadedStack { sources, inputs, parsed, was_kept: true });
             continue;
         }
         match deploy.read_from(workspace) {
             Ok(mut inputs) => {
                 let sources = std::mem::take(&mut inputs.sources);
-                loaded.push(LoadedStack { sources, inputs, parsed: Mutex::default() });
+                loaded.push(LoadedStack {
+                    sources,
+                    inputs,
+                    parsed: Mutex::default(),
+                    was_kept: false,
+                });
             }
             Err(error) => errors.push(error.into()),
         }
@@ -88,7 +96,7 @@ fn can_share_batch(first: &LoadedStack, second: &LoadedStack) -> bool {
 
 /// Returns one analysis for each stack of the batch, in the same order.
 fn analyze(batch: &mut [LoadedStack]) -> Vec<Analysis> {
-    let deploys = batch.iter_mut().map(|LoadedStack { sources, inputs, parsed }| {
+    let deploys = batch.iter_mut().map(|LoadedStack { sources, inputs, parsed, .. }| {
         (sources, Context { loaded: Some(parsed), ..inputs.context() })
     });
     analysis::findings_of(deploys.collect())
@@ -103,12 +111,13 @@ fn finish(stack: &mut LoadedStack, mut analysis: Analysis, options: BatchOptions
     } else {
         Clues::of(&analysis.stack, &stack.inputs.environment)
     };
-    let leave_to_exit = options.is_only_stack && stack.source_bytes() > LARGE_SOURCE_BYTES;
+    let leave_to_exit =
+        stack.was_kept || options.is_only_stack && stack.source_bytes() > LARGE_SOURCE_BYTES;
     let sources = std::mem::take(&mut stack.sources);
     let checked = CheckedStack::new(&stack.inputs, sources, &mut analysis, clues);
     if leave_to_exit {
-        // Exiting frees a large tree faster than dropping it node by node.
-        std::mem::forget(analysis);
+        // Exiting frees a tree faster than dropping it node by node.
+        std::mem::forget(analysis.stack);
     }
     checked
 }

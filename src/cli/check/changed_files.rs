@@ -8,7 +8,9 @@ use crate::cli::error::Error;
 use crate::cli::project::Projects;
 use crate::deploy::StackDeploy;
 use crate::disk::clean;
+use crate::disk::decode::decode;
 use crate::project::{Deployment, Origin};
+use crate::source::Files;
 
 /// Returns whether the stack depends on one of the `changed` files, which are absolute paths.
 pub(super) fn affects_stack(
@@ -31,26 +33,31 @@ pub(super) fn affects_stack(
     if settings.into_iter().chain(nodes).any(|it| changed.contains(&it)) {
         return Ok(true);
     }
+    if !may_name(root, stack, changed, &*projects.texts) {
+        return Ok(false);
+    }
     // A read error is ignored here. If the unreadable file itself changed, the stack was selected
     // above, and checking it reports the error.
-    Ok(referenced_files(&deploy, changed).is_ok_and(|it| !it.is_disjoint(changed)))
+    Ok(referenced_files(&deploy).is_ok_and(|it| !it.is_disjoint(changed)))
 }
 
-/// Returns the absolute paths of the config, secret and env files that the stack refers to, or nothing if
-/// none of them can be among the `changed` files.
-fn referenced_files(
-    deploy: &StackDeploy,
+/// Returns whether the stack may refer to one of the `changed` files. Most cannot, and need not be parsed.
+fn may_name(
+    root: &Path,
+    stack: &Deployment,
     changed: &BTreeSet<PathBuf>,
-) -> Result<BTreeSet<PathBuf>, Error> {
+    files: &dyn Files,
+) -> bool {
+    let text = |path| decode(files.read(&root.join(path)).ok()?).ok();
+    let texts: Vec<String> = stack.files.iter().filter_map(text).collect();
+    let mut names = changed.iter().filter_map(|it| it.file_name()?.to_str()).chain(["$"]);
+    texts.iter().any(|it| has_file_key(it))
+        && names.any(|name| texts.iter().any(|it| it.contains(name)))
+}
+
+/// Returns the absolute paths of the config, secret and env files that the stack refers to.
+fn referenced_files(deploy: &StackDeploy) -> Result<BTreeSet<PathBuf>, Error> {
     let mut inputs = deploy.without_nodes().read()?;
-    // Most stacks cannot name a changed file, and need not be parsed.
-    let texts = || inputs.files.iter().map(|it| inputs.sources.get(*it).text.as_str());
-    let names = changed.iter().filter_map(|it| it.file_name()?.to_str()).chain(["$"]);
-    if !texts().any(has_file_key)
-        || !names.into_iter().any(|name| texts().any(|it| it.contains(name)))
-    {
-        return Ok(BTreeSet::new());
-    }
     let stack = inputs.load();
     let mut files = inputs.object_files(&stack);
     files.extend(inputs.service_env_files(&stack));
@@ -59,7 +66,7 @@ fn referenced_files(
 
 /// Returns whether YAML text contains `file:` or `env_file:`, without parsing it.
 fn has_file_key(text: &str) -> bool {
-    text.match_indices("file").any(|(at, _)| {
+    memchr::memmem::find_iter(text.as_bytes(), "file").any(|at| {
         !text[..at].ends_with(|it: char| it.is_alphanumeric() || it == '-')
             && text[at + "file".len()..].trim_start_matches(['"', '\'', ' ', '\t']).starts_with(':')
     })

@@ -60,6 +60,8 @@ pub(super) fn run(
 
     let workspace = Workspace::disk().with_files(selection.read_ahead);
     let mut loaded = neighbors::introduce(&mut selection.deploys, &selection.others, &workspace);
+    // The process exits soon, which frees the neighbors faster than dropping them.
+    std::mem::forget(selection.deploys.iter().map(|it| it.neighbors.clone()).collect::<Vec<_>>());
     let started = std::time::Instant::now();
     let count = selection.deploys.len();
     let bar = Bar::new("checking stacks", count, global.quiet || count < 2);

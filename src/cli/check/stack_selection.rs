@@ -65,7 +65,8 @@ pub(super) fn select(args: &Arguments, global: &Global) -> Result<StackSelection
     let paths = if args.changed || !args.stack.files.is_empty() { &[][..] } else { &args.paths };
     let is_one_folder = paths.iter().all(|it| it.parent() == paths[0].parent());
     let reach = if is_one_folder { Reach::Near } else { Reach::Several };
-    selection.read_ahead = projects.read_ahead(paths);
+    projects.read_ahead(paths);
+    selection.read_ahead = Arc::clone(&projects.texts);
     selection.deploys.reserve(paths.len());
     selection.added.reserve(paths.len());
     for path in paths {

@@ -1,9 +1,11 @@
-//! A cache of the files on the command line, which both the search for stacks and their check read.
+//! A cache of the stack files of a run, which both the search for stacks and their check read.
 
 use std::ffi::OsString;
 use std::io;
 use std::path::{Path, PathBuf};
+use std::sync::{Mutex, MutexGuard, PoisonError};
 
+use memchr::memmem;
 use rustc_hash::FxHashMap;
 
 use crate::disk::{Disk, absolute};
@@ -14,27 +16,29 @@ const MAX_KEPT: usize = 1 << 20;
 
 /// The disk, with the cached content of some files by absolute path.
 #[derive(Debug, Default)]
-pub(crate) struct ReadAhead(FxHashMap<OsString, Vec<u8>>);
+pub(crate) struct ReadAhead(Mutex<FxHashMap<OsString, Vec<u8>>>);
 
 impl ReadAhead {
     /// Reads a regular file and returns its absolute path. For anything else, a later `read` gives the error.
-    pub(crate) fn add(&mut self, path: &Path) -> Option<PathBuf> {
+    pub(crate) fn add(&self, path: &Path) -> Option<PathBuf> {
         let absolute = absolute(path).ok()?;
-        let bytes = Disk.read(path).ok()?;
-        if bytes.len() <= MAX_KEPT {
-            self.0.insert(absolute.clone().into(), bytes);
-        }
+        self.keep(&absolute, &Disk.read(path).ok()?);
         Some(absolute)
-    }
-
-    /// Adds the files of another cache.
-    pub(crate) fn append(&mut self, other: Self) {
-        self.0.extend(other.0);
     }
 
     /// Returns whether a path is a directory. A cached file needs no system call.
     pub(crate) fn is_folder(&self, path: &Path) -> bool {
-        !absolute(path).is_ok_and(|it| self.0.contains_key(it.as_os_str())) && path.is_dir()
+        !absolute(path).is_ok_and(|it| self.kept().contains_key(it.as_os_str())) && path.is_dir()
+    }
+
+    fn kept(&self) -> MutexGuard<'_, FxHashMap<OsString, Vec<u8>>> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn keep(&self, path: &Path, content: &[u8]) {
+        if content.len() <= MAX_KEPT {
+            self.kept().insert(path.into(), content.to_vec());
+        }
     }
 }
 
@@ -44,11 +48,20 @@ impl Files for ReadAhead {
     }
 
     fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
-        self.0.get(path.as_os_str()).map_or_else(|| Disk.read(path), |it| Ok(it.clone()))
+        if let Some(content) = self.kept().get(path.as_os_str()) {
+            return Ok(content.clone());
+        }
+        let content = Disk.read(path)?;
+        let is_yaml = path.extension().is_some_and(|it| it == "yml" || it == "yaml");
+        if is_yaml && memmem::find(&content, b"services").is_some() {
+            self.keep(path, &content);
+        }
+        Ok(content)
     }
 
     fn size(&self, path: &Path) -> io::Result<u64> {
-        self.0.get(path.as_os_str()).map_or_else(|| Disk.size(path), |it| Ok(it.len() as u64))
+        let size = self.kept().get(path.as_os_str()).map(|it| it.len() as u64);
+        size.map_or_else(|| Disk.size(path), Ok)
     }
 
     fn is_tracked(&self, path: &Path) -> bool {

@@ -5,15 +5,19 @@ use std::fmt;
 use std::io::{self, BufRead, BufReader, ErrorKind, Read, Write};
 use std::path::{Path, PathBuf};
 use std::process::{Child, ChildStdin, ChildStdout, Command, Stdio};
-use std::sync::{Mutex, OnceLock, PoisonError};
+use std::sync::{Mutex, MutexGuard, OnceLock, PoisonError};
 
 use ring::digest::{Context, SHA1_FOR_LEGACY_USE_ONLY, SHA256};
+use rustc_hash::FxHashMap;
 
 use crate::disk::{Disk, clean};
 use crate::source::Files;
 
 /// The most symbolic links that one path can lead through, as on Linux.
 const MAX_LINKS: usize = 40;
+
+/// The size in bytes of the largest file that is kept after it was read.
+const MAX_KEPT: usize = 1 << 18;
 
 /// A revision of a repository.
 pub struct Revision {
@@ -23,6 +27,8 @@ pub struct Revision {
     commit: String,
     /// The entries of the commit, by their paths from the root. Listed on first use.
     entries: OnceLock<BTreeMap<String, Entry>>,
+    /// The content of the files that were found to be the same on disk, by their paths from the root.
+    unchanged: Mutex<FxHashMap<String, Vec<u8>>>,
     /// `git cat-file --batch`.
     blobs: Mutex<Git>,
     /// `git check-attr --stdin`, started on first use.
@@ -106,7 +112,8 @@ impl Revision {
         }
         let blobs = Git::start(root, &["cat-file", "--batch"])?;
         let (entries, attributes) = (OnceLock::new(), OnceLock::new());
-        Ok(Some(Self { root: root.to_owned(), commit, entries, blobs, attributes }))
+        let unchanged = Mutex::default();
+        Ok(Some(Self { root: root.to_owned(), commit, entries, unchanged, blobs, attributes }))
     }
 
     /// Returns the sorted paths of all files, relative to the root and with `/` as the separator.
@@ -204,14 +211,29 @@ impl Revision {
         Ok(conversion)
     }
 
+    /// Whether a file has already been read, and was the same on disk. `path` is relative to the root.
+    pub(crate) fn is_known_unchanged(&self, path: &str) -> bool {
+        self.unchanged().contains_key(path)
+    }
+
+    fn unchanged(&self) -> MutexGuard<'_, FxHashMap<String, Vec<u8>>> {
+        self.unchanged.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
     /// Returns the content that a checkout gives a file of the commit. For a filtered file, that is
     /// today's content: a filter is a program, and none is run.
     fn check_out(&self, path: &str) -> io::Result<Vec<u8>> {
+        if let Some(content) = self.unchanged().get(path) {
+            return Ok(content.clone());
+        }
         let today = Disk.read(&self.root.join(path));
         // Most files are unchanged, and hashing one is faster than asking Git for it.
         if let (Some(Entry::File(hash)), Ok(content)) = (self.entries()?.get(path), &today)
             && has_hash(content, hash)
         {
+            if content.len() <= MAX_KEPT {
+                self.unchanged().insert(path.to_owned(), content.clone());
+            }
             return today;
         }
         let blob = self.show(path)?;

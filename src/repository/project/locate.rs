@@ -44,8 +44,9 @@ pub(super) fn find(
         return found;
     }
     let script = world.tree.text(&deploy.path).unwrap_or_default();
-    let is_made_here = is_generated(world, &literal)
-        || !deploy.is_document && script.lines().any(|it| downloads(it, path::name(&literal)));
+    let downloads = |line: &str| is_download(line) && line.contains(path::name(&literal));
+    let is_made_here =
+        is_generated(world, &literal) || !deploy.is_document && script.lines().any(downloads);
     let relative = path::join("", &placeholder::settled(wanted).unwrap_or_default());
     let directory = path::folder(&deploy.path);
     let is_tooling = directory.split('/').any(|it| it.starts_with('.') || TOOLING.contains(&it));
@@ -89,8 +90,8 @@ fn is_generated(world: &World, file: &str) -> bool {
     })
 }
 
-pub(super) fn downloads(line: &str, name: &str) -> bool {
-    line.contains(name) && (line.contains("curl") || line.contains("wget"))
+pub(super) fn is_download(line: &str) -> bool {
+    line.contains("curl") || line.contains("wget")
 }
 
 /// Returns whether a line copies a file, or its directory, to another place.

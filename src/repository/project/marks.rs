@@ -94,7 +94,9 @@ pub(super) fn suspected_marks(text: &str) -> BTreeSet<&str> {
     let is_for_swarm =
         |it: &str| it.strip_prefix("{{").is_some_and(|it| it.trim_start().starts_with('.'));
     let mut found: BTreeSet<_> = marks(text).filter(|it| !is_for_swarm(it)).collect();
-    for (key, value) in text.lines().filter_map(|it| it.split_once(": ")) {
+    let has_operator = text.contains("((");
+    let lines = text.lines().filter(|it| has_operator || it.trim_start().starts_with("image: "));
+    for (key, value) in lines.filter_map(|it| it.split_once(": ")) {
         let value = value.split(" #").next().unwrap_or_default().trim().trim_matches(['"', '\'']);
         // Tools that merge YAML files write their operators as `(( name ))`.
         let is_operator = value.starts_with("((") && value.ends_with("))");
@@ -113,7 +115,8 @@ fn has_placeholder_name(image: &str) -> bool {
 
 /// Returns the keys that contain a variable, which only a template can replace.
 pub(super) fn variable_keys(text: &str) -> impl Iterator<Item = &str> {
-    let keys = text.lines().filter_map(|it| it.trim().strip_suffix(':'));
+    let lines = text.contains("${").then(|| text.lines()).into_iter().flatten();
+    let keys = lines.filter_map(|it| it.trim().strip_suffix(':'));
     keys.filter(|it| it.contains("${") && !it.starts_with(['#', '-']))
 }
 

@@ -11,7 +11,7 @@ use crate::project::deployment::{Deployment, LeftOut, Origin, Reason};
 use crate::project::facts::Discovered;
 use crate::project::gather::missing_files;
 use crate::project::kind::Kind;
-use crate::project::locate::{copied_paths, downloads};
+use crate::project::locate::{copied_paths, is_download};
 use crate::project::marks;
 use crate::project::path;
 use crate::project::resolve::is_template;
@@ -41,6 +41,7 @@ pub(super) fn record(
     let (candidates, count) = candidates(world, left_out);
     let shared = shared_files(stacks, left_out);
     let (anchors, rewrites) = (OnceCell::new(), Rewrites::of(world, script_facts));
+    let mut downloads = Downloads::default();
     for found in stacks {
         found.facts.unknown.marks = replaced_marks(world, &rewrites, &programs, found);
         let Discovered { stack, facts, processing } = found;
@@ -59,7 +60,7 @@ pub(super) fn record(
         created.extend(
             may_be_part.then(|| files_in_other_directory(world, stack)).into_iter().flatten(),
         );
-        created.extend(runs_elsewhere(scripts, stack).then(|| tree.root.clone()));
+        created.extend(runs_elsewhere(scripts, stack, &mut downloads).then(|| tree.root.clone()));
         unknown.files = Elsewhere { repository: Some(tree.root.clone()), created };
         if is_guessed {
             unknown.suspected_marks = suspected_marks(world, scripts, stack);
@@ -116,13 +117,21 @@ fn replaced_marks(
     all.into_iter().collect()
 }
 
+/// The lines that download something, by the path of their script. Many stacks share one script.
+type Downloads<'s> = FxHashMap<&'s str, Vec<&'s str>>;
+
 /// Returns whether the deploy downloads the stack file, and so does not run in this repository.
-fn runs_elsewhere(scripts: &[&Script], stack: &Deployment) -> bool {
+fn runs_elsewhere<'s>(
+    scripts: &[&'s Script],
+    stack: &Deployment,
+    known: &mut Downloads<'s>,
+) -> bool {
     let (Origin::Deployed { path, .. }, Some(file)) = (&stack.from, stack.files.first()) else {
         return false;
     };
-    let script = scripts.iter().find(|it| it.path == *path);
-    script.is_some_and(|it| it.text.lines().any(|line| downloads(line, path::name(file))))
+    let Some(script) = scripts.iter().find(|it| it.path == *path) else { return false };
+    let read = || script.text.lines().filter(|it| is_download(it)).collect();
+    known.entry(&script.path).or_insert_with(read).iter().any(|it| it.contains(path::name(file)))
 }
 
 /// Returns the strings in the stack's files that a deploy outside the repository may replace.
