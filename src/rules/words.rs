@@ -126,6 +126,9 @@ pub(super) fn path(path: &str) -> String {
 }
 
 fn cut(word: &str, most: usize) -> String {
+    if word.len() <= most && word.bytes().all(|it| it >= b' ' && it != b'`') {
+        return ["`", word, "`"].concat();
+    }
     let mut line = String::with_capacity(word.len().min(most));
     for (count, c) in word.chars().enumerate() {
         if count == most {

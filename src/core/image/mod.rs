@@ -79,19 +79,11 @@ fn without_registry(name: &str) -> &str {
 
 /// Splits an image reference into its name and tag, dropping the digest.
 fn name_and_tag(image: &str) -> (&str, Option<&str>) {
-    let (mut end, mut colon) = (image.len(), None);
-    // Use a single pass, because many rules call this for every service.
-    for (at, byte) in image.bytes().enumerate() {
-        match byte {
-            b'/' => colon = None,
-            b':' if colon.is_none() => colon = Some(at),
-            b'@' => {
-                end = at;
-                break;
-            }
-            _ => {}
-        }
-    }
+    // Many rules call this for every service.
+    let bytes = image.as_bytes();
+    let end = memchr::memchr(b'@', bytes).unwrap_or(image.len());
+    let start = memchr::memrchr(b'/', &bytes[..end]).unwrap_or_default();
+    let colon = memchr::memchr(b':', &bytes[start..end]).map(|it| start + it);
     match colon {
         Some(colon) => (&image[..colon], Some(&image[colon + 1..end])),
         None => (&image[..end], None),

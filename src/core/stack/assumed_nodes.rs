@@ -29,9 +29,13 @@ pub fn text_shows_second_node(text: &str) -> bool {
 
 fn line_shows_second_node(line: &str) -> bool {
     let line = line.split('#').next().unwrap_or_default().trim_start_matches([' ', '-']);
-    let value = |key: &str| Some(line.split_once(key)?.1.trim_start_matches([' ', '"', '\'']));
+    let value = |key: &str| {
+        // `contains` is much faster than `split_once` for the many lines without the key.
+        let (_, value) = line.contains(key).then(|| line.split_once(key))??;
+        Some(value.trim_start_matches([' ', '"', '\'']))
+    };
     line.starts_with("spread:")
-        || value("node.").is_some_and(|_| constraint_shows_second_node(line))
+        || line.contains("node.") && constraint_shows_second_node(line)
         || value("type:").or_else(|| value("driver:")).is_some_and(is_network_storage)
 }
 

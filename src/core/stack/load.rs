@@ -90,10 +90,7 @@ pub fn load_documents(
             stack.problems.push(version.mismatch(&versions[0], at, release));
         }
         support::forbidden(&file.document.root, at, release, &mut stack.problems);
-        // A loader can add variables to a document.
-        let has_variables = input.environment.loader().is_some()
-            || !stack.unknown.marks.is_empty()
-            || sources.get(file.source).text.contains('$');
+        let has_variables = !stack.unknown.marks.is_empty() || has_dollar(&file.document.root);
         if input.interpolate && has_variables && written.is_none() {
             file.interpolated = Some(interpolate(file, at, sources, input, &mut stack));
         }
@@ -185,6 +182,16 @@ fn read_problems(document: &Document, release: Release, problems: &mut Vec<Probl
         };
         let problem = Problem::new(Fact::NotMapping { found }, document.root.place);
         problems.push(problem.refused(release, Step::Read));
+    }
+}
+
+/// Whether a string in the tree has a `$`. The text of the file cannot tell, because a loader can add strings.
+fn has_dollar(node: &Node) -> bool {
+    match &node.value {
+        Value::Text(text) => text.contains('$'),
+        Value::List(items) => items.iter().any(has_dollar),
+        Value::Map(map) => map.entries.iter().any(|it| has_dollar(&it.node)),
+        _ => false,
     }
 }
 

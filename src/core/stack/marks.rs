@@ -4,12 +4,16 @@
 
 use std::ops::Range;
 
+use memchr::memmem;
+
 use crate::source::{SourceId, Span};
 use crate::yaml::{self, Document};
 
 /// Returns the byte ranges of the marks in a file, sorted and without overlaps.
 pub(super) fn find(text: &str, marks: &[String]) -> Vec<Range<usize>> {
-    let found = marks.iter().filter(|it| !it.is_empty()).flat_map(|it| text.match_indices(it));
+    let found = marks.iter().filter(|it| !it.is_empty());
+    let found =
+        found.flat_map(|mark| memmem::find_iter(text.as_bytes(), mark).map(move |at| (at, mark)));
     let mut ranges: Vec<_> = found.map(|(at, mark)| at..at + mark.len()).collect();
     ranges.sort_by_key(|it| (it.start, usize::MAX - it.end));
     ranges.dedup_by(|next, kept| next.start < kept.end);

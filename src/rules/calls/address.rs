@@ -2,6 +2,9 @@
 
 use std::net::Ipv4Addr;
 use std::ops::Range;
+use std::sync::LazyLock;
+
+use rustc_hash::FxHashSet;
 
 use crate::rules::calls::call::TASKS;
 
@@ -52,7 +55,8 @@ const PROTOCOLS: &str = "amqp amqps bolt cassandra clickhouse cockroachdb couchb
 
 /// Whether a scheme names a known protocol, also with a driver or a transport, as in `postgresql+asyncpg`.
 fn is_protocol(scheme: &str) -> bool {
-    let is_known = |part: &str| PROTOCOLS.split(' ').any(|it| it.eq_ignore_ascii_case(part));
+    static KNOWN: LazyLock<FxHashSet<&str>> = LazyLock::new(|| PROTOCOLS.split(' ').collect());
+    let is_known = |part: &str| KNOWN.contains(part.to_ascii_lowercase().as_str());
     // The scheme of `${SCHEME}://host` is unknown, and empty here.
     scheme.is_empty() || scheme.split(['+', '-', '_', '.']).any(is_known)
 }

@@ -1,5 +1,7 @@
 //! Finds the addresses in shell scripts and in the commands of health checks.
 
+use memchr::memmem;
+
 use crate::rules::calls::address::{Address, Expect, MAX_ADDRESSES, addresses, range_in};
 
 /// Programs whose arguments are hosts. Scripts with names such as `wait-for` count too.
@@ -45,12 +47,13 @@ impl<'a> Script<'a> {
     pub(super) fn read(&mut self, text: &'a str) -> Vec<(&'a str, Address)> {
         let mut found = Vec::new();
         let lines = text.lines().filter(|it| !it.starts_with('#'));
-        let lines = lines.map(|it| it.split_once(" #").map_or(it, |it| it.0));
+        let lines = lines.map(|it| memmem::find(it.as_bytes(), b" #").map_or(it, |at| &it[..at]));
         for command in lines.flat_map(|it| it.split([';', '|', '&', '(', '`'])) {
             if range_in(text, command).start > 0 {
                 *self = Self::default();
             }
-            let words = command.split(|it: char| it.is_whitespace() || "\"')<>".contains(it));
+            let words = command
+                .split(|it: char| it.is_whitespace() || matches!(it, '"' | '\'' | ')' | '<' | '>'));
             for word in words.filter(|it| !it.is_empty()) {
                 let (option, value) = self.word(word);
                 let start = range_in(text, value).start;

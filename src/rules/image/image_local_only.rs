@@ -51,9 +51,12 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some((written, image)) = reference(service) else { return };
+    if image.domain != "docker.io" || written.value.contains('/') {
+        return;
+    }
     // A service that is pinned to one node can use an image that was built on that node.
     let moves = stack.surroundings.nodes.let_move(service);
-    if image.domain != "docker.io" || written.value.contains('/') || moves == Holds::No {
+    if moves == Holds::No {
         return;
     }
     if service.build.is_none() && stack.images.facts(service).is_some_and(ImageFacts::exists) {

@@ -54,12 +54,12 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    let is_mixed = |(port, target)| Some((port, speaks_for_node(service, Some(target))?));
+    let Some((port, mount)) = mesh_ports(service).find_map(is_mixed) else { return };
     let moves = stack.surroundings.nodes.let_move(service);
     if moves == Holds::No || Field::of(&service.image).may_be(|it| relays_to_other_nodes(it)) {
         return;
     }
-    let is_mixed = |(port, target)| Some((port, speaks_for_node(service, Some(target))?));
-    let Some((port, mount)) = mesh_ports(service).find_map(is_mixed) else { return };
     let message =
         format!("the routing mesh sends requests for one node to {} on any node", named(service));
     found

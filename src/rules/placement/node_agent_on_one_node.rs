@@ -58,8 +58,11 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     // A collector also uses the socket to find services.
     let reads_node = node_mounts(service).any(|it| !it.ends_with("/docker.sock"))
         || sources.any(|source| LOGS.iter().any(|it| holds(it, source)));
+    if may_be_global(service) || !is_node_agent(&image.value, reads_node) {
+        return;
+    }
     let moves = stack.surroundings.nodes.let_move(service);
-    if moves == Holds::No || may_be_global(service) || !is_node_agent(&image.value, reads_node) {
+    if moves == Holds::No {
         return;
     }
     let name = code(&service.name.value);
