@@ -13,7 +13,7 @@ use crate::cli::swarm_args::Live;
 use crate::cli::terminal::Terminal;
 use crate::cli::{live, refusal};
 use crate::cluster::{Cluster, inventory};
-use crate::deploy::{StackDeploy, Workspace, neighbors, together};
+use crate::deploy::{Memory, StackDeploy, Workspace, neighbors, together};
 use crate::output::escaped;
 use crate::output::views::planned::{Deploys, Planned, Rejected};
 use crate::plural::count;
@@ -44,7 +44,8 @@ pub(super) fn group(
     projects: &mut Projects,
 ) -> Vec<Deploys> {
     let mut others = projects.others(&chosen, args.nodes.as_ref());
-    let workspace = Workspace::disk();
+    let memory = Arc::new(Memory::of_whole_stacks());
+    let workspace = Workspace::with_memory(&memory);
     for deploy in chosen.iter_mut().chain(&mut others).filter(|_| live.live) {
         deploy.read_shared_paths(&workspace);
         // An empty path stands for the running swarm.
@@ -59,7 +60,8 @@ pub(super) fn group(
         .filter(|it| count == 0 || it.iter().any(|at| *at < count))
         .map(|swarm| {
             let deploys = swarm.into_iter().filter(|at| *at < count || !is_alone);
-            Deploys { all: deploys.map(|at| (all[at].clone(), at < count)).collect(), strongest }
+            let all = deploys.map(|at| (all[at].clone(), at < count)).collect();
+            Deploys { all, strongest, memory: Arc::clone(&memory) }
         });
     deploys.collect()
 }
@@ -87,7 +89,8 @@ pub(super) fn nodes(
             .map_or_else(|| projects.nodes(&projects.here.clone()), |it| Ok(Some(it)))?,
     };
     if live.is_none() && path.is_none() {
-        let nodes = together::assumed_nodes(deploys.all.iter().map(|it| &it.0), &Workspace::disk());
+        let workspace = Workspace::with_memory(&deploys.memory);
+        let nodes = together::assumed_nodes(deploys.all.iter().map(|it| &it.0), &workspace);
         let words =
             if nodes.count() == 1 { "one node".to_owned() } else { count(nodes.count(), "node") };
         return Ok((

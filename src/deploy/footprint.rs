@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex};
 
 use crate::analysis::swarm::Member;
-use crate::analysis::{self, Context, prepare};
+use crate::analysis::{Context, prepare};
 use crate::deploy::{Inputs, StackDeploy, Workspace, is_stdin};
 use crate::disk::{Recorded, is_handed_over};
 use crate::source::{Named, Sources};
@@ -14,7 +14,7 @@ use crate::stack::{FileObject, Stack};
 use crate::swarm::convert::Existing;
 
 /// The size of the largest stack that is kept in memory after it was loaded for its neighbors.
-const MAX_KEPT_BYTES: usize = 32 << 10;
+pub(super) const MAX_KEPT_BYTES: usize = 32 << 10;
 
 /// The names of the objects that deploys create.
 #[derive(Clone, Debug, Default)]
@@ -118,8 +118,7 @@ impl Loaded {
     pub(crate) fn read(deploy: StackDeploy, workspace: &Workspace) -> Result<Self, super::Error> {
         let files = Arc::new(Recorded::of(Arc::clone(&workspace.files)));
         let inputs = deploy.read_from(&workspace.with_files(files.clone()))?;
-        let mut sources = inputs.sources.clone();
-        let stack = analysis::load(&mut sources, &inputs.request(), true);
+        let (sources, stack) = workspace.memory.load(&inputs);
         Ok(Self { inputs, sources, stack, files })
     }
 
@@ -170,7 +169,7 @@ impl Footprint {
         // An editor has absolute paths, which are too long for a message.
         let file = last.file_name().filter(|_| inputs.in_editor).unwrap_or(last.as_os_str());
         let [created, needed] = [false, true].map(|it| Created::of(stack, &inputs.name, it));
-        let bytes: usize = inputs.files.iter().map(|it| inputs.sources.get(*it).text.len()).sum();
+        let is_small = inputs.size() < MAX_KEPT_BYTES;
         let stack = Arc::new(of_stack(stack, &inputs.name, &file.to_string_lossy()));
         let footprint = Self { stack, created, needed, member: None };
         match purpose {
@@ -178,7 +177,7 @@ impl Footprint {
                 let member = member(&loaded.inputs, loaded.sources, loaded.stack);
                 (Self { member: Some(Arc::new(member)), ..footprint }, None)
             }
-            Purpose::Check if bytes < MAX_KEPT_BYTES => (footprint, Some(loaded)),
+            Purpose::Check if is_small => (footprint, Some(loaded)),
             Purpose::Check | Purpose::None => (footprint, None),
         }
     }

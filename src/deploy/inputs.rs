@@ -80,6 +80,11 @@ impl Inputs {
         Self { environment: self.environment.with(given), ..self.clone() }
     }
 
+    /// The size of the stack files in bytes.
+    pub(super) fn size(&self) -> usize {
+        self.files.iter().map(|it| self.sources.get(*it).text.len()).sum()
+    }
+
     /// The request that analyzes this deploy.
     pub(crate) fn request(&self) -> Request<'_> {
         Request {

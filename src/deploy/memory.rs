@@ -5,11 +5,13 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use rustc_hash::FxHashMap;
 
+use crate::analysis;
 use crate::cluster::{Cluster, Problem};
-use crate::deploy::footprint::Footprint;
-use crate::deploy::{StackDeploy, Workspace};
+use crate::deploy::footprint::{Footprint, MAX_KEPT_BYTES, Purpose};
+use crate::deploy::{Inputs, StackDeploy, Workspace};
 use crate::disk::Recorded;
-use crate::source::SourceId;
+use crate::source::{SourceId, Sources};
+use crate::stack::Stack;
 use crate::value::shared_paths::SharedPaths;
 
 /// A parsed inventory or swarm.
@@ -25,18 +27,21 @@ type Inventories = FxHashMap<(String, SourceId), (String, Arc<ParsedNodes>)>;
 /// A stack that was loaded for its neighbors, and all that it was loaded from.
 struct KeptStack {
     deploy: StackDeploy,
+    purpose: Purpose,
     files: Arc<Recorded>,
     footprint: Arc<Footprint>,
 }
 
-/// The kept stacks, by their files and their name.
-type Stacks = FxHashMap<(Vec<PathBuf>, Option<String>), Arc<KeptStack>>;
+/// Something about each stack, by its files and its name.
+type ByStack<T> = Mutex<FxHashMap<(Vec<PathBuf>, Option<String>), Arc<T>>>;
 
 /// The inventories and stacks that a workspace has parsed. Each is used only while its inputs are the same.
 #[derive(Default)]
 pub(crate) struct Memory {
     inventories: Mutex<Inventories>,
-    stacks: Mutex<Stacks>,
+    stacks: ByStack<KeptStack>,
+    /// The loaded stacks, each with its deploy and its sources. `None` unless the files cannot change.
+    loaded: Option<ByStack<(StackDeploy, Sources, Stack)>>,
 }
 
 impl std::fmt::Debug for Memory {
@@ -46,6 +51,37 @@ impl std::fmt::Debug for Memory {
 }
 
 impl Memory {
+    /// Returns a memory that also keeps whole stacks, for a command that needs each of them several times.
+    /// It does not notice if their files change.
+    pub(crate) fn of_whole_stacks() -> Self {
+        Self { loaded: Some(ByStack::default()), ..Self::default() }
+    }
+
+    /// Loads a stack. Also returns the sources of `inputs`, followed by the env files of the services.
+    pub(crate) fn load(&self, inputs: &Inputs) -> (Sources, Stack) {
+        let load = || {
+            let mut sources = inputs.sources.clone();
+            let stack = analysis::load(&mut sources, &inputs.request(), true);
+            (sources, stack)
+        };
+        let deploy = &inputs.deploy;
+        let is_kept =
+            inputs.size() < MAX_KEPT_BYTES && deploy.lookups.are_off() && deploy.exported.is_none();
+        let Some(all) = self.loaded.as_ref().filter(|_| is_kept) else { return load() };
+        let all = || all.lock().unwrap_or_else(PoisonError::into_inner);
+        let key = (deploy.files.clone(), deploy.name.clone());
+        let known = all().get(&key).cloned();
+        let known = known
+            .filter(|it| it.0.loads_like(deploy) && it.2.release == inputs.environment.release());
+        let known = known.unwrap_or_else(|| {
+            let (sources, stack) = load();
+            let loaded = Arc::new((deploy.clone(), sources, stack));
+            all().insert(key, Arc::clone(&loaded));
+            loaded
+        });
+        (known.1.clone(), known.2.clone())
+    }
+
     /// Returns the result of `parse` for the text of an inventory.
     pub(super) fn nodes(
         &self,
@@ -65,25 +101,24 @@ impl Memory {
 }
 
 impl Workspace {
-    /// Returns the result of `load` for a deploy, or an earlier one if no input has changed since.
-    pub(super) fn kept_footprint(
-        &self,
-        deploy: &StackDeploy,
-        load: impl FnOnce(&Self) -> Footprint,
-    ) -> Arc<Footprint> {
+    /// Loads the footprint of a deploy, or returns an earlier one if no input has changed since.
+    pub(super) fn kept_footprint(&self, deploy: &StackDeploy, purpose: Purpose) -> Arc<Footprint> {
         let all = || self.memory.stacks.lock().unwrap_or_else(PoisonError::into_inner);
         let key = (deploy.files.clone(), deploy.name.clone());
         let known = all().get(&key).cloned();
         let is_current = |it: &Arc<KeptStack>| {
-            it.deploy.loads_like(deploy) && it.files.are_same_in(&*self.files)
+            (purpose == Purpose::None || it.purpose == purpose)
+                && it.deploy.loads_like(deploy)
+                && it.files.are_same_in(&*self.files)
         };
         if let Some(known) = known.filter(is_current) {
             return Arc::clone(&known.footprint);
         }
         let files = Arc::new(Recorded::of(Arc::clone(&self.files)));
         let recording = Self { inventories: files.clone(), ..self.with_files(files.clone()) };
-        let footprint = Arc::new(load(&recording));
-        let kept = KeptStack { deploy: deploy.clone(), files, footprint: Arc::clone(&footprint) };
+        let footprint = Arc::new(Footprint::load(deploy, purpose, &recording).0);
+        let kept =
+            KeptStack { deploy: deploy.clone(), purpose, files, footprint: Arc::clone(&footprint) };
         all().insert(key, Arc::new(kept));
         footprint
     }

@@ -110,9 +110,8 @@ fn relate(
             Some(nodes) if !is_live && inventories.contains(nodes) => Purpose::Seat,
             _ => Purpose::None,
         };
-        if workspace.editor.is_some() && purpose == Purpose::Seat {
-            let load = |it: &Workspace| Footprint::load(deploy, purpose, it).0;
-            return (workspace.kept_footprint(deploy, load), None);
+        if workspace.editor.is_some() && !is_chosen {
+            return (workspace.kept_footprint(deploy, purpose), None);
         }
         let (footprint, loaded) = Footprint::load(deploy, purpose, workspace);
         (Arc::new(footprint), loaded)

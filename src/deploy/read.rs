@@ -49,6 +49,11 @@ impl Workspace {
         }
     }
 
+    /// Like [`Workspace::disk`], with what another workspace has parsed.
+    pub(crate) fn with_memory(memory: &Arc<Memory>) -> Self {
+        Self { memory: Arc::clone(memory), ..Self::disk() }
+    }
+
     /// Returns a workspace that reads the stack's files from another source, such as a revision.
     pub(crate) fn with_files(&self, files: Texts) -> Self {
         Self { files, ..self.clone() }

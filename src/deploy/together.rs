@@ -1,6 +1,6 @@
 //! Seats the deploys of one swarm next to each other, so that they are simulated together.
 
-use std::sync::Arc;
+use std::sync::{Arc, Mutex};
 
 use crate::analysis::inventory::{Inventory, assume};
 use crate::analysis::swarm::{Entry, Member, Seat, Swarm};
@@ -26,11 +26,14 @@ impl StackDeploy {
 
     /// Returns what the deploy brings to a swarm, or `None` if its files cannot be read.
     pub(crate) fn member(&self, cluster: &Cluster, workspace: &Workspace) -> Option<Member> {
-        let mut inputs =
+        let inputs =
             self.is_repeatable().then(|| self.clone().read_for(cluster, workspace))?.ok()?;
-        let mut sources = std::mem::take(&mut inputs.sources);
-        let prepared =
-            prepare(&mut sources, Context { is_judged: false, ..inputs.context_on(cluster) });
+        let (mut sources, stack) = workspace.memory.load(&inputs);
+        let stack = Mutex::new(Some(stack));
+        let prepared = prepare(
+            &mut sources,
+            Context { loaded: Some(&stack), is_judged: false, ..inputs.context_on(cluster) },
+        );
         Some(Member::of(&prepared, &sources))
     }
 }
@@ -87,7 +90,8 @@ pub(crate) fn assumed_nodes<'a>(
 ) -> AssumedNodes {
     let deploys: Vec<_> = deploys.into_iter().filter(|it| it.is_repeatable()).collect();
     let load = |it: &StackDeploy| {
-        Some((it.without_nodes().read_from(workspace).ok()?.load(), it.node_signs))
+        let inputs = it.without_nodes().read_from(workspace).ok()?;
+        Some((workspace.memory.load(&inputs).1, it.node_signs))
     };
     let stacks: Vec<_> = in_parallel(deploys, load).into_iter().flatten().collect();
     assume(stacks.iter().map(|(stack, signs)| (stack, *signs)))

@@ -39,10 +39,6 @@ pub(super) struct Snapshot {
 /// The largest product of services and nodes for which tasks are placed while a request waits.
 const MAX_SYNCHRONOUS_PLACEMENTS: usize = 60;
 
-/// The maximum number of stacks in a repository for checks across stacks. With more, they would be
-/// too slow while the user types.
-pub(super) const MAX_NEIGHBORS: usize = 250;
-
 /// Checks a stack. Files that cannot be read are skipped.
 pub(super) fn check(job: Job, projects: &Projects, base: &Environment, disk: &Overlay) -> Snapshot {
     disk.take_accessed();
@@ -73,10 +69,7 @@ fn with_neighbors(
     disk: &Overlay,
 ) -> StackDeploy {
     let mut deploys = vec![job.deploy.clone()];
-    if let (Some(nodes), Some(first)) = (&job.key.nodes, job.key.files.first())
-        && (2..=MAX_NEIGHBORS)
-            .contains(&projects.project_at(&projects.folder_of(first), disk).stacks.len())
-    {
+    if let (Some(nodes), Some(first)) = (&job.key.nodes, job.key.files.first()) {
         let others = projects.all(first, disk).into_iter();
         let others = others.filter(|it| it.key.nodes.as_ref() == Some(nodes) && it.key != job.key);
         let others: Vec<_> = others.map(|it| it.deploy).collect();

@@ -5,7 +5,6 @@ use std::path::{Path, PathBuf};
 
 use crate::analysis;
 use crate::deploy::{StackDeploy, Workspace, neighbors};
-use crate::lsp::check::MAX_NEIGHBORS;
 use crate::lsp::convert::clean;
 use crate::lsp::project::Job;
 use crate::lsp::server::Server;
@@ -42,9 +41,6 @@ impl Stacks {
         let own = server.projects.stacks_of(path, &files);
         let mut others = server.projects.all(path, &files);
         others.retain(|other| own.iter().all(|it| it.key != other.key));
-        if others.len() > MAX_NEIGHBORS {
-            others.clear();
-        }
         let deploys = |jobs: Vec<Job>| jobs.into_iter().map(|it| it.deploy).collect::<Vec<_>>();
         let (mut own, mut around) = (deploys(own), deploys(others));
         neighbors::introduce(&mut own, &around, &workspace);

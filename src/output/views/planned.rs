@@ -1,7 +1,7 @@
 //! The chosen stacks of one swarm, for `plan` and `ports`.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
+use std::sync::{Arc, Mutex};
 
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::outcome::{self, DeploySign};
@@ -9,14 +9,13 @@ use crate::analysis::swarm::{Member, Seat, Swarm};
 use crate::analysis::{self, Context, Prepared, Scope};
 use crate::cluster::Cluster;
 use crate::deploy::compare::Refused;
-use crate::deploy::{Error, Inputs, StackDeploy, Workspace};
+use crate::deploy::{Error, Inputs, Memory, StackDeploy, Workspace};
 use crate::output::concern::Broken;
 use crate::output::conflict::Conflict;
 use crate::output::few;
 use crate::output::views::{concerns, connections};
 use crate::output::{Connections, ShownConcern};
 use crate::project::Evidence;
-use crate::source::Sources;
 use crate::swarm::spec::Specs;
 use crate::swarm::unknown::Unknowns;
 
@@ -26,6 +25,8 @@ pub(crate) struct Deploys {
     pub all: Vec<(StackDeploy, bool)>,
     /// The strongest evidence of the repository.
     pub strongest: Evidence,
+    /// The stacks that were loaded to find the swarms.
+    pub memory: Arc<Memory>,
 }
 
 impl Deploys {
@@ -33,8 +34,12 @@ impl Deploys {
     /// they share that too, the place of their deploy.
     pub(crate) fn titles(swarms: &[Self]) -> Vec<String> {
         let all: Vec<_> = swarms.iter().flat_map(Self::chosen).map(StackDeploy::about).collect();
+        let mut by_name: BTreeMap<&str, Vec<_>> = BTreeMap::new();
+        for stack in &all {
+            by_name.entry(&stack.name).or_default().push(stack);
+        }
         let mut titles = all.iter().map(|stack| {
-            let namesakes: Vec<_> = all.iter().filter(|it| it.name == stack.name).collect();
+            let namesakes = &by_name[stack.name.as_str()];
             let twins = namesakes.iter().filter(|it| it.files.last() == stack.files.last());
             match stack.files.last().filter(|_| namesakes.len() > 1) {
                 Some(_) if twins.count() > 1 => format!("{} ({})", stack.name, stack.from),
@@ -92,7 +97,7 @@ impl Planned {
         are_assumed: bool,
         show_secrets: bool,
     ) -> Result<Self, Error> {
-        let (workspace, cluster) = (Workspace::disk(), Arc::new(cluster));
+        let (workspace, cluster) = (Workspace::with_memory(&deploys.memory), Arc::new(cluster));
         let names: Vec<String> = deploys.chosen().map(StackDeploy::stack_name).collect();
         let known = Some(&*cluster).filter(|_| !are_assumed);
         let (mut entries, mut chosen, mut rejected) = (Vec::new(), Vec::new(), Vec::new());
@@ -106,8 +111,10 @@ impl Planned {
                 continue;
             }
             let inputs = deploy.read_for(&cluster, &workspace)?;
-            let mut sources = inputs.sources.clone();
-            let prepared = analysis::prepare(&mut sources, context(&inputs, known));
+            let (mut sources, stack) = workspace.memory.load(&inputs);
+            let stack = Mutex::new(Some(stack));
+            let context = Context { loaded: Some(&stack), ..context(&inputs, known) };
+            let prepared = analysis::prepare(&mut sources, context);
             if let Prepared { stack, verdict: Some(verdict), .. } = prepared {
                 rejected.push(Rejected { inputs, refused: Refused { sources, stack, verdict } });
                 continue;
@@ -119,10 +126,14 @@ impl Planned {
         let swarm = Swarm::new(entries, Arc::clone(&cluster));
         let (mut accepted, mut connections) = (Vec::new(), Connections::default());
         for (index, member, inputs) in chosen {
-            let (mut sources, seat): (Sources, _) =
-                (inputs.sources.clone(), Seat::new(&swarm, index));
-            let context =
-                Context { seat: Some(&seat), is_state_of_seat: true, ..context(&inputs, known) };
+            let (mut sources, stack) = workspace.memory.load(&inputs);
+            let (stack, seat) = (Mutex::new(Some(stack)), Seat::new(&swarm, index));
+            let context = Context {
+                loaded: Some(&stack),
+                seat: Some(&seat),
+                is_state_of_seat: true,
+                ..context(&inputs, known)
+            };
             let prepared = analysis::prepare(&mut sources, context);
             let judged = analysis::judge(
                 &prepared,
