@@ -34,6 +34,8 @@ impl Key for Wanted {
 fn unresolved(caller: Member) -> Vec<Call> {
     let mut calls = Vec::new();
     settings::read(caller, None, &mut calls);
+    // These never reach another stack, and most health checks have one.
+    calls.retain(|it| !it.is_loopback());
     calls
 }
 
