@@ -8,7 +8,7 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use memchr::memmem;
 use rustc_hash::FxHashMap;
 
-use crate::disk::{Disk, absolute};
+use crate::disk::{Disk, absolute, is_yaml};
 use crate::source::Files;
 
 /// The size in bytes of the largest file that is kept. A larger one is read again instead of copied.
@@ -52,8 +52,7 @@ impl Files for ReadAhead {
             return Ok(content.clone());
         }
         let content = Disk.read(path)?;
-        let is_yaml = path.extension().is_some_and(|it| it == "yml" || it == "yaml");
-        if is_yaml && memmem::find(&content, b"services").is_some() {
+        if is_yaml(path) && memmem::find(&content, b"services").is_some() {
             self.keep(path, &content);
         }
         Ok(content)

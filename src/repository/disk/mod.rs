@@ -80,6 +80,10 @@ impl Files for Disk {
     }
 }
 
+fn is_yaml(path: &Path) -> bool {
+    path.extension().is_some_and(|it| it == "yml" || it == "yaml")
+}
+
 /// Reads a regular file of at most [`LARGEST`] bytes. Use it directly only for content that is never printed.
 fn read_regular(path: &Path) -> io::Result<Vec<u8>> {
     let size = Disk.size(path)?;

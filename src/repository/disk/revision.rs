@@ -7,10 +7,11 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, ChildStdin, ChildStdout, Command, Stdio};
 use std::sync::{Mutex, MutexGuard, OnceLock, PoisonError};
 
-use ring::digest::{Context, SHA1_FOR_LEGACY_USE_ONLY, SHA256};
+use ring::digest::{Context, SHA256};
 use rustc_hash::FxHashMap;
+use sha1::{Digest, Sha1};
 
-use crate::disk::{Disk, clean};
+use crate::disk::{Disk, clean, is_yaml};
 use crate::source::Files;
 
 /// The most symbolic links that one path can lead through, as on Linux.
@@ -27,7 +28,7 @@ pub struct Revision {
     commit: String,
     /// The entries of the commit, by their paths from the root. Listed on first use.
     entries: OnceLock<BTreeMap<String, Entry>>,
-    /// The content of the files that were found to be the same on disk, by their paths from the root.
+    /// The content of files that are the same on disk and will be read again, by their paths from the root.
     unchanged: Mutex<FxHashMap<String, Vec<u8>>>,
     /// `git cat-file --batch`.
     blobs: Mutex<Git>,
@@ -222,16 +223,20 @@ impl Revision {
 
     /// Returns the content that a checkout gives a file of the commit. For a filtered file, that is
     /// today's content: a filter is a program, and none is run.
-    fn check_out(&self, path: &str) -> io::Result<Vec<u8>> {
-        if let Some(content) = self.unchanged().get(path) {
-            return Ok(content.clone());
+    fn check_out(&self, path: &str, will_be_read_again: bool) -> io::Result<Vec<u8>> {
+        let mut kept = self.unchanged();
+        if let Some(content) =
+            if will_be_read_again { kept.get(path).cloned() } else { kept.remove(path) }
+        {
+            return Ok(content);
         }
+        drop(kept);
         let today = Disk.read(&self.root.join(path));
         // Most files are unchanged, and hashing one is faster than asking Git for it.
         if let (Some(Entry::File(hash)), Ok(content)) = (self.entries()?.get(path), &today)
             && has_hash(content, hash)
         {
-            if content.len() <= MAX_KEPT {
+            if will_be_read_again && content.len() <= MAX_KEPT {
                 self.unchanged().insert(path.to_owned(), content.clone());
             }
             return today;
@@ -276,13 +281,19 @@ impl Revision {
 
 /// Whether Git stores `content` under this hexadecimal hash.
 fn has_hash(content: &[u8], hash: &str) -> bool {
-    let algorithm = if hash.len() == 40 { &SHA1_FOR_LEGACY_USE_ONLY } else { &SHA256 };
-    let mut hasher = Context::new(algorithm);
-    hasher.update(format!("blob {}\0", content.len()).as_bytes());
-    hasher.update(content);
+    let header = format!("blob {}\0", content.len());
+    // ring's SHA-1 does not use the instructions that processors have for it.
+    let digest = if hash.len() == 40 {
+        Sha1::new().chain_update(header).chain_update(content).finalize().to_vec()
+    } else {
+        let mut hasher = Context::new(&SHA256);
+        hasher.update(header.as_bytes());
+        hasher.update(content);
+        hasher.finish().as_ref().to_vec()
+    };
     let bytes =
         (0..hash.len()).step_by(2).map(|at| u8::from_str_radix(hash.get(at..at + 2)?, 16).ok());
-    bytes.eq(hasher.finish().as_ref().iter().copied().map(Some))
+    bytes.eq(digest.into_iter().map(Some))
 }
 
 impl Files for Revision {
@@ -305,7 +316,7 @@ impl Files for Revision {
 
     fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
         match self.origin(path)? {
-            Origin::Commit(path) => self.check_out(&path),
+            Origin::Commit(name) => self.check_out(&name, is_yaml(path)),
             Origin::Disk(path) => Disk.read(&path),
             Origin::Missing => Err(ErrorKind::NotFound.into()),
         }
@@ -316,7 +327,12 @@ impl Files for Revision {
         if path == self.root.join(".git") {
             return Err(ErrorKind::IsADirectory.into());
         }
-        self.read(path).map(|it| it.len() as u64)
+        // Callers usually ask for the size before they read a file.
+        let content = match self.origin(path)? {
+            Origin::Commit(name) => self.check_out(&name, true),
+            _ => self.read(path),
+        };
+        content.map(|it| it.len() as u64)
     }
 
     fn is_tracked(&self, path: &Path) -> bool {
