@@ -2,11 +2,13 @@
 
 use std::collections::BTreeSet;
 
+use rustc_hash::FxHashSet;
+
 use crate::diagnostic::Severity;
 use crate::rules;
 
 /// A key that is equal for all findings about the same conflict.
-#[derive(PartialEq, Eq, PartialOrd, Ord)]
+#[derive(PartialEq, Eq, Hash)]
 pub(crate) struct Conflict<'a> {
     rule: &'static str,
     severity: Severity,
@@ -20,7 +22,7 @@ impl<'a> Conflict<'a> {
     pub(crate) fn of(
         (rule, severity, message): (&'static str, Severity, &str),
         own: &'a str,
-        stacks: &BTreeSet<&'a str>,
+        stacks: &FxHashSet<&'a str>,
     ) -> Option<Self> {
         if !rules::id::CONFLICTS.contains(&rule) {
             return None;

@@ -1,7 +1,5 @@
 //! Shows a finding once, however many stacks use its file or take part in its conflict.
 
-use std::collections::BTreeMap;
-
 use rustc_hash::FxHashMap;
 
 use crate::cli::check::checked_stack::CheckedStack;
@@ -27,7 +25,7 @@ pub(super) fn show_once(stacks: &mut [CheckedStack]) {
 fn show_once_per_conflict(stacks: &mut [CheckedStack]) {
     let names: Vec<String> = stacks.iter().map(|it| it.about.name.clone()).collect();
     let all = names.iter().map(String::as_str).collect();
-    let mut reporters = BTreeMap::new();
+    let mut reporters = FxHashMap::default();
     for (stack, own) in stacks.iter_mut().zip(&names) {
         let repeated = stack.diagnostics.extract_if(.., |it| {
             Conflict::of((it.rule, it.severity, &it.message), own, &all)

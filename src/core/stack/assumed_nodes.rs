@@ -19,9 +19,9 @@ const NETWORK_STORAGE: [&str; 8] =
 /// is compared with the `replicas` that precede it.
 pub fn text_shows_second_node(text: &str) -> bool {
     let mut replicas = None;
-    text.lines().any(|line| {
-        let number = |key: &str| line.trim().strip_prefix(key)?.trim().parse::<u64>().ok();
-        replicas = number("replicas:").or(replicas.filter(|_| line.trim() != "deploy:"));
+    text.lines().map(str::trim).any(|line| {
+        let number = |key: &str| line.strip_prefix(key)?.trim().parse::<u64>().ok();
+        replicas = number("replicas:").or(replicas.filter(|_| line != "deploy:"));
         number("max_replicas_per_node:").is_some_and(|most| most > 0 && Some(most) < replicas)
             || line_shows_second_node(line)
     })

@@ -3,6 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex};
 
+use rustc_hash::FxHashMap;
+
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::outcome::{self, DeploySign};
 use crate::analysis::swarm::{Member, Seat, Swarm};
@@ -170,8 +172,8 @@ impl Planned {
     /// Returns the findings that affect the verdict. A conflict between stacks, or a finding in a file that they
     /// share, is left to the first stack that has it.
     pub(crate) fn concerns(&self) -> Vec<ShownConcern> {
-        let names: BTreeSet<&str> = self.names().into_iter().collect();
-        let (mut conflicts, mut places) = (BTreeMap::new(), BTreeMap::new());
+        let names = self.names().into_iter().collect();
+        let (mut conflicts, mut places) = (FxHashMap::default(), BTreeMap::new());
         let mut found = Vec::new();
         for Accepted { member, index, concerns, .. } in &self.accepted {
             for it in concerns {

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::LazyLock;
 
+use memchr::memmem;
 use regex::Regex;
 
 use crate::project::shell::{Substitution, substitutions};
@@ -94,8 +95,17 @@ pub(super) fn suspected_marks(text: &str) -> BTreeSet<&str> {
     let is_for_swarm =
         |it: &str| it.strip_prefix("{{").is_some_and(|it| it.trim_start().starts_with('.'));
     let mut found: BTreeSet<_> = marks(text).filter(|it| !is_for_swarm(it)).collect();
-    let has_operator = text.contains("((");
-    let lines = text.lines().filter(|it| has_operator || it.trim_start().starts_with("image: "));
+    let signs = ["((", "image: "].into_iter().flat_map(|it| memmem::find_iter(text.as_bytes(), it));
+    // One long line can have many signs.
+    let mut seen = 0..0;
+    let lines = signs.filter_map(|at| {
+        if seen.contains(&at) {
+            return None;
+        }
+        let start = text[..at].rfind('\n').map_or(0, |it| it + 1);
+        seen = start..text[at..].find('\n').map_or(text.len(), |it| at + it);
+        Some(&text[seen.clone()])
+    });
     for (key, value) in lines.filter_map(|it| it.split_once(": ")) {
         let value = value.split(" #").next().unwrap_or_default().trim().trim_matches(['"', '\'']);
         // Tools that merge YAML files write their operators as `(( name ))`.
