@@ -22,6 +22,8 @@ use crate::swarm::spec::Specs;
 /// The services and requirements that a deploy adds to its swarm.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Member {
+    /// Whether Docker refuses some of its services, which are therefore left out.
+    pub has_refused_services: bool,
     pub name: String,
     /// The specs as the manager stores them, without the services that Docker refuses.
     pub specs: Specs,
@@ -66,6 +68,7 @@ impl Member {
             .chain(incomplete.filter_map(|it| it.service.as_ref()));
         let policy = context.request.levels.policy();
         Self {
+            has_refused_services: !refused.is_empty(),
             name: context.request.stack_name.to_owned(),
             uncertain: uncertain.filter(|it| specs.services.contains_key(*it)).cloned().collect(),
             facts: prepared.facts.clone(),

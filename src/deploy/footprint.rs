@@ -17,7 +17,7 @@ use crate::swarm::convert::Existing;
 pub(super) const MAX_KEPT_BYTES: usize = 32 << 10;
 
 /// The names of the objects that deploys create.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) struct Created {
     pub(super) networks: BTreeSet<String>,
     pub(super) secrets: BTreeSet<String>,

@@ -7,7 +7,7 @@ use rustc_hash::FxHashMap;
 
 use crate::analysis;
 use crate::cluster::{Cluster, Problem};
-use crate::deploy::footprint::{Footprint, MAX_KEPT_BYTES, Purpose};
+use crate::deploy::footprint::{Created, Footprint, MAX_KEPT_BYTES, Purpose};
 use crate::deploy::{Inputs, StackDeploy, Workspace};
 use crate::disk::Recorded;
 use crate::source::{SourceId, Sources};
@@ -32,16 +32,19 @@ struct KeptStack {
     footprint: Arc<Footprint>,
 }
 
-/// Something about each stack, by its files and its name.
-type ByStack<T> = Mutex<FxHashMap<(Vec<PathBuf>, Option<String>), Arc<T>>>;
+/// The files and the name of a stack.
+type StackKey = (Vec<PathBuf>, Option<String>);
+
+type Shared<K, T> = Mutex<FxHashMap<K, Arc<T>>>;
 
 /// The inventories and stacks that a workspace has parsed. Each is used only while its inputs are the same.
 #[derive(Default)]
 pub(crate) struct Memory {
     inventories: Mutex<Inventories>,
-    stacks: ByStack<KeptStack>,
+    /// A stack can be kept twice: with and without the objects that earlier deploys create.
+    stacks: Shared<(StackKey, Arc<Created>), KeptStack>,
     /// The loaded stacks, each with its deploy and its sources. `None` unless the files cannot change.
-    loaded: Option<ByStack<(StackDeploy, Sources, Stack)>>,
+    loaded: Option<Shared<StackKey, (StackDeploy, Sources, Stack)>>,
 }
 
 impl std::fmt::Debug for Memory {
@@ -54,7 +57,7 @@ impl Memory {
     /// Returns a memory that also keeps whole stacks, for a command that needs each of them several times.
     /// It does not notice if their files change.
     pub(crate) fn of_whole_stacks() -> Self {
-        Self { loaded: Some(ByStack::default()), ..Self::default() }
+        Self { loaded: Some(Shared::default()), ..Self::default() }
     }
 
     /// Loads a stack. Also returns the sources of `inputs`, followed by the env files of the services.
@@ -104,7 +107,8 @@ impl Workspace {
     /// Loads the footprint of a deploy, or returns an earlier one if no input has changed since.
     pub(super) fn kept_footprint(&self, deploy: &StackDeploy, purpose: Purpose) -> Arc<Footprint> {
         let all = || self.memory.stacks.lock().unwrap_or_else(PoisonError::into_inner);
-        let key = (deploy.files.clone(), deploy.name.clone());
+        let key =
+            ((deploy.files.clone(), deploy.name.clone()), Arc::clone(&deploy.created_earlier));
         let known = all().get(&key).cloned();
         let is_current = |it: &Arc<KeptStack>| {
             (purpose == Purpose::None || it.purpose == purpose)
@@ -127,9 +131,12 @@ impl Workspace {
 impl StackDeploy {
     /// Whether both deploys give the same stack and specs, if the files that they read are the same.
     fn loads_like(&self, other: &Self) -> bool {
-        let settings = |it: &Self| it.settings.as_ref().map(Arc::as_ptr);
+        let has_same_settings = match (&self.settings, &other.settings) {
+            (Some(own), Some(other)) => Arc::ptr_eq(own, other) || own.is_same_as(other),
+            (own, other) => own.is_none() && other.is_none(),
+        };
         self.has_same_inputs(other)
-            && settings(self) == settings(other)
+            && has_same_settings
             && (&self.nodes, &self.from, self.strict) == (&other.nodes, &other.from, other.strict)
     }
 }

@@ -102,15 +102,14 @@ fn relate(
         });
     let members: Arc<[Member]> = members.collect();
     let inventories: BTreeSet<_> = deploys.iter().filter_map(|it| it.nodes.as_ref()).collect();
-    let load = |at: usize| {
-        let (deploy, is_chosen) = (all[at], at < deploys.len());
+    let load = |deploy: &StackDeploy, at: usize| {
         let purpose = match &deploy.nodes {
             _ if needs_swarms => Purpose::None,
-            _ if is_chosen => Purpose::Check,
+            _ if at < deploys.len() && workspace.editor.is_none() => Purpose::Check,
             Some(nodes) if !is_live && inventories.contains(nodes) => Purpose::Seat,
             _ => Purpose::None,
         };
-        if workspace.editor.is_some() && !is_chosen {
+        if workspace.editor.is_some() {
             return (workspace.kept_footprint(deploy, purpose), None);
         }
         let (footprint, loaded) = Footprint::load(deploy, purpose, workspace);
@@ -118,17 +117,29 @@ fn relate(
     };
     let (mut footprints, mut loaded) = (BTreeMap::new(), BTreeMap::new());
     let related = related_stacks(Arc::clone(&members), deploys.len(), needs_swarms, |indices| {
-        for (at, (footprint, own)) in indices.iter().zip(in_parallel(indices.to_vec(), load)) {
+        let results = in_parallel(indices.to_vec(), |at| load(all[at], at));
+        for (at, (footprint, own)) in indices.iter().zip(results) {
             footprints.insert(*at, footprint);
             loaded.extend(own.map(|it| (*at, it)));
         }
         footprints.values().map(|it: &Arc<Footprint>| Arc::clone(&it.stack)).collect()
     });
     let objects = Objects::new(&members, &footprints);
+    // Docker may refuse a service only for lack of an object that an earlier deploy creates.
+    let refused = footprints
+        .iter()
+        .filter(|(_, it)| it.member.as_ref().is_some_and(|it| it.has_refused_services))
+        .map(|(at, _)| (*at, objects.created(*at)))
+        .filter(|(_, created)| *created != Created::default());
+    let reloaded = in_parallel(refused.collect(), |(at, created)| {
+        let deploy = StackDeploy { created_earlier: Arc::new(created), ..all[at].clone() };
+        (at, load(&deploy, at).0)
+    });
     for (at, (deploy, neighbors)) in deploys.iter_mut().zip(related.neighbors).enumerate() {
         deploy.created_earlier = Arc::new(objects.created(at));
         deploy.neighbors = neighbors;
     }
+    footprints.extend(reloaded);
     Related { footprints, loaded, swarms: related.swarms }
 }
 

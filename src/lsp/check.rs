@@ -6,11 +6,12 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
 
 use crate::analysis::Analysis;
-use crate::deploy::{Inputs, StackDeploy, Workspace, neighbors};
+use crate::deploy::Inputs;
 use crate::diagnostic::Diagnostic;
 use crate::hidden::{self, Hidden};
 use crate::lsp::convert::clean;
 use crate::lsp::files::Overlay;
+use crate::lsp::neighbors::Related;
 use crate::lsp::placement::{self, Placement};
 use crate::lsp::project::{Job, Projects};
 use crate::output::{self, Checked};
@@ -30,9 +31,9 @@ pub(super) struct Snapshot {
     pub hidden: Hidden,
     /// The findings in source order, with secrets removed so that the editor can show them.
     pub findings: Vec<Diagnostic>,
-    /// Every path that the check tried to read, including missing files. A change to any of them
-    /// makes the snapshot stale.
-    pub depends: BTreeSet<PathBuf>,
+    /// Every path that the check tried to read, including missing files.
+    depends: BTreeSet<PathBuf>,
+    related: Arc<Related>,
     placements: OnceLock<Vec<Placement>>,
 }
 
@@ -41,9 +42,10 @@ const MAX_SYNCHRONOUS_PLACEMENTS: usize = 60;
 
 /// Checks a stack. Files that cannot be read are skipped.
 pub(super) fn check(job: Job, projects: &Projects, base: &Environment, disk: &Overlay) -> Snapshot {
+    let related = Related::around(&job, projects, base, disk);
+    let deploy = related.deploys.get(&job.key).unwrap_or(&job.deploy).clone();
     disk.take_accessed();
     let workspace = projects.workspace(disk, base);
-    let deploy = with_neighbors(&job, projects, &workspace, disk);
     // An editor's workspace skips what it cannot read, so this does not fail.
     let inputs = deploy.read_from(&workspace).unwrap_or_default();
     let mut sources = inputs.sources.clone();
@@ -58,24 +60,7 @@ pub(super) fn check(job: Job, projects: &Projects, base: &Environment, disk: &Ov
     let mut depends = disk.take_accessed();
     depends.extend(job.settings.clone());
     let placements = OnceLock::new();
-    Snapshot { job, inputs, sources, analysis, hidden, findings, depends, placements }
-}
-
-/// Returns the job's deploy, extended with the other stacks that use the same inventory.
-fn with_neighbors(
-    job: &Job,
-    projects: &Projects,
-    workspace: &Workspace,
-    disk: &Overlay,
-) -> StackDeploy {
-    let mut deploys = vec![job.deploy.clone()];
-    if let (Some(nodes), Some(first)) = (&job.key.nodes, job.key.files.first()) {
-        let others = projects.all(first, disk).into_iter();
-        let others = others.filter(|it| it.key.nodes.as_ref() == Some(nodes) && it.key != job.key);
-        let others: Vec<_> = others.map(|it| it.deploy).collect();
-        neighbors::introduce(&mut deploys, &others, workspace);
-    }
-    deploys.swap_remove(0)
+    Snapshot { job, inputs, sources, analysis, hidden, findings, depends, related, placements }
 }
 
 impl Deref for Snapshot {
@@ -87,6 +72,11 @@ impl Deref for Snapshot {
 }
 
 impl Snapshot {
+    /// Returns whether a change to the file at `path` makes the snapshot stale.
+    pub(super) fn depends_on(&self, path: &Path) -> bool {
+        self.depends.contains(path) || self.related.depends.contains(path)
+    }
+
     /// Returns the placement of each service's tasks, computed on first use.
     pub(super) fn placements(&self) -> &[Placement] {
         self.placements.get_or_init(|| placement::of(self))

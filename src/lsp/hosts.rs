@@ -4,9 +4,9 @@ use std::ops::Range;
 use std::path::{Path, PathBuf};
 
 use crate::analysis;
-use crate::deploy::{StackDeploy, Workspace, neighbors};
+use crate::deploy::{StackDeploy, Workspace};
 use crate::lsp::convert::clean;
-use crate::lsp::project::Job;
+use crate::lsp::neighbors::Related;
 use crate::lsp::server::Server;
 use crate::rules::calls::{Call, NameKind, ServiceId};
 use crate::source::Span;
@@ -38,13 +38,15 @@ impl Stacks {
     pub(super) fn of(server: &Server, path: &Path) -> Self {
         let files = server.files();
         let workspace = server.projects.workspace(&files, &server.environment);
-        let own = server.projects.stacks_of(path, &files);
-        let mut others = server.projects.all(path, &files);
-        others.retain(|other| own.iter().all(|it| it.key != other.key));
-        let deploys = |jobs: Vec<Job>| jobs.into_iter().map(|it| it.deploy).collect::<Vec<_>>();
-        let (mut own, mut around) = (deploys(own), deploys(others));
-        neighbors::introduce(&mut own, &around, &workspace);
-        around.retain(|other| own.iter().any(|it| is_neighbor(it, other)));
+        let jobs = server.projects.stacks_of(path, &files);
+        let related = |job| Related::around(job, &server.projects, &server.environment, &files);
+        let own: Vec<_> =
+            jobs.iter().filter_map(|it| related(it).deploys.get(&it.key).cloned()).collect();
+        let all = jobs.first().map(related).unwrap_or_default();
+        let others = all.deploys.iter().filter(|(key, _)| jobs.iter().all(|it| it.key != **key));
+        let others = others.map(|(_, deploy)| deploy);
+        let around =
+            others.filter(|other| own.iter().any(|it| is_neighbor(it, other))).cloned().collect();
         Self { own, around, workspace }
     }
 
@@ -83,10 +85,7 @@ impl Stacks {
     /// Returns the hosts that lead to one of the `services`, among the `own` ones and those of the other
     /// stacks, sorted by their places.
     pub(super) fn callers(&self, services: &[ServiceId], own: Vec<Host>) -> Vec<Host> {
-        let mut around = if services.is_empty() { Vec::new() } else { self.around.clone() };
-        if !around.is_empty() {
-            neighbors::introduce(&mut around, &self.own, &self.workspace);
-        }
+        let around = if services.is_empty() { &[] } else { &self.around[..] };
         let mut all = own;
         all.extend(around.iter().flat_map(|it| hosts(it, &self.workspace)));
         all.retain(|host| host.services.iter().any(|it| services.contains(it)));

@@ -21,6 +21,7 @@ mod hints;
 mod hosts;
 mod hover;
 mod navigate;
+mod neighbors;
 mod outline;
 mod placement;
 mod preview;

@@ -11,6 +11,7 @@ use crate::disk;
 use crate::disk::discover::{self, Kind};
 use crate::lsp::convert::clean;
 use crate::lsp::files::{Document, Overlay, is_folder};
+use crate::lsp::neighbors;
 use crate::project::{
     Configuration, Deployment, Inventories, Project, SettingsFile, Tree, is_named_inventory,
     root_of,
@@ -71,6 +72,16 @@ pub(super) struct Projects {
     inventories: Arc<Mutex<Inventories>>,
     /// The inventories and the neighboring stacks that earlier checks have parsed.
     memory: Arc<Memory>,
+    /// It is replaced after each change, so that a check of older documents cannot add to it.
+    pub current: Arc<Current>,
+}
+
+/// The results that hold until the next change to any file.
+#[derive(Debug, Default)]
+pub(super) struct Current {
+    /// A project without stacks, which reads each settings file once.
+    settings: Mutex<Option<Project>>,
+    pub related: neighbors::Cache,
 }
 
 /// A project and the time that its discovery took.
@@ -89,7 +100,8 @@ impl Projects {
     }
 
     /// Clears the cache, because files may have been added, changed or removed.
-    pub(super) fn forget(&self) {
+    pub(super) fn forget(&mut self) {
+        self.current = Arc::default();
         self.cache.lock().unwrap_or_else(PoisonError::into_inner).clear();
         self.forget_inventories();
     }
@@ -102,7 +114,8 @@ impl Projects {
     ///
     /// A project that is slow to discover is kept if `path` is one of its stack files. The file is
     /// then assumed to remain a stack while the user types.
-    pub(super) fn invalidate_after_edit(&self, path: &Path) {
+    pub(super) fn invalidate_after_edit(&mut self, path: &Path) {
+        self.current = Arc::default();
         let mut cache = self.cache.lock().unwrap_or_else(PoisonError::into_inner);
         cache.retain(|_, it| {
             it.discovery_time > MAX_REDISCOVERY_TIME
@@ -117,7 +130,7 @@ impl Projects {
     /// Returns the project root for `folder` and whether that root is a git repository. The root is
     /// the enclosing repository, or else the outermost workspace folder that contains `folder`, or
     /// else `folder` itself.
-    fn root(&self, folder: &Path, files: &Overlay) -> (PathBuf, bool) {
+    pub(super) fn root(&self, folder: &Path, files: &Overlay) -> (PathBuf, bool) {
         let top = root_of(folder, files);
         let is_repository = is_folder(&top.join(".git"));
         let opened = self.folders.iter().filter(|it| folder.starts_with(it));
@@ -157,7 +170,8 @@ impl Projects {
     }
 
     fn configuration(&self, path: &Path, files: &Overlay) -> Option<Arc<Configuration>> {
-        let mut project = Project::of_settings(self.settings.clone());
+        let mut project = self.current.settings.lock().unwrap_or_else(PoisonError::into_inner);
+        let project = project.get_or_insert_with(|| Project::of_settings(self.settings.clone()));
         project.configuration(&self.folder_of(path), files).ok().flatten()
     }
 

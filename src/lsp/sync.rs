@@ -171,7 +171,7 @@ impl Server {
         let everywhere = path.file_name().is_some_and(|it| it == SETTINGS)
             || Some(path) == self.projects.settings.as_deref();
         for (key, it) in &self.snapshots {
-            if everywhere || it.depends.contains(path) {
+            if everywhere || it.depends_on(path) {
                 self.dependencies_changed |= !key.files.iter().any(|it| it == path);
                 self.stale.insert(key.clone());
             }

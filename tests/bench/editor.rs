@@ -46,6 +46,10 @@ fn main() {
     println!("YAML language server 2.0.0 shows no more than a finding after 369.0\n");
     lenses("without an inventory", "", &stack(50));
     lenses("with 6 nodes", "nodes = \"nodes.yml\"\n", &stack(50));
+    println!("\nstacks of 3 services that one script deploys to 6 nodes\n");
+    for stacks in [200, 1000] {
+        among_many_stacks(stacks);
+    }
 }
 
 fn stack(services: usize) -> String {
@@ -157,6 +161,31 @@ fn lenses(what: &str, settings: &str, text: &str) {
         assert!(title.starts_with("restarts 3 tasks"), "{title}");
     }
     print_percentiles("keystroke to lenses", &mut times);
+    client.shut_down();
+}
+
+/// Measures the latency of findings in one of many stacks, and then in the inventory of all of them.
+fn among_many_stacks(stacks: usize) {
+    let (folder, text) = (folder("nodes = \"nodes.yml\"\n"), stack(3));
+    (0..stacks).for_each(|at| folder.write(&format!("app{at}/stack.yml"), &text));
+    folder.write("run.sh", "for it in app*; do docker stack deploy -c $it/stack.yml $it; done\n");
+    let mut client = Client::in_folder(&folder);
+    let uri = folder.uri("app0/stack.yml");
+    let start = Instant::now();
+    client.open(&uri, &text);
+    client.findings(&uri);
+    println!("{stacks} stacks\n  opened to first findings   {:>7.1}", millis(start.elapsed()));
+    let edit = |tag: usize| {
+        let start = Instant::now();
+        client.replace(&uri, &text.replace(":1.0.0", &format!(":2.{tag}.0")));
+        client.findings(&uri);
+        start.elapsed().saturating_sub(PAUSE)
+    };
+    print_percentiles("keystroke to findings", &mut (0..10).map(edit).collect::<Vec<_>>());
+    let (uri, start) = (folder.uri("nodes.yml"), Instant::now());
+    client.open(&uri, &folder.read("nodes.yml"));
+    client.findings(&uri);
+    println!("  inventory opened           {:>7.1}", millis(start.elapsed()));
     client.shut_down();
 }
 

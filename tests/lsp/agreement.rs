@@ -1,5 +1,6 @@
 //! Tests that the editor and `swarm-plan check` use the same inventory, stacks and variables.
 
+use std::fmt::Write;
 use std::path::Path;
 use std::process::Command;
 
@@ -243,4 +244,48 @@ fn reports_conflicts_between_stacks_of_one_swarm() {
     // An edit to one stack updates the findings of the other.
     client.open(&b, &stack("site", "b"));
     client.until(&a, 0);
+}
+
+#[test]
+fn compares_the_stacks_of_one_script_without_an_inventory() {
+    let stack = |port: usize| {
+        format!("services:\n  web:\n    image: nginx:1.27\n    ports: [\"{port}:80\"]\n")
+    };
+    let folder = Repository::with(&[(".git/HEAD", "")]);
+    let mut script = String::new();
+    for at in 0..300 {
+        folder.write(&format!("s{at}.yml"), stack(8000 + at % 299));
+        writeln!(script, "docker stack deploy -c s{at}.yml s{at}").unwrap();
+    }
+    folder.write("deploy.sh", script);
+    let mut client = Client::in_folder(&folder);
+    let (first, last) = (folder.uri("s0.yml"), folder.uri("s299.yml"));
+    client.open(&last, &stack(8000));
+    assert_eq!(client.short(&last), ["3:13 error port-held-by-another-service"]);
+    assert_eq!(checked(folder.path()), ["3:13 error port-held-by-another-service"]);
+    client.open(&first, &stack(7000));
+    client.until(&last, 0);
+}
+
+#[test]
+fn places_the_tasks_of_a_stack_that_needs_a_secret_of_an_earlier_one() {
+    let nodes = "secrets: [other]\nnodes:\n  m: {role: manager, cpus: 2, memory: 4GiB}\n";
+    let infra = "services:\n  web: {image: \"nginx:1.27\", secrets: [key]}\n\
+                 secrets: {key: {name: key, file: key.txt}}\n";
+    let app = "services:\n  web:\n    image: nginx:1.27\n    secrets: [key]\n    \
+               deploy: {resources: {reservations: {memory: 3G}}}\n\
+               secrets: {key: {external: true}}\n";
+    let script = "for name in infra a b; do docker stack deploy -c $name.yml $name; done\n";
+    let folder = Repository::with(&[(".git/HEAD", ""), ("nodes.yml", nodes), ("key.txt", "a")]);
+    for (name, text) in [("infra.yml", infra), ("a.yml", app), ("b.yml", app), ("go.sh", script)] {
+        folder.write(name, text);
+    }
+    let mut client = Client::in_folder(&folder);
+    let uri = folder.uri("b.yml");
+    client.open(&uri, app);
+    let found = client.short(&uri);
+    assert_eq!(found, ["4:48 error unplaceable-task"]);
+    assert_eq!(checked(folder.path()), found);
+    let (alone, _) = printed(folder.path(), &["check", "b.yml"]);
+    assert!(alone.contains("unplaceable-task"), "{alone}");
 }

@@ -57,6 +57,12 @@ impl Configuration {
 }
 
 impl SettingsFile {
+    /// Returns whether `other` was read from the same files, with the same content.
+    pub(crate) fn is_same_as(&self, other: &Self) -> bool {
+        let [own, others] = [self, other].map(|it| it.sources.all().map(|it| &it.1.text));
+        self.path == other.path && own.eq(others)
+    }
+
     /// Reads the settings file at the absolute `path`.
     pub fn read(path: PathBuf, files: &dyn Files) -> Result<Self, Unreadable> {
         Ok(Self::read_all(path, files)?.0)

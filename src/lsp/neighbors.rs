@@ -1,0 +1,51 @@
+//! Relates the stacks of a project to each other, once for all checks between two edits.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::PathBuf;
+use std::sync::{Arc, Mutex, PoisonError};
+
+use crate::deploy::{StackDeploy, neighbors};
+use crate::lsp::files::Overlay;
+use crate::lsp::project::{Job, Key, Projects};
+use crate::stack::environment::Environment;
+
+/// The stacks of a project, each with its neighbors and its seat in a swarm.
+#[derive(Debug, Default)]
+pub(super) struct Related {
+    pub deploys: BTreeMap<Key, StackDeploy>,
+    /// The files that were read to relate them. An edit to any stack can make it a neighbor of any other.
+    pub depends: BTreeSet<PathBuf>,
+}
+
+/// The related stacks of each project root, for one state of the documents. A stack that the project
+/// does not have, such as a draft, gets an entry of its own.
+pub(super) type Cache = Mutex<BTreeMap<(PathBuf, Option<Key>), Arc<Related>>>;
+
+impl Related {
+    /// Returns the stacks of the project of `job`, which is always among them.
+    pub(super) fn around(
+        job: &Job,
+        projects: &Projects,
+        variables: &Environment,
+        files: &Overlay,
+    ) -> Arc<Self> {
+        let relate = |jobs: Vec<Job>| {
+            let (keys, mut deploys): (Vec<_>, Vec<_>) =
+                jobs.into_iter().map(|it| (it.key, it.deploy)).unzip();
+            files.take_accessed();
+            neighbors::introduce(&mut deploys, &[], &projects.workspace(files, variables));
+            let deploys = keys.into_iter().zip(deploys).collect();
+            Arc::new(Self { deploys, depends: files.take_accessed() })
+        };
+        let Some(first) = job.key.files.first() else { return relate(vec![job.clone()]) };
+        let root = projects.root(&projects.folder_of(first), files).0;
+        let mut cache = projects.current.related.lock().unwrap_or_else(PoisonError::into_inner);
+        let all = || projects.all(first, files);
+        let found = cache.entry((root.clone(), None)).or_insert_with(|| relate(all()));
+        if found.deploys.contains_key(&job.key) {
+            return Arc::clone(found);
+        }
+        let with_own = || relate(std::iter::once(job.clone()).chain(all()).collect());
+        Arc::clone(cache.entry((root, Some(job.key.clone()))).or_insert_with(with_own))
+    }
+}
