@@ -59,6 +59,12 @@ impl DiagnosticStore {
             .any(|it| it.files.iter().any(|it| it == path) || it.nodes.as_deref() == Some(path))
     }
 
+    /// Returns the files of a stack, and the others in which it has diagnostics.
+    fn files_of(&self, key: &Key) -> BTreeSet<PathBuf> {
+        let with_diagnostics = self.stacks.get(key).into_iter().flat_map(BTreeMap::keys);
+        key.files.iter().chain(&key.nodes).chain(with_diagnostics).cloned().collect()
+    }
+
     /// Returns every file that has an entry, even an empty one.
     pub(super) fn files(&self) -> BTreeSet<PathBuf> {
         let stacks = self.stacks.values().flat_map(BTreeMap::keys);
@@ -101,7 +107,7 @@ impl Server {
             });
         }
         if shows {
-            self.publish()?;
+            self.publish_all()?;
         }
         self.refresh()
     }
@@ -148,6 +154,7 @@ impl Server {
             return Ok(());
         }
         self.diagnostic_store.checking.remove(&it.key);
+        let mut files = self.diagnostic_store.files_of(&it.key);
         // Dropping the old snapshot is slow, so keep it until the diagnostics have been sent.
         let _replaced = if let Some(snapshot) = it.snapshot {
             self.store_snapshot(snapshot)
@@ -155,7 +162,8 @@ impl Server {
             self.stale.remove(&it.key);
             None
         };
-        self.publish()?;
+        files.extend(self.diagnostic_store.files_of(&it.key));
+        self.publish(files)?;
         self.check_duration = self.check_started.elapsed();
         Ok(())
     }
@@ -251,14 +259,19 @@ impl Server {
         snapshot
     }
 
-    /// Publishes the diagnostics that have changed, except for files that are still being checked.
-    fn publish(&mut self) -> io::Result<()> {
+    /// Like [`Self::publish`], for every file that has or had diagnostics or is open.
+    fn publish_all(&mut self) -> io::Result<()> {
         let mut files = self.diagnostic_store.files();
         files.extend(self.diagnostic_store.sent.keys().cloned());
         let texts = self.files();
         let is_ours = |it: &Document| self.projects.role(it, &texts) != Role::Nothing;
         let open = self.documents.values().filter(|it| is_ours(it));
         files.extend(open.map(|it| it.path.clone()));
+        self.publish(files)
+    }
+
+    /// Publishes the diagnostics of files if they have changed, except for those that are still being checked.
+    fn publish(&mut self, files: BTreeSet<PathBuf>) -> io::Result<()> {
         for path in files {
             if self.diagnostic_store.is_checking(&path) {
                 continue;
