@@ -141,3 +141,20 @@ fn many_stacks_hook(bencher: Bencher, repository: Repository) {
 fn many_stacks_diff(bencher: Bencher, repository: Repository) {
     bench_command(bencher, repository, "diff --git HEAD");
 }
+
+/// Each service calls the one before it, so that the first affects all others.
+#[divan::bench(args = [200, 1000], sample_count = 5, sample_size = 1)]
+fn page_of_services_that_call_each_other(bencher: Bencher, services: usize) {
+    let (directory, mut text) = (tempfile::tempdir().unwrap(), "services:\n".to_owned());
+    for at in 0..services {
+        writeln!(text, "  s{at}:\n    image: example/app:1").unwrap();
+        writeln!(text, "    environment: {{API_URL: 'http://s{}:80'}}", at.saturating_sub(1))
+            .unwrap();
+    }
+    fs::write(directory.path().join("stack.yml"), text).unwrap();
+    bencher.bench(|| {
+        let mut plan = Command::new(env!("CARGO_BIN_EXE_swarm-plan"));
+        plan.args(["plan", "stack.yml", "--format", "html"]).current_dir(&directory);
+        assert!(plan.output().unwrap().status.success());
+    });
+}
