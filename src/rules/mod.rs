@@ -76,6 +76,8 @@ pub(crate) mod words;
 
 use std::sync::LazyLock;
 
+use rustc_hash::FxHashMap;
+
 use crate::rule::{Rule, Subjects, Traits};
 
 pub use causes::{GUESSING, ONE_CAUSE};
@@ -125,8 +127,12 @@ pub fn about(there: Subjects) -> impl Iterator<Item = &'static Rule> {
 
 /// Returns the rule that has `id` as its current or former ID.
 pub fn find(id: &str) -> Option<&'static Entry> {
-    let by_id = ALL.binary_search_by_key(&id, |it| it.rule.id).ok().map(|at| &ALL[at]);
-    by_id.or_else(|| ALL.iter().find(|it| it.rule.formerly.contains(&id)))
+    static BY_ID: LazyLock<FxHashMap<&str, &Entry>> = LazyLock::new(|| {
+        let former = ALL.iter().flat_map(|it| it.rule.formerly.iter().map(move |id| (*id, it)));
+        // The first entry for an ID counts.
+        ALL.iter().map(|it| (it.rule.id, it)).chain(former).rev().collect()
+    });
+    BY_ID.get(id).copied()
 }
 
 /// The candidate that is closest to a misspelled word.

@@ -9,6 +9,9 @@ use crate::value::sha256::digits;
 
 /// Returns `spec` with each hash replaced by the matching value from `new`. Other hashes stay.
 pub(in crate::plan) fn revealed(spec: &ServiceSpec, new: &ServiceSpec) -> ServiceSpec {
+    if spec == new {
+        return spec.clone();
+    }
     let env = spec.task_template.container_spec.env.iter();
     let mut texts = env.filter_map(|it| Some(it.split_once('=')?.1));
     let is_hashed = texts.any(|it| digits(it).is_some());
