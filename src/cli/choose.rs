@@ -109,8 +109,7 @@ pub(super) fn with_stack_name(words: &[PathBuf], args: &Stack) -> Result<Stack, 
 
 /// Whether a word names a stack file, which need not exist.
 pub(super) fn is_file(word: &Path) -> bool {
-    let is_yaml = word.extension().is_some_and(|it| it == "yml" || it == "yaml");
-    deploy::is_stdin(word) || !word.is_dir() && (is_yaml || word.exists())
+    deploy::is_stdin(word) || !word.is_dir() && (disk::is_yaml(word) || word.exists())
 }
 
 /// Returns the stacks called `name` below the current directory.

@@ -45,7 +45,7 @@ pub(super) fn group(
 ) -> Vec<Deploys> {
     let mut others = projects.others(&chosen, args.nodes.as_ref());
     let memory = Arc::new(Memory::of_whole_stacks());
-    let workspace = Workspace::with_memory(&memory);
+    let workspace = Workspace { memory, ..Workspace::of(projects.texts.clone()) };
     for deploy in chosen.iter_mut().chain(&mut others).filter(|_| live.live) {
         deploy.read_shared_paths(&workspace);
         // An empty path stands for the running swarm.
@@ -61,7 +61,7 @@ pub(super) fn group(
         .map(|swarm| {
             let deploys = swarm.into_iter().filter(|at| *at < count || !is_alone);
             let all = deploys.map(|at| (all[at].clone(), at < count)).collect();
-            Deploys { all, strongest, memory: Arc::clone(&memory) }
+            Deploys { all, strongest, workspace: workspace.clone() }
         });
     deploys.collect()
 }
@@ -89,8 +89,7 @@ pub(super) fn nodes(
             .map_or_else(|| projects.nodes(&projects.here.clone()), |it| Ok(Some(it)))?,
     };
     if live.is_none() && path.is_none() {
-        let workspace = Workspace::with_memory(&deploys.memory);
-        let nodes = together::assumed_nodes(deploys.all.iter().map(|it| &it.0), &workspace);
+        let nodes = together::assumed_nodes(deploys.all.iter().map(|it| &it.0), &deploys.workspace);
         let words =
             if nodes.count() == 1 { "one node".to_owned() } else { count(nodes.count(), "node") };
         return Ok((

@@ -27,7 +27,6 @@ type Inventories = FxHashMap<(String, SourceId), (String, Arc<ParsedNodes>)>;
 /// A stack that was loaded for its neighbors, and all that it was loaded from.
 struct KeptStack {
     deploy: StackDeploy,
-    purpose: Purpose,
     files: Arc<Recorded>,
     footprint: Arc<Footprint>,
 }
@@ -104,16 +103,15 @@ impl Memory {
 }
 
 impl Workspace {
-    /// Loads the footprint of a deploy, or returns an earlier one if no input has changed since.
+    /// Loads the footprint of a deploy, or returns an earlier one if no input has changed since. The
+    /// purpose must be the same for all deploys with the same inventory.
     pub(super) fn kept_footprint(&self, deploy: &StackDeploy, purpose: Purpose) -> Arc<Footprint> {
         let all = || self.memory.stacks.lock().unwrap_or_else(PoisonError::into_inner);
         let key =
             ((deploy.files.clone(), deploy.name.clone()), Arc::clone(&deploy.created_earlier));
         let known = all().get(&key).cloned();
         let is_current = |it: &Arc<KeptStack>| {
-            (purpose == Purpose::None || it.purpose == purpose)
-                && it.deploy.loads_like(deploy)
-                && it.files.are_same_in(&*self.files)
+            it.deploy.loads_like(deploy) && it.files.are_same_in(&*self.files)
         };
         if let Some(known) = known.filter(is_current) {
             return Arc::clone(&known.footprint);
@@ -121,8 +119,7 @@ impl Workspace {
         let files = Arc::new(Recorded::of(Arc::clone(&self.files)));
         let recording = Self { inventories: files.clone(), ..self.with_files(files.clone()) };
         let footprint = Arc::new(Footprint::load(deploy, purpose, &recording).0);
-        let kept =
-            KeptStack { deploy: deploy.clone(), purpose, files, footprint: Arc::clone(&footprint) };
+        let kept = KeptStack { deploy: deploy.clone(), files, footprint: Arc::clone(&footprint) };
         all().insert(key, Arc::new(kept));
         footprint
     }

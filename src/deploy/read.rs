@@ -38,7 +38,11 @@ pub(crate) struct Workspace {
 impl Workspace {
     /// The disk and the variables of this process.
     pub(crate) fn disk() -> Self {
-        let files: Texts = Arc::new(Disk);
+        Self::of(Arc::new(Disk))
+    }
+
+    /// Like [`Workspace::disk`], but reads all files from a cache of the disk.
+    pub(crate) fn of(files: Texts) -> Self {
         let inventories = Arc::clone(&files);
         Self {
             files,
@@ -47,11 +51,6 @@ impl Workspace {
             editor: None,
             memory: Arc::default(),
         }
-    }
-
-    /// Like [`Workspace::disk`], with what another workspace has parsed.
-    pub(crate) fn with_memory(memory: &Arc<Memory>) -> Self {
-        Self { memory: Arc::clone(memory), ..Self::disk() }
     }
 
     /// Returns a workspace that reads the stack's files from another source, such as a revision.

@@ -58,7 +58,7 @@ pub(super) fn run(
         None => baseline::of_settings(&selection.deploys, &folder)?,
     };
 
-    let workspace = Workspace::disk().with_files(selection.read_ahead);
+    let workspace = Workspace::of(selection.read_ahead);
     let mut loaded = neighbors::introduce(&mut selection.deploys, &selection.others, &workspace);
     // The process exits soon, which frees the neighbors faster than dropping them.
     std::mem::forget(selection.deploys.iter().map(|it| it.neighbors.clone()).collect::<Vec<_>>());

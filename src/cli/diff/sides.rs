@@ -70,9 +70,10 @@ pub(super) fn sides(
         return Ok(Sides { pairs: vec![pair], one: true });
     }
     let others = projects.others(&deploys, args.stack.nodes.as_ref());
+    let workspace = Workspace::of(projects.texts.clone());
     let is_named = !(words.is_empty() && args.stack.files.is_empty() && args.stack.name.is_none());
     if let Some(revision) = &args.git {
-        let loaded = neighbors::introduce(&mut deploys, &others, &Workspace::disk());
+        let loaded = neighbors::introduce(&mut deploys, &others, &workspace);
         let mut pairs = at_revision(revision, deploys, is_named, args, projects)?;
         for (at, mut loaded) in loaded {
             // A stack can have got its name from the revision.
@@ -96,7 +97,7 @@ pub(super) fn sides(
         let manager = (args.live.engine.target()?, Running::of_snapshot(snapshot));
         lookups::enable(&mut deploys, args.deploy.images, Some(manager), global.quiet);
     }
-    neighbors::introduce(&mut deploys, &others, &Workspace::disk());
+    neighbors::introduce(&mut deploys, &others, &workspace);
     let is_overview = args.is_whole() && args.is_for_people();
     let one = deploys.len() == 1 && !is_overview;
     let pair = |new| Pair { old: old.clone(), new: Some(new), loaded: None };

@@ -11,7 +11,7 @@ use crate::analysis::swarm::{Member, Seat, Swarm};
 use crate::analysis::{self, Context, Prepared, Scope};
 use crate::cluster::Cluster;
 use crate::deploy::compare::Refused;
-use crate::deploy::{Error, Inputs, Memory, StackDeploy, Workspace};
+use crate::deploy::{Error, Inputs, StackDeploy, Workspace};
 use crate::output::concern::Broken;
 use crate::output::conflict::Conflict;
 use crate::output::few;
@@ -22,13 +22,12 @@ use crate::swarm::spec::Specs;
 use crate::swarm::unknown::Unknowns;
 
 /// The deploys of one swarm, in their order. Each has whether the user has chosen it.
-#[derive(Debug, Default)]
 pub(crate) struct Deploys {
     pub all: Vec<(StackDeploy, bool)>,
     /// The strongest evidence of the repository.
     pub strongest: Evidence,
-    /// The stacks that were loaded to find the swarms.
-    pub memory: Arc<Memory>,
+    /// It has the stacks that were loaded to find the swarms.
+    pub workspace: Workspace,
 }
 
 impl Deploys {
@@ -99,7 +98,7 @@ impl Planned {
         are_assumed: bool,
         show_secrets: bool,
     ) -> Result<Self, Error> {
-        let (workspace, cluster) = (Workspace::with_memory(&deploys.memory), Arc::new(cluster));
+        let (workspace, cluster) = (deploys.workspace.clone(), Arc::new(cluster));
         let names: Vec<String> = deploys.chosen().map(StackDeploy::stack_name).collect();
         let known = Some(&*cluster).filter(|_| !are_assumed);
         let (mut entries, mut chosen, mut rejected) = (Vec::new(), Vec::new(), Vec::new());

@@ -1,4 +1,4 @@
-//! A cache of the stack files of a run, which both the search for stacks and their check read.
+//! A cache of the stack files and inventories of a run, which both the search for stacks and their check read.
 
 use std::ffi::OsString;
 use std::io;
@@ -52,7 +52,8 @@ impl Files for ReadAhead {
             return Ok(content.clone());
         }
         let content = Disk.read(path)?;
-        if is_yaml(path) && memmem::find(&content, b"services").is_some() {
+        let has = |key: &str| memmem::find(&content, key.as_bytes()).is_some();
+        if is_yaml(path) && (has("services") || has("nodes")) {
             self.keep(path, &content);
         }
         Ok(content)

@@ -80,7 +80,8 @@ impl Files for Disk {
     }
 }
 
-fn is_yaml(path: &Path) -> bool {
+/// Returns whether a path has the extension of a YAML file.
+pub(crate) fn is_yaml(path: &Path) -> bool {
     path.extension().is_some_and(|it| it == "yml" || it == "yaml")
 }
 
