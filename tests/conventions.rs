@@ -13,24 +13,11 @@ use swarm_plan::value::day::Day;
 
 use crate::support::{Case, expect_file, files, read, root, rule_fixtures};
 
-/// Returns the position of each module in `src/core/lib.rs` and then `src/lib.rs`, which list them in
-/// the order of the data. A module that is re-exported at the root has the position of its folder.
-fn layers() -> BTreeMap<String, usize> {
-    let lib = ["src/core/lib.rs", "src/lib.rs"].map(|it| read(&root().join(it))).concat();
-    let mut order = BTreeMap::new();
-    for (at, line) in lib.lines().enumerate() {
-        let line = line.trim_start_matches("pub ").trim_end_matches(';');
-        if let Some(name) = line.strip_prefix("mod ") {
-            order.insert(name.to_owned(), at);
-        } else if let Some((folder, _)) =
-            line.strip_prefix("use ").and_then(|it| it.split_once("::"))
-            && let Some(&rank) = order.get(folder)
-        {
-            let names = line.rsplit("::").next().unwrap().trim_matches(['{', '}']);
-            order.extend(names.split(", ").map(|it| (it.to_owned(), rank)));
-        }
-    }
-    order
+/// Returns the position of each module in a `lib.rs`, which lists them in the order of the data.
+fn layers(lib: &str) -> BTreeMap<String, usize> {
+    let text = read(&root().join(lib));
+    let names = text.lines().filter_map(|it| it.trim_start_matches("pub ").strip_prefix("mod "));
+    names.map(|it| it.trim_end_matches(';').to_owned()).zip(0..).collect()
 }
 
 #[test]
@@ -51,12 +38,12 @@ fn the_source_has_a_few_folders_that_say_what_belongs_in_them() {
 
 #[test]
 fn modules_use_only_modules_above_them() {
-    let order = layers();
-    assert!(order.len() > 30 && order["disk"] == order["repository"], "lib.rs lists {order:?}");
+    let (core, main) = (layers("src/core/lib.rs"), layers("src/lib.rs"));
+    assert!(core["yaml"] < core["stack"] && main["rules"] < main["cli"], "{core:?}, {main:?}");
 
     for file in files("src") {
-        let path = file.strip_prefix(root().join("src")).unwrap().to_owned();
-        let path = path.strip_prefix("core").map(Path::to_owned).unwrap_or(path);
+        let path = file.strip_prefix(root().join("src")).unwrap();
+        let (path, order) = path.strip_prefix("core").map_or((path, &main), |it| (it, &core));
         let own = path.iter().next().unwrap().to_str().unwrap().trim_end_matches(".rs");
         let Some(rank) = order.get(own) else { continue };
         let is_below_rules = path.starts_with("rules/framework") || path.starts_with("rules/calls");
@@ -73,7 +60,12 @@ fn modules_use_only_modules_above_them() {
                     "{place}: this is below the rules"
                 );
                 // A module re-exports its deprecated items from `compat`.
-                let Some(other) = order.get(used).filter(|_| used != "compat") else { continue };
+                if used == "compat" {
+                    continue;
+                }
+                let Some(other) = order.get(used) else {
+                    panic!("{place}: import `{used}` by its folder, or from `swarm_plan_core`")
+                };
                 assert!(
                     other <= rank,
                     "{place}: `{own}` uses `{used}`, which comes after it in lib.rs"
@@ -200,8 +192,16 @@ fn files_outside_analysis_with(pattern: &str) -> Vec<String> {
 #[test]
 fn only_the_analysis_simulates() {
     let calls = r"\b(scheduler::(schedule|order_matters)|plan::(plan|watched|full|brief\w*|after_deploys))\b[(,;]";
-    let imports = r"use crate::(scheduler|plan)::\{[^}]*\b(schedule|order_matters|plan|watched|full|brief\w*|after_deploys)[,}]";
+    let imports = r"use swarm_plan_core::(scheduler|plan)::\{[^}]*\b(schedule|order_matters|plan|watched|full|brief\w*|after_deploys)[,}]";
     assert_eq!(files_outside_analysis_with(&format!("{calls}|{imports}")), [""; 0]);
+}
+
+#[test]
+fn reports_judge_nothing() {
+    let mut found = files_outside_analysis_with(r"\b(analysis::(prepare|judge)|Swarm::new)\(");
+    assert!(!found.is_empty(), "the pattern is outdated");
+    found.retain(|it| Path::new(it).starts_with(root().join("src/output")));
+    assert_eq!(found, [""; 0], "judge in src/deploy, and pass the result to the report");
 }
 
 /// Other code only compares a sign, or matches on it.

@@ -1,15 +1,16 @@
 //! Turns converted specs into those that a swarm receives: with what the tool adds, and with the images
 //! that the client resolves.
 
+use swarm_plan_core::cluster::running::Running;
+use swarm_plan_core::image::facts::{Access, ImageFacts};
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::swarm::convert::IMAGE_LABEL;
+use swarm_plan_core::swarm::facts::SpecFacts;
+use swarm_plan_core::swarm::images::{self, with_tag};
+use swarm_plan_core::swarm::spec::Specs;
+
 use crate::analysis::prepare::Context;
-use crate::cluster::running::Running;
 use crate::deployers::Flags;
-use crate::image::facts::{Access, ImageFacts};
-use crate::stack::Stack;
-use crate::swarm::convert::IMAGE_LABEL;
-use crate::swarm::facts::SpecFacts;
-use crate::swarm::images::{self, with_tag};
-use crate::swarm::spec::Specs;
 
 /// Adapts the specs, and adds the facts that they have no fields for.
 pub(super) fn adapt(specs: &mut Specs, facts: &mut SpecFacts, stack: &Stack, context: &Context) {

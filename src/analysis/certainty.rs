@@ -2,16 +2,16 @@
 //! the files are the whole stack.
 
 use rustc_hash::FxHashMap;
+use swarm_plan_core::source::{Sources, Span};
+use swarm_plan_core::stack::unknown::Partial;
+use swarm_plan_core::stack::{Fact, Stack, Step, VariableUse};
+use swarm_plan_core::yaml::Node;
 
-use crate::diagnostic::{Diagnostic, Safety, Severity};
-use crate::found::Found;
-use crate::rule::{Group, Rule};
 use crate::rules;
-use crate::source::{Sources, Span};
-use crate::stack::unknown::Partial;
-use crate::stack::{Fact, Stack, Step, VariableUse};
-use crate::suppression::Directive;
-use crate::yaml::Node;
+use crate::rules::framework::diagnostic::{Diagnostic, Safety, Severity};
+use crate::rules::framework::found::Found;
+use crate::rules::framework::rule::{Group, Rule};
+use crate::rules::framework::suppression::Directive;
 
 /// How much of a finding holds for every value of the unknown inputs.
 #[derive(Debug)]

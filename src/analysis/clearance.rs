@@ -5,11 +5,11 @@ use std::borrow::Cow;
 use std::collections::BTreeSet;
 
 use rustc_hash::FxHashSet;
+use swarm_plan_core::cluster::{Cluster, Task, TaskState};
+use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
+use swarm_plan_core::swarm::spec::Specs;
 
 use crate::analysis::prepare::Context;
-use crate::cluster::{Cluster, Task, TaskState};
-use crate::swarm::convert::NAMESPACE_LABEL;
-use crate::swarm::spec::Specs;
 
 /// Returns the names of the services that are gone when Docker starts to create and update those of `specs`.
 pub(super) fn removed_services(specs: &Specs, context: &Context) -> BTreeSet<String> {

@@ -4,20 +4,20 @@ use std::borrow::Cow;
 use std::sync::OnceLock;
 
 use rustc_hash::FxHashSet;
+use swarm_plan_core::plan::AddressUsage;
+use swarm_plan_core::plan::diff::{Diff, Object};
+use swarm_plan_core::plan::{Plan, Policy, Survive};
+use swarm_plan_core::scheduler::{self, Options, OrderMatters, Schedule};
+use swarm_plan_core::source::Sources;
 
 use crate::analysis::simulation::Simulation;
-use crate::analysis::swarm::{Member, Seat};
+use crate::analysis::swarm::{Member, StackInSwarm};
 use crate::analysis::unparsed::UnparsedLines;
 use crate::analysis::{Prepared, Scope};
-use crate::diagnostic::{Diagnostic, Severity};
-use crate::found::Found;
-use crate::plan::AddressUsage;
-use crate::plan::diff::{Diff, Object};
-use crate::plan::{Plan, Policy, Survive};
-use crate::rule::{self, Deployment, Rule, Simulated, Subjects};
 use crate::rules;
-use crate::scheduler::{self, Options, OrderMatters, Schedule};
-use crate::source::Sources;
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::found::Found;
+use crate::rules::framework::rule::{self, Deployment, Rule, Simulated, Subjects};
 
 /// Runs the placement rules on the simulation of the swarm, then the rules about changes if the running
 /// state is known. `diff` is `None` if Docker refuses the files.
@@ -46,7 +46,7 @@ pub(super) fn run(
         survive: configured.survive.iter().filter_map(|it| Survive::read(it, cluster)).collect(),
         min_available: configured.min_available.clone(),
     };
-    let seat = prepared.seat(sources);
+    let in_swarm = prepared.in_swarm(sources);
     let deployment = Deployment {
         cluster,
         stack,
@@ -55,7 +55,7 @@ pub(super) fn run(
         all,
         networks: &networks,
         policy: &policy,
-        schedule: seat.map(|it| it.simulation().schedule()),
+        schedule: in_swarm.map(|it| it.simulation().schedule()),
         diff: None,
     };
     let run = |selected: &mut dyn Iterator<Item = &'static Rule>,
@@ -67,7 +67,8 @@ pub(super) fn run(
             rule.run_on_with(&deployment, view, calls, sources, levels.options(rule.id), found);
         }
     };
-    let view = seat.map(|seat| View::new(seat, seat.certain_simulation(), deployment));
+    let view =
+        in_swarm.map(|in_swarm| View::new(in_swarm, in_swarm.certain_simulation(), deployment));
     run(&mut rules::about(Subjects::CLUSTER), deployment, view.as_ref(), found);
     // An error elsewhere in the file must not hide what the rest of it changes.
     let of_rest = diff.is_none().then(|| prepared.compare()).flatten().map(|mut diff| {
@@ -87,18 +88,20 @@ pub(super) fn run(
         let deployment = Deployment { diff: Some(diff), ..deployment };
         run(&mut rules::about(Subjects::CHANGES), deployment, view.as_ref(), found);
     }
-    let Some(seat) = seat else { return };
-    drop_passing_waits(seat, seat.simulation(), found);
+    let Some(in_swarm) = in_swarm else { return };
+    drop_passing_waits(in_swarm, in_swarm.simulation(), found);
 
     let has_pending = found.listed().iter().any(is_of_pending);
-    let Some((last, is_certain)) = (!has_pending).then(|| seat.deployed_last()).flatten() else {
+    let Some((last, is_certain)) = (!has_pending).then(|| in_swarm.deployed_last()).flatten()
+    else {
         return;
     };
     let mut more = Found::default();
     let deployment = Deployment { schedule: Some(last.schedule()), ..deployment };
-    let mut of_room = rules::about(Subjects::CLUSTER).filter(|it| rules::traits(it.id).is_of_room);
-    run(&mut of_room, deployment, Some(&View::new(seat, &last, deployment)), &mut more);
-    drop_passing_waits(seat, &last, &mut more);
+    let mut capacity_rules =
+        rules::about(Subjects::CLUSTER).filter(|it| rules::traits(it.id).depends_on_capacity);
+    run(&mut capacity_rules, deployment, Some(&View::new(in_swarm, &last, deployment)), &mut more);
+    drop_passing_waits(in_swarm, &last, &mut more);
     more.listed_mut()
         .retain(|new| found.listed().iter().all(|it| (it.rule, it.span) != (new.rule, new.span)));
     for finding in more.listed_mut() {
@@ -119,7 +122,7 @@ fn is_of_pending(finding: &Diagnostic) -> bool {
 }
 
 /// Drops the findings about pending tasks that find a node once the deploy has replaced old tasks.
-fn drop_passing_waits(seat: &Seat, simulation: &Simulation, found: &mut Found) {
+fn drop_passing_waits(in_swarm: &StackInSwarm, simulation: &Simulation, found: &mut Found) {
     if simulation.cluster().tasks.is_none() || !found.listed().iter().any(is_of_pending) {
         return;
     }
@@ -127,7 +130,7 @@ fn drop_passing_waits(seat: &Seat, simulation: &Simulation, found: &mut Found) {
     let placed = plan.services.iter().filter(|it| it.missing() == 0);
     let placed: FxHashSet<&str> = placed.map(|it| it.name).collect();
     let is_placed = |it: &Diagnostic| {
-        let spec = it.service.as_ref().and_then(|it| seat.member().specs.services.get(it));
+        let spec = it.service.as_ref().and_then(|it| in_swarm.member().specs.services.get(it));
         spec.is_some_and(|it| placed.contains(it.name.as_str()))
     };
     found.listed_mut().retain(|it| !is_of_pending(it) || !is_placed(it));
@@ -136,14 +139,18 @@ fn drop_passing_waits(seat: &Seat, simulation: &Simulation, found: &mut Found) {
 /// A simulation, as the rules of one stack see it.
 #[derive(Debug)]
 struct View<'a> {
-    seat: &'a Seat,
+    in_swarm: &'a StackInSwarm,
     simulation: &'a Simulation,
     deployment: Deployment<'a>,
 }
 
 impl<'a> View<'a> {
-    fn new(seat: &'a Seat, simulation: &'a Simulation, deployment: Deployment<'a>) -> Self {
-        Self { seat, simulation, deployment }
+    fn new(
+        in_swarm: &'a StackInSwarm,
+        simulation: &'a Simulation,
+        deployment: Deployment<'a>,
+    ) -> Self {
+        Self { in_swarm, simulation, deployment }
     }
 }
 
@@ -155,11 +162,11 @@ impl Simulated for View<'_> {
     }
 
     fn plan(&self) -> Option<Plan<'_>> {
-        self.simulation.excess().is_none().then(|| self.seat.rows(self.simulation.plan()))
+        self.simulation.excess().is_none().then(|| self.in_swarm.rows(self.simulation.plan()))
     }
 
     fn addresses(&self) -> &AddressUsage {
-        self.seat.simulation().addresses()
+        self.in_swarm.simulation().addresses()
     }
 
     fn order(&self) -> Option<OrderMatters> {
@@ -184,7 +191,7 @@ impl Rule {
         out: &mut Found,
     ) {
         let Deployment { name, specs, stack, policy, cluster, .. } = *deployment;
-        let seat = deployment.schedule.map(|_| {
+        let in_swarm = deployment.schedule.map(|_| {
             let uncertain = stack.services.iter().filter(|it| rules::disturbs_others(it));
             let member = Member {
                 name: name.to_owned(),
@@ -194,10 +201,11 @@ impl Rule {
                 min_available: policy.min_available.clone(),
                 ..Member::default()
             };
-            Seat::of(member, cluster, None, false)
+            StackInSwarm::of(member, cluster, None, false)
         });
-        let view =
-            seat.as_ref().map(|seat| View::new(seat, seat.certain_simulation(), *deployment));
+        let view = in_swarm
+            .as_ref()
+            .map(|in_swarm| View::new(in_swarm, in_swarm.certain_simulation(), *deployment));
         let view = view.as_ref().map(|it| it as &dyn Simulated);
         self.run_on_with(deployment, view, &OnceLock::new(), sources, options, out);
     }

@@ -4,11 +4,12 @@ use std::collections::BTreeSet;
 use std::io;
 use std::path::{Path, PathBuf};
 
+use swarm_plan_core::cluster::running::Running;
+use swarm_plan_core::source::{Files, clean};
+use swarm_plan_core::swarm::convert::Existing;
+use swarm_plan_core::swarm::spec::{Data, Specs};
+
 use crate::analysis::Request;
-use crate::cluster::running::Running;
-use crate::source::{Files, clean};
-use crate::swarm::convert::Existing;
-use crate::swarm::spec::{Data, Specs};
 
 /// How much of the files of configs and secrets goes into the specs.
 #[derive(Clone, Copy, Debug)]

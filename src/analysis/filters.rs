@@ -1,15 +1,15 @@
 //! Post-processes findings: limits syntax errors, drops redundant findings and applies severities.
 
 use rustc_hash::FxHashMap;
+use swarm_plan_core::source::{SourceId, Sources};
+use swarm_plan_core::stack::Stack;
 
-use crate::diagnostic::{Diagnostic, Severity};
-use crate::found::{Found, Unlisted};
-use crate::rule::Group;
+use crate::analysis::settings::Levels;
 use crate::rules;
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::found::{Found, Unlisted};
 use crate::rules::framework::invisible;
-use crate::settings::Levels;
-use crate::source::{SourceId, Sources};
-use crate::stack::Stack;
+use crate::rules::framework::rule::Group;
 
 /// The maximum number of YAML errors that are listed per file and rule. Later errors are usually
 /// caused by the first ones.

@@ -1,12 +1,13 @@
 //! The nodes of a deploy. There always are some: they are live, given or assumed.
 
-use crate::cluster::Cluster;
+use swarm_plan_core::cluster::Cluster;
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::assumed_nodes::{AssumedNodes, shows_second_node};
+use swarm_plan_core::stack::field::has_unknown;
+use swarm_plan_core::stack::nodes::{NodeSigns, Nodes};
+use swarm_plan_core::value::constraint::Role;
+
 use crate::rules;
-use crate::stack::Stack;
-use crate::stack::assumed_nodes::{AssumedNodes, shows_second_node};
-use crate::stack::field::has_unknown;
-use crate::stack::nodes::{NodeSigns, Nodes};
-use crate::value::constraint::Role;
 
 /// Where the nodes of a deploy come from.
 #[derive(Clone, Copy, Debug)]

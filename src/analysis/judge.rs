@@ -1,5 +1,11 @@
 //! Judges a prepared deploy: compares it with what runs, runs the rules, and places its tasks.
 
+use swarm_plan_core::cluster::Cluster;
+use swarm_plan_core::cluster::running::Running;
+use swarm_plan_core::plan::diff::Diff;
+use swarm_plan_core::plan::{Assumptions, Plan};
+use swarm_plan_core::source::{Sources, Span};
+
 use crate::analysis::certainty::Uncertainty;
 use crate::analysis::filters::{
     apply_severity, drop_covered, explain_invisible, limit_syntax_errors,
@@ -9,15 +15,10 @@ use crate::analysis::policy;
 use crate::analysis::suppressions::{classify_unused, directives, take_refused};
 use crate::analysis::unparsed::UnparsedLines;
 use crate::analysis::{Prepared, Request, cluster_rules};
-use crate::cluster::Cluster;
-use crate::cluster::running::Running;
-use crate::found::{self, Found, place};
-use crate::plan::diff::Diff;
-use crate::plan::{Assumptions, Plan};
-use crate::rule::{Rule, Stops, Subjects};
 use crate::rules;
-use crate::source::{Sources, Span};
-use crate::suppression;
+use crate::rules::framework::found::{self, Found, place};
+use crate::rules::framework::rule::{Rule, Stops, Subjects};
+use crate::rules::framework::suppression;
 
 /// Above this product of nodes and services, an editor does not place tasks while someone types.
 pub(crate) const MAX_PLACED_IN_EDITOR: usize = 200_000;
@@ -43,8 +44,8 @@ impl Scope {
     pub(super) fn includes(self, rule: &Rule) -> bool {
         !self.is_verdict_only
             || rules::traits(rule.id).stops != Stops::Nothing
-            || rules::traits(rule.id).is_of_room
-            || Subjects::of(&rule.check).meet(Subjects::CHANGES)
+            || rules::traits(rule.id).depends_on_capacity
+            || Subjects::of(&rule.check).intersects(Subjects::CHANGES)
     }
 }
 
@@ -81,8 +82,8 @@ impl Prepared<'_> {
     /// Returns the stack's rows in the plan of its swarm, if the swarm is known well enough.
     fn plan(&self, sources: &Sources, request: PlanRequest) -> Option<Plan<'_>> {
         let PlanRequest { assumptions, is_brief } = request;
-        let seat = self.seat(sources).filter(|_| self.refusal().is_none())?;
-        let simulation = seat.simulation();
+        let in_swarm = self.in_swarm(sources).filter(|_| self.refusal().is_none())?;
+        let simulation = in_swarm.simulation();
         let cluster = simulation.cluster();
         if cluster.running.as_ref().is_some_and(|it| !knows_tasks(cluster, it))
             || is_brief && simulation.size() > MAX_PLACED_IN_EDITOR
@@ -95,7 +96,7 @@ impl Prepared<'_> {
         } else {
             simulation.plan_with(None, assumptions, &|_| {})
         };
-        Some(seat.rows(plan))
+        Some(in_swarm.rows(plan))
     }
 }
 

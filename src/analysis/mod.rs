@@ -32,19 +32,20 @@ pub(crate) use prepare::{Context, Prepared, prepare, refusal};
 use std::path::Path;
 use std::sync::Arc;
 
+use swarm_plan_core::cluster::{self, Cluster};
+use swarm_plan_core::source::{Files, SourceId, Sources};
+use swarm_plan_core::stack::environment::Environment;
+use swarm_plan_core::stack::neighborhood::Neighborhood;
+use swarm_plan_core::stack::neighbors::Neighbors;
+use swarm_plan_core::stack::{self, Input, Stack};
+use swarm_plan_core::swarm::convert::Existing;
+use swarm_plan_core::swarm::spec::Specs;
+
 use crate::analysis::outcome::Report;
-use crate::cluster::{self, Cluster};
-use crate::diagnostic::Diagnostic;
-use crate::found::Unlisted;
-use crate::settings::Levels;
-use crate::source::{Files, SourceId, Sources};
-use crate::stack::environment::Environment;
-use crate::stack::neighborhood::Neighborhood;
-use crate::stack::neighbors::Neighbors;
-use crate::stack::{self, Input, Stack};
-use crate::suppression::Silenced;
-use crate::swarm::convert::Existing;
-use crate::swarm::spec::Specs;
+use crate::analysis::settings::Levels;
+use crate::rules::framework::diagnostic::Diagnostic;
+use crate::rules::framework::found::Unlisted;
+use crate::rules::framework::suppression::Silenced;
 
 /// The inputs for analyzing one stack.
 #[derive(Clone, Copy)]

@@ -1,15 +1,15 @@
 //! The result of judging a deploy, and the one function that gives its sign.
 
 use rustc_hash::FxHashSet;
+use swarm_plan_core::plan::Plan;
+use swarm_plan_core::plan::diff::{self, Change, Diff, Object, Remark, ServiceNote};
 
 use crate::analysis::not_checked::{Kind, NotChecked};
-use crate::diagnostic::{Diagnostic, Severity};
-use crate::found::Unlisted;
-use crate::plan::Plan;
-use crate::plan::diff::{self, Change, Diff, Object, Remark, ServiceNote};
-use crate::rule::{Check, Group, Stops};
 use crate::rules;
-use crate::suppression::Silenced;
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::found::Unlisted;
+use crate::rules::framework::rule::{Check, Group, Stops};
+use crate::rules::framework::suppression::Silenced;
 
 /// Everything that is known about a deploy. Each command shows a part of it.
 #[derive(Debug, Default)]
@@ -192,10 +192,14 @@ fn sign_of_finding(finding: &Diagnostic, is_new: bool, is_idle: bool) -> DeployS
         (Severity::Error, Stops::Deploy | Stops::Tasks) if is_certain => DeploySign::Fails,
         (_, Stops::Deploy | Stops::Tasks) if !is_certain && !is_idle => DeploySign::Risk,
         // A stack that breaks `survive` or `min-available` fails in every command.
-        (Severity::Error, _) if is_certain && entry.is_some_and(|it| it.traits.is_of_room) => {
+        (Severity::Error, _)
+            if is_certain && entry.is_some_and(|it| it.traits.depends_on_capacity) =>
+        {
             DeploySign::Fails
         }
-        _ if entry.is_some_and(|it| it.traits.warns_of_failure || it.traits.is_of_room) => {
+        _ if entry
+            .is_some_and(|it| it.traits.warns_of_failure || it.traits.depends_on_capacity) =>
+        {
             DeploySign::Risk
         }
         _ if is_new && !is_of_nodes => DeploySign::Risk,

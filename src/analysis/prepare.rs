@@ -5,25 +5,26 @@ use std::cell::OnceCell;
 use std::collections::BTreeSet;
 use std::sync::{Arc, LazyLock, Mutex, OnceLock};
 
+use swarm_plan_core::cluster::Cluster;
+use swarm_plan_core::cluster::running::Running;
+use swarm_plan_core::plan::diff::{self, Circumstances, Diff};
+use swarm_plan_core::source::Sources;
+use swarm_plan_core::stack::neighborhood::Neighborhood;
+use swarm_plan_core::stack::nodes::NodeSigns;
+use swarm_plan_core::stack::{self, Stack, Step, Verdict, beside, exposure};
+use swarm_plan_core::swarm::facts::SpecFacts;
+use swarm_plan_core::swarm::spec::Specs;
+use swarm_plan_core::swarm::{convert, manager, newer, unknown};
+use swarm_plan_core::value::shared_paths::SharedPaths;
+
 use crate::analysis::contents::Contents;
 use crate::analysis::inventory::Inventory;
 use crate::analysis::problems::{drop_consequences, is_independent_of_variables};
-use crate::analysis::swarm::{Member, Seat};
+use crate::analysis::swarm::{Member, StackInSwarm};
 use crate::analysis::{Request, adapt, clearance};
-use crate::cluster::Cluster;
-use crate::cluster::running::Running;
 use crate::deployers::{Flags, Method};
-use crate::plan::diff::{self, Circumstances, Diff};
 use crate::rules;
 use crate::rules::calls::{self, Calls};
-use crate::source::Sources;
-use crate::stack::neighborhood::Neighborhood;
-use crate::stack::nodes::NodeSigns;
-use crate::stack::{self, Stack, Step, Verdict, beside, exposure};
-use crate::swarm::facts::SpecFacts;
-use crate::swarm::spec::Specs;
-use crate::swarm::{convert, manager, newer, unknown};
-use crate::value::shared_paths::SharedPaths;
 
 /// The inputs of a deploy.
 #[derive(Clone, Copy)]
@@ -35,9 +36,9 @@ pub(crate) struct Context<'a> {
     /// The directories that all nodes mount.
     pub shared_paths: &'a SharedPaths,
     /// The place of the stack among the others of its swarm, if there are any and the nodes are known.
-    pub seat: Option<&'a Seat>,
-    /// Whether the cluster of the request is the one that `seat` was made for.
-    pub is_state_of_seat: bool,
+    pub in_swarm: Option<&'a StackInSwarm>,
+    /// Whether the cluster of the request is the one that `in_swarm` was made for.
+    pub is_swarm_current: bool,
     /// The signs of a second node in the repository.
     pub node_signs: NodeSigns,
     /// The tool that deploys.
@@ -71,7 +72,7 @@ pub(crate) struct Prepared<'a> {
     /// The swarm without those services.
     pub swarm: Option<Cow<'a, Cluster>>,
     stored: OnceCell<Specs>,
-    seat: OnceCell<Option<Seat>>,
+    in_swarm: OnceCell<Option<StackInSwarm>>,
     /// The table of calls, once something has asked for it.
     pub(super) calls: OnceLock<Calls>,
 }
@@ -92,7 +93,7 @@ pub(crate) fn prepare<'a>(sources: &mut Sources, context: Context<'a>) -> Prepar
     let names = &stack.unknown_values.names;
     let assumed = context.running().filter(|_| !names.is_empty()).map(|running| {
         let (mut specs, before) = (specs.clone(), (running, context.earlier));
-        crate::plan::assume(&mut specs, &mut facts, names, before, request.stack_name);
+        swarm_plan_core::plan::assume(&mut specs, &mut facts, names, before, request.stack_name);
         specs
     });
     let removed = clearance::removed_services(&specs, &context);
@@ -108,7 +109,7 @@ pub(crate) fn prepare<'a>(sources: &mut Sources, context: Context<'a>) -> Prepar
         removed,
         swarm,
         stored: OnceCell::new(),
-        seat: OnceCell::new(),
+        in_swarm: OnceCell::new(),
         calls: OnceLock::new(),
     }
 }
@@ -153,7 +154,7 @@ fn read_surroundings(stack: &mut Stack, sources: &mut Sources, context: &Context
         config_contents,
         unread_configs,
         is_established: context.node_signs.is_complete
-            && context.is_state_of_seat
+            && context.is_swarm_current
             && context.running().is_none(),
         set_variables: request.environment.keys().take_while(|_| lacks_variable).cloned().collect(),
         nodes: context.inventory().nodes_of(stack),
@@ -180,8 +181,8 @@ impl<'a> Context<'a> {
             flags: Flags::DOCKER,
             contents: Contents::IfCompared,
             earlier: SpecFacts::NONE,
-            seat: None,
-            is_state_of_seat: false,
+            in_swarm: None,
+            is_swarm_current: false,
             node_signs: NodeSigns::default(),
             loaded: None,
             is_export: false,
@@ -212,15 +213,17 @@ impl Prepared<'_> {
     }
 
     /// Returns the place of the stack in its swarm, or `None` if the nodes are only assumed.
-    pub(super) fn seat(&self, sources: &Sources) -> Option<&Seat> {
-        let Context { seat, is_state_of_seat, .. } = self.context;
-        let of = |cluster| Seat::of(Member::of(self, sources), cluster, seat, is_state_of_seat);
-        self.seat.get_or_init(|| self.context.inventory().known().map(of)).as_ref()
+    pub(super) fn in_swarm(&self, sources: &Sources) -> Option<&StackInSwarm> {
+        let Context { in_swarm, is_swarm_current, .. } = self.context;
+        let of = |cluster| {
+            StackInSwarm::of(Member::of(self, sources), cluster, in_swarm, is_swarm_current)
+        };
+        self.in_swarm.get_or_init(|| self.context.inventory().known().map(of)).as_ref()
     }
 
     /// Returns a message if a plan of the stack would have too many tasks to fit in memory.
     pub(crate) fn excess(&self) -> Option<String> {
-        crate::plan::too_many_tasks(
+        swarm_plan_core::plan::too_many_tasks(
             self.specs.services.values().collect(),
             self.context.request.cluster?,
         )

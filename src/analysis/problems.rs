@@ -3,11 +3,10 @@
 use std::collections::BTreeSet;
 
 use rustc_hash::FxHashMap;
-
-use crate::source::Span;
-use crate::stack::check::ViolationKind;
-use crate::stack::problem::{FileStep, Step};
-use crate::stack::{Fact, Problem};
+use swarm_plan_core::source::Span;
+use swarm_plan_core::stack::check::ViolationKind;
+use swarm_plan_core::stack::problem::{FileStep, Step};
+use swarm_plan_core::stack::{Fact, Problem};
 
 /// Returns whether a problem exists regardless of the value of an unset variable in the same
 /// string.

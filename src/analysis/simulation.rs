@@ -6,14 +6,16 @@ use std::sync::{Arc, OnceLock};
 
 use rustc_hash::FxHashSet;
 use self_cell::self_cell;
+use swarm_plan_core::cluster::Cluster;
+use swarm_plan_core::plan::{
+    self, Assumptions, Frozen, Plan, Policy, Progress, Stacks, Survive, WhatIf,
+};
+use swarm_plan_core::scheduler::{self, Schedule};
+use swarm_plan_core::swarm::facts::SpecFacts;
+use swarm_plan_core::swarm::spec::Specs;
 
 use crate::analysis::clearance;
 use crate::analysis::swarm::Member;
-use crate::cluster::Cluster;
-use crate::plan::{self, Assumptions, Frozen, Plan, Policy, Progress, Stacks, Survive, WhatIf};
-use crate::scheduler::{self, Schedule};
-use crate::swarm::facts::SpecFacts;
-use crate::swarm::spec::Specs;
 
 /// A stack in a simulation.
 #[derive(Clone, Debug)]

@@ -2,13 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use crate::found::Found;
+use swarm_plan_core::source::{Source, SourceId, Sources, Span};
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::yaml::Comment;
+
+use crate::analysis::settings::Levels;
 use crate::rules;
-use crate::settings::Levels;
-use crate::source::{Source, SourceId, Sources, Span};
-use crate::stack::Stack;
-use crate::suppression::{self, Directive, Standing};
-use crate::yaml::Comment;
+use crate::rules::framework::found::Found;
+use crate::rules::framework::suppression::{self, Directive, Standing};
 
 /// Returns the suppression comments in all stack files and env files, with former rule IDs replaced
 /// by current ones.

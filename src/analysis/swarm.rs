@@ -7,17 +7,17 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, OnceLock};
 
 use rustc_hash::FxHashSet;
+use swarm_plan_core::cluster::Cluster;
+use swarm_plan_core::plan::{self, Assumptions, Plan, Progress, WhatIf};
+use swarm_plan_core::source::Sources;
+use swarm_plan_core::stack::{Problem, Step};
+use swarm_plan_core::swarm::facts::SpecFacts;
+use swarm_plan_core::swarm::spec::Specs;
 
 use crate::analysis::simulation::{Part, Simulation};
 use crate::analysis::unparsed::UnparsedLines;
 use crate::analysis::{Prepared, clearance};
-use crate::cluster::Cluster;
-use crate::plan::{self, Assumptions, Plan, Progress, WhatIf};
 use crate::rules;
-use crate::source::Sources;
-use crate::stack::{Problem, Step};
-use crate::swarm::facts::SpecFacts;
-use crate::swarm::spec::Specs;
 
 /// The services and requirements that a deploy adds to its swarm.
 #[derive(Clone, Debug, Default)]
@@ -107,7 +107,7 @@ pub(crate) struct Swarm {
     entries: Vec<Entry>,
     /// The swarm before the first deploy.
     before: Arc<Cluster>,
-    /// The index of the only stack that has a seat, if the others just take room.
+    /// The index of the only stack that is judged, if the others just take room.
     focus: Option<usize>,
     /// The simulation of all stacks.
     whole: OnceLock<Simulation>,
@@ -186,20 +186,20 @@ impl Swarm {
 
 /// The place of one stack in a swarm.
 #[derive(Clone, Debug)]
-pub(crate) struct Seat {
+pub(crate) struct StackInSwarm {
     swarm: Arc<Swarm>,
     index: usize,
     /// The simulation of a stack that rests on a guess itself.
     own: Arc<OnceLock<Simulation>>,
 }
 
-impl Seat {
+impl StackInSwarm {
     /// Takes the index of the stack among the entries of the swarm.
     pub(crate) fn new(swarm: &Arc<Swarm>, index: usize) -> Self {
         Self { swarm: Arc::clone(swarm), index, own: Arc::default() }
     }
 
-    /// Returns the seat of `member` on the nodes of `cluster`. That is `known`, unless it was made for other
+    /// Returns the place of `member` on the nodes of `cluster`. That is `known`, unless it was made for other
     /// files, such as those before a fix, or for another state of the swarm.
     pub(super) fn of(
         member: Member,
@@ -208,7 +208,9 @@ impl Seat {
         is_same_state: bool,
     ) -> Self {
         match known {
-            Some(seat) if is_same_state && seat.member().is_like(&member) => seat.clone(),
+            Some(in_swarm) if is_same_state && in_swarm.member().is_like(&member) => {
+                in_swarm.clone()
+            }
             _ => {
                 let alone = || vec![Entry { member: Arc::default(), is_weak: false, run: None }];
                 let (mut entries, index) =
@@ -265,7 +267,7 @@ impl Seat {
             earlier.iter().filter(|at| **at > own).flat_map(|at| swarm.entries[*at].member.names());
         let later: FxHashSet<&str> = later.collect();
         let schedule = || swarm.certain().schedule();
-        let lacks_room = |it: &crate::scheduler::Scheduled| {
+        let lacks_room = |it: &swarm_plan_core::scheduler::Scheduled| {
             later.contains(it.name) && it.pending() > 0 && plan::reserves(it.spec)
         };
         let is_contested =
@@ -284,13 +286,17 @@ impl Seat {
 
 /// Returns the nodes with what runs before a deploy: the `earlier` specs of its stack, and the other stacks
 /// of its swarm.
-pub(crate) fn before_deploy(earlier: &Specs, seat: Option<&Seat>, nodes: Cluster) -> Cluster {
-    if earlier.services.is_empty() && seat.is_none() {
+pub(crate) fn before_deploy(
+    earlier: &Specs,
+    in_swarm: Option<&StackInSwarm>,
+    nodes: Cluster,
+) -> Cluster {
+    if earlier.services.is_empty() && in_swarm.is_none() {
         return nodes;
     }
     let member = Member { specs: earlier.clone(), ..Member::default() };
-    let seat = Seat::of(member, &nodes, seat, false);
-    let (swarm, own) = (&seat.swarm, seat.index);
-    let parts = swarm.strong().filter(|_| !seat.entry().is_weak).map(|at| (at, at == own));
-    swarm.simulate(parts.chain(seat.entry().is_weak.then_some((own, true)))).into_result()
+    let in_swarm = StackInSwarm::of(member, &nodes, in_swarm, false);
+    let (swarm, own) = (&in_swarm.swarm, in_swarm.index);
+    let parts = swarm.strong().filter(|_| !in_swarm.entry().is_weak).map(|at| (at, at == own));
+    swarm.simulate(parts.chain(in_swarm.entry().is_weak.then_some((own, true)))).into_result()
 }

@@ -1,13 +1,13 @@
 //! Adjusts the findings for a stack that a deploy tool changes before Docker reads it.
 
 use rustc_hash::FxHashSet;
+use swarm_plan_core::source::Span;
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::loader::{ComposeUse, Likelihood};
 
-use crate::diagnostic::{Effect, Fix, Safety, Severity};
-use crate::found::Found;
+use crate::rules::framework::diagnostic::{Effect, Fix, Safety, Severity};
+use crate::rules::framework::found::Found;
 use crate::rules::id;
-use crate::source::Span;
-use crate::stack::Stack;
-use crate::stack::loader::{ComposeUse, Likelihood};
 
 /// Drops the findings and fixes that assume that Docker reads the files as they are written, and that
 /// nothing else reads them.

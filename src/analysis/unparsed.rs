@@ -2,14 +2,15 @@
 
 use std::collections::BTreeSet;
 
-use crate::diagnostic::Diagnostic;
-use crate::rule::Check;
-use crate::rule::{Group, Rule};
-use crate::source::{Sources, Span};
-use crate::stack::Stack;
-use crate::suppression::Directive;
-use crate::value::name::is_in;
-use crate::yaml::Map;
+use swarm_plan_core::source::{Sources, Span};
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::value::name::is_in;
+use swarm_plan_core::yaml::Map;
+
+use crate::rules::framework::diagnostic::Diagnostic;
+use crate::rules::framework::rule::Check;
+use crate::rules::framework::rule::{Group, Rule};
+use crate::rules::framework::suppression::Directive;
 
 /// The lines of a stack that could not be parsed, and the keys and services that contain them.
 #[derive(Debug, Default)]

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use crate::cluster::Cluster;
-use crate::plan::{self, Assumptions, Plan, Policy, Reason, WhatIf};
-use crate::scheduler::{self, Fate, Options, Schedule};
-use crate::swarm::spec::Specs;
+use swarm_plan_core::cluster::Cluster;
+use swarm_plan_core::plan::{self, Assumptions, Plan, Policy, Reason, WhatIf};
+use swarm_plan_core::scheduler::{self, Fate, Options, Schedule};
+use swarm_plan_core::swarm::spec::Specs;
 
 /// Finds why the nodes refuse another task of each of the services, and passes the reasons to `describe`.
 /// A service is left out if the scheduler finds a node for it, because the swarm then knows more.

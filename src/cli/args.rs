@@ -3,12 +3,12 @@
 use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
+use swarm_plan_core::value::release::Release;
 
 use crate::deployers::{Flags, ResolveImage};
-use crate::diagnostic::Severity;
 use crate::output::{self, CheckFormat};
-use crate::rule;
-use crate::value::release::Release;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule;
 
 /// The global options.
 #[derive(Clone, Debug, Args)]

@@ -8,15 +8,15 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use serde::Deserialize;
+use swarm_plan_core::source::{Files, read_json};
 
 use crate::cli::error::Error;
 use crate::cli::error::shown;
 use crate::deploy::{self, StackDeploy};
-use crate::disk::decode::decode;
-use crate::disk::{self, Disk};
 use crate::output::{self, CheckView, from_folder, place};
+use crate::repository::disk::decode::decode;
+use crate::repository::disk::{self, Disk};
 use crate::rules;
-use crate::source::{Files, read_json};
 
 /// The fields of a saved report that a baseline needs.
 #[derive(Deserialize)]

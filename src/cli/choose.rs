@@ -4,14 +4,15 @@
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
+use swarm_plan_core::value::shell;
+
 use crate::cli::args::Stack;
 use crate::cli::error::{Error, shown};
 use crate::cli::project::{Projects, Reach};
 use crate::deploy::{self, StackDeploy};
-use crate::disk;
 use crate::output::shortened;
-use crate::project::{Deployment, Origin, name_of};
-use crate::value::shell;
+use crate::repository::disk;
+use crate::repository::project::{Deployment, Origin, name_of};
 
 /// The most stacks that a message names.
 const MAX_NAMED: usize = 8;

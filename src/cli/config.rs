@@ -3,6 +3,8 @@
 use std::path::PathBuf;
 
 use clap::Args;
+use swarm_plan_core::stack;
+use swarm_plan_core::stack::environment::Given;
 
 use crate::cli::args::{Global, Stack};
 use crate::cli::choose;
@@ -13,8 +15,6 @@ use crate::cli::refusal;
 use crate::cli::terminal::Terminal;
 use crate::deploy::StackDeploy;
 use crate::deploy::compare::Refused;
-use crate::stack;
-use crate::stack::environment::Given;
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {

@@ -4,6 +4,8 @@ use std::path::{Path, PathBuf};
 use std::{env, fs};
 
 use clap::Args;
+use swarm_plan_core::source::Sources;
+use swarm_plan_core::stack::environment::Environment;
 
 use crate::cli::args::{Global, ListFormat};
 use crate::cli::error::{Error, shown};
@@ -11,11 +13,9 @@ use crate::cli::outcome::Outcome;
 use crate::cli::terminal::Terminal;
 use crate::cli::write;
 use crate::deployers::convert::{self, Conversion, Invalid, Kind, NewFile, Request};
-use crate::disk::{Disk, clean};
 use crate::output::{ConversionReport, place};
+use crate::repository::disk::{Disk, clean};
 use crate::secrecy::redact;
-use crate::source::Sources;
-use crate::stack::environment::Environment;
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {

@@ -1,13 +1,14 @@
 //! `swarm-plan dump STAGE FILE`: prints an intermediate result, for debugging.
 
+use swarm_plan_core::yaml;
+
 use crate::cli::args::Global;
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::terminal::Terminal;
 use crate::deploy::StackDeploy;
-use crate::disk::{self, Disk};
-use crate::project::{self, Tree};
-use crate::yaml;
+use crate::repository::disk::{self, Disk};
+use crate::repository::project::{self, Tree};
 use clap::{Args, ValueEnum};
 use std::path::PathBuf;
 

@@ -6,10 +6,11 @@ use std::path::PathBuf;
 use thiserror::Error;
 
 use crate::deploy;
-use crate::disk::decode::Undecodable;
-pub(super) use crate::disk::shown;
-use crate::engine;
-use crate::source::without_number;
+use crate::repository::disk::decode::Undecodable;
+pub(super) use crate::repository::disk::shown;
+use swarm_plan_core::source::without_number;
+
+use crate::remote::engine;
 
 /// An error that stops a command. It is printed after `swarm-plan: `.
 #[derive(Debug, Error)]
@@ -32,7 +33,7 @@ pub enum Error {
     Engine(#[from] engine::Error),
     /// The error has already been printed.
     #[error("")]
-    Told,
+    AlreadyReported,
 }
 
 impl From<deploy::Error> for Error {

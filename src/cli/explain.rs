@@ -3,6 +3,7 @@
 
 use clap::Args;
 use std::io::{self, Read};
+use swarm_plan_core::source;
 
 use serde::Serialize;
 use termcolor::WriteColor;
@@ -12,11 +13,10 @@ use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::rules as listing;
 use crate::cli::terminal::{self, Terminal};
-use crate::disk;
-use crate::explain::{Explanation, Match, matches};
+use crate::output::explain::{Explanation, Match, matches};
 use crate::output::{escaped, wrap_to};
+use crate::repository::disk;
 use crate::rules;
-use crate::source;
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {

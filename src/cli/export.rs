@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use clap::Args;
+use swarm_plan_core::source::Files;
 
 use crate::cli::args::Global;
 use crate::cli::error::{Error, shown};
@@ -12,10 +13,9 @@ use crate::cli::swarm_args::Engine;
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::{live, write};
 use crate::deploy::export::{Exporter, HEADER};
-use crate::disk::Disk;
-use crate::engine;
 use crate::output::few;
-use crate::source::Files;
+use crate::remote::engine;
+use crate::repository::disk::Disk;
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {

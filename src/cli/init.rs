@@ -7,6 +7,8 @@ use std::fmt::Write as _;
 use std::io::ErrorKind;
 use std::path::Path;
 use std::path::PathBuf;
+use swarm_plan_core::source::Files;
+use swarm_plan_core::value::interpolation::{Operator, substitute};
 
 use serde_json::{Value, json};
 
@@ -20,12 +22,10 @@ use crate::cli::terminal::Terminal;
 use crate::cli::write;
 use crate::deploy::together::assumed_nodes;
 use crate::deploy::{self, Workspace};
-use crate::disk::Disk;
 use crate::output::escaped;
-use crate::project::name_of;
-use crate::project::{Evidence, Origin, Project};
-use crate::source::Files;
-use crate::value::interpolation::{Operator, substitute};
+use crate::repository::disk::Disk;
+use crate::repository::project::name_of;
+use crate::repository::project::{Evidence, Origin, Project};
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {

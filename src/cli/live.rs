@@ -2,15 +2,16 @@
 
 use std::sync::Arc;
 
+use swarm_plan_core::cluster::snapshot::Snapshot;
+use swarm_plan_core::cluster::{Cluster, Kind, Problem, inventory};
+use swarm_plan_core::source::SourceId;
+
 use crate::cli::args::Global;
 use crate::cli::error::Error;
 use crate::cli::swarm_args::{Engine, Live};
 use crate::cli::terminal;
-use crate::cluster::snapshot::Snapshot;
-use crate::cluster::{Cluster, Kind, Problem, inventory};
 use crate::deploy::LiveSwarm;
-use crate::engine;
-use crate::source::SourceId;
+use crate::remote::engine;
 
 /// The running swarm, if `--live` asks for it.
 pub(super) fn wanted(live: &Live, global: &Global) -> Result<Option<Arc<LiveSwarm>>, Error> {

@@ -1,11 +1,12 @@
 //! Simulates the maintenance of all nodes, for `plan --maintenance`.
 
+use swarm_plan_core::plan::Plan;
+use swarm_plan_core::swarm::facts::SpecFacts;
+
 use crate::cli::error::Error;
 use crate::cli::swarm_args::Live;
-use crate::engine::Session;
 use crate::output::{MaintenanceReport, PlanExtras, PlanFormat};
-use crate::plan::Plan;
-use crate::swarm::facts::SpecFacts;
+use crate::remote::engine::Session;
 
 /// Describes the maintenance of the swarm of a plan.
 ///

@@ -47,7 +47,7 @@ use clap::CommandFactory;
 
 use crate::cli::command::{Arguments, Command};
 
-pub use crate::disk::Disk;
+pub use crate::repository::disk::Disk;
 pub use error::Error;
 pub use outcome::Outcome;
 
@@ -95,7 +95,7 @@ fn run(arguments: Arguments) -> ExitCode {
     match done {
         Ok(Outcome::Clean) => ExitCode::SUCCESS,
         Ok(Outcome::Findings) => ExitCode::from(1),
-        Err(Error::Told) => ExitCode::from(FAILED),
+        Err(Error::AlreadyReported) => ExitCode::from(FAILED),
         Err(error) => {
             terminal::complain(&error.to_string());
             ExitCode::from(FAILED)

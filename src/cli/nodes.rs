@@ -1,6 +1,10 @@
 //! `swarm-plan nodes export` writes the inventory of a running swarm, and `swarm-plan nodes check`
 //! checks an inventory.
 
+use swarm_plan_core::cluster::drift::drift;
+use swarm_plan_core::cluster::export;
+use swarm_plan_core::source::{SourceId, Sources};
+
 use crate::cli::args::{FindingsFormat, Global, Level, Preset};
 use crate::cli::error::Error;
 use crate::cli::error::shown;
@@ -10,14 +14,11 @@ use crate::cli::project::Projects;
 use crate::cli::swarm_args::{Compared, Engine, Written};
 use crate::cli::terminal::Terminal;
 use crate::cli::write;
-use crate::cluster::drift::drift;
-use crate::cluster::export;
 use crate::deploy::{self, StackDeploy};
-use crate::diagnostic::Severity;
 use crate::output::{self, About, CheckFormat, CheckView, Checked};
-use crate::rule::Group;
 use crate::rules;
-use crate::source::{SourceId, Sources};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::Group;
 use clap::{Args, Subcommand};
 use std::path::{Path, PathBuf};
 

@@ -3,10 +3,14 @@
 use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
+use swarm_plan_core::cluster::Cluster;
+use swarm_plan_core::plan::{self, Assumptions, Survive, WhatIf};
+use swarm_plan_core::value::duration;
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::outcome::{self, DeploySign, PlanBasis};
+use crate::analysis::settings;
 use crate::analysis::simulation;
 use crate::cli::args::{self, DeployWords, Global, Stack};
 use crate::cli::error::{self, Error};
@@ -17,16 +21,13 @@ use crate::cli::swarm::{Joining, NodeSource};
 use crate::cli::swarm_args::Live;
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::{choose, init, maintenance, swarm};
-use crate::cluster::Cluster;
+use crate::deploy::chosen::Deploys;
 use crate::deploy::lookups;
 use crate::output::views::pages::Pages;
-use crate::output::views::planned::{Deploys, Planned};
+use crate::output::views::planned::Planned;
 use crate::output::{PlanExtras, PlanFormat, PlanSection, PlanView, few};
-use crate::plan::{self, Assumptions, Survive, WhatIf};
 use crate::remote::progress::Bar;
 use crate::rules;
-use crate::settings;
-use crate::value::duration;
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {

@@ -4,6 +4,9 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
+use swarm_plan_core::ports::{self, Matrix};
+use swarm_plan_core::swarm::spec::Specs;
+use swarm_plan_core::value::shell;
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::{Kind, NotChecked};
@@ -15,12 +18,10 @@ use crate::cli::swarm::{Joining, NodeSource};
 use crate::cli::swarm_args::Live;
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::{check, choose, swarm};
-use crate::output::views::planned::{Deploys, Planned};
+use crate::deploy::chosen::Deploys;
+use crate::output::views::planned::Planned;
 use crate::output::{self, Clients, Peers, PortsView};
-use crate::ports::{self, Matrix};
 use crate::rules;
-use crate::swarm::spec::Specs;
-use crate::value::shell;
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {

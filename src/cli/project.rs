@@ -6,23 +6,23 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use rustc_hash::FxHashMap;
+use swarm_plan_core::parallel::in_parallel;
+use swarm_plan_core::source::{SourceId, Sources, Spanned};
 
 use crate::analysis::not_checked::{GivenUp, Kind, NotChecked};
+use crate::analysis::settings::Mistake;
 use crate::cli::args::Global;
 use crate::cli::error::Error;
 use crate::cli::terminal;
 use crate::deploy::{self, StackDeploy};
-use crate::diagnostic::{Diagnostic, Severity};
-use crate::disk::{self, ReadAhead, Remembered};
 use crate::output::{CheckFormat, CheckView, Checked};
-use crate::parallel::in_parallel;
-use crate::project::{
+use crate::repository::disk::{self, ReadAhead, Remembered};
+use crate::repository::project::{
     self, Configuration, Deployment, Failure, Inventories, LeftOut, Origin, Project, SettingsCache,
     SettingsFile, Tree, is_repository,
 };
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::invisible;
-use crate::settings::Mistake;
-use crate::source::{SourceId, Sources, Spanned};
 
 /// The number of named files in one batch of a thread. A batch lists each directory only once.
 const BATCH_SIZE: usize = 128;
@@ -265,7 +265,7 @@ impl<'a> Projects<'a> {
             self.settings.configuration(directory, &self.disk).map_err(unreadable_settings)?;
         if let Some(file) = found.as_ref().map(|it| &it.file).filter(|it| !it.mistakes.is_empty()) {
             self.report(&file.sources, &file.mistakes)?;
-            return Err(Error::Told);
+            return Err(Error::AlreadyReported);
         }
         Ok(found)
     }
@@ -290,7 +290,7 @@ impl<'a> Projects<'a> {
             return Ok(());
         }
         self.report(&settings.sources, &mistakes)?;
-        Err(Error::Told)
+        Err(Error::AlreadyReported)
     }
 }
 

@@ -3,16 +3,17 @@
 
 use std::path::PathBuf;
 
+use swarm_plan_core::cluster::Kind;
+use swarm_plan_core::source::{Sources, Span};
+use swarm_plan_core::stack;
+use swarm_plan_core::value::shell;
+
 use crate::cli::{args, terminal};
-use crate::cluster::Kind;
 use crate::deploy::Inputs;
 use crate::deploy::compare::Refused;
 use crate::output::{self, Checked};
 use crate::rules;
 use crate::rules::framework::invisible::Invisible;
-use crate::source::{Sources, Span};
-use crate::stack;
-use crate::value::shell;
 
 /// Reports why Docker refuses a stack, and the command that shows all of its problems.
 pub(super) fn report(inputs: &Inputs, refused: Refused, args: &args::Stack) {

@@ -14,9 +14,9 @@ use crate::cli::error::{Error, shown};
 use crate::cli::outcome::Outcome;
 use crate::cli::project::Projects;
 use crate::cli::terminal::{self, Terminal};
-use crate::diagnostic::Severity;
 use crate::output::{escaped, wrap_to};
-use crate::rule::Preset;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::Preset;
 use crate::rules::{self, Entry};
 
 #[derive(Debug, Args)]

@@ -10,9 +10,9 @@ use clap::CommandFactory;
 
 use crate::cli::command::{Arguments, Command};
 use crate::cli::terminal::{self, Terminal};
-use crate::disk::boundary::{self, NamedPaths};
-use crate::disk::shown;
 use crate::output::shortened;
+use crate::repository::disk::boundary::{self, NamedPaths};
+use crate::repository::disk::shown;
 use crate::rules;
 use crate::secrecy::redact;
 

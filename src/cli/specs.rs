@@ -5,6 +5,10 @@ use std::path::PathBuf;
 
 use clap::Args;
 use serde::Serialize;
+use swarm_plan_core::stack::Step;
+use swarm_plan_core::stack::environment::Given;
+use swarm_plan_core::swarm::convert::Existing;
+use swarm_plan_core::swarm::spec::{ConfigSpec, NetworkSpec, SecretSpec, ServiceSpec};
 
 use crate::analysis::{Contents, Context, Prepared, Request, prepare};
 use crate::cli::args::{Global, Stack};
@@ -16,10 +20,6 @@ use crate::cli::refusal;
 use crate::cli::terminal::Terminal;
 use crate::deploy::StackDeploy;
 use crate::deploy::compare::Refused;
-use crate::stack::Step;
-use crate::stack::environment::Given;
-use crate::swarm::convert::Existing;
-use crate::swarm::spec::{ConfigSpec, NetworkSpec, SecretSpec, ServiceSpec};
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {

@@ -4,8 +4,9 @@ use std::collections::BTreeMap;
 use std::io::{self, Write};
 use std::time::Duration;
 
+use swarm_plan_core::plural;
+
 use crate::output::CheckView;
-use crate::plural;
 
 /// Writes the statistics, starting with the rule that has the most findings.
 pub(super) fn write(report: CheckView, took: Duration, out: &mut dyn Write) -> io::Result<()> {

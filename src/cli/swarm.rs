@@ -4,6 +4,9 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use serde_json::Value;
+use swarm_plan_core::cluster::{Cluster, inventory};
+use swarm_plan_core::plural::count;
+use swarm_plan_core::source::SourceId;
 use termcolor::{NoColor, WriteColor};
 
 use crate::cli::args::{Global, Stack};
@@ -12,13 +15,11 @@ use crate::cli::project::Projects;
 use crate::cli::swarm_args::Live;
 use crate::cli::terminal::Terminal;
 use crate::cli::{live, refusal};
-use crate::cluster::{Cluster, inventory};
+use crate::deploy::chosen::{Deploys, Rejected};
 use crate::deploy::{Memory, StackDeploy, Workspace, neighbors, together};
 use crate::output::escaped;
-use crate::output::views::planned::{Deploys, Planned, Rejected};
-use crate::plural::count;
+use crate::output::views::planned::Planned;
 use crate::secrecy::escape::write_json;
-use crate::source::SourceId;
 
 /// Where the nodes of a swarm come from.
 pub(super) enum NodeSource {
@@ -99,8 +100,11 @@ pub(super) fn nodes(
     }
     let inputs = StackDeploy { nodes: path.clone(), live, ..StackDeploy::default() }.read()?;
     let is_usable = refusal::check_inventory(&inputs);
-    let cluster =
-        inputs.cluster.filter(|_| is_usable).map(Arc::unwrap_or_clone).ok_or(Error::Told)?;
+    let cluster = inputs
+        .cluster
+        .filter(|_| is_usable)
+        .map(Arc::unwrap_or_clone)
+        .ok_or(Error::AlreadyReported)?;
     let is_snapshot = cluster.running.as_ref().is_some_and(|it| it.is_whole);
     deploys.all.retain(|it| it.1 || !is_snapshot);
     for (deploy, _) in deploys.all.iter_mut().filter(|_| path.is_some()) {
@@ -121,7 +125,7 @@ pub(super) fn judge(
     args: &Stack,
 ) -> Result<(Planned, Vec<String>), Error> {
     let mut planned =
-        Planned::judge(deploys, cluster, source.assumed().is_some(), args.show_secrets)?;
+        Planned::new(deploys, cluster, source.assumed().is_some(), args.show_secrets)?;
     let mut names = Vec::new();
     for Rejected { inputs, refused } in std::mem::take(&mut planned.rejected) {
         refusal::report(&inputs, refused, args);

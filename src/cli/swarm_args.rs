@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use clap::Args;
 
-use crate::engine::{self, ClientOptions, Target};
+use crate::remote::engine::{self, ClientOptions, Target};
 
 /// The options that select the Docker Engine.
 #[derive(Clone, Debug, Args)]

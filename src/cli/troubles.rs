@@ -1,9 +1,10 @@
 //! Finds two problems that comparing specs cannot show: services that are down, and services
 //! outside any stack.
 
-use crate::cluster::running::Running;
+use swarm_plan_core::cluster::running::Running;
+use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
+
 use crate::output::{masked_task_error, missing_tasks};
-use crate::swarm::convert::NAMESPACE_LABEL;
 
 /// Returns the name of each such service, and what is wrong with it.
 pub(super) fn troubles(running: &Running) -> Vec<(String, String)> {

@@ -3,6 +3,9 @@
 
 use clap::Args;
 use serde_json::Value;
+use swarm_plan_core::source::Files;
+use swarm_plan_core::stack::{Object, Step, verdict};
+use swarm_plan_core::unused::{Declared, Swarm, spare_volume_secrets, unused_on};
 
 use crate::cli::args::{Global, ListFormat};
 use crate::cli::error::Error;
@@ -10,12 +13,9 @@ use crate::cli::outcome::Outcome;
 use crate::cli::project::{Projects, Reach};
 use crate::cli::swarm_args::Engine;
 use crate::cli::terminal::{self, Terminal};
-use crate::disk::Disk;
-use crate::engine::{List, Session};
 use crate::output::UnusedReport;
-use crate::source::Files;
-use crate::stack::{Object, Step, verdict};
-use crate::unused::{Declared, Swarm, spare_volume_secrets, unused_on};
+use crate::remote::engine::{List, Session};
+use crate::repository::disk::Disk;
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {
@@ -35,7 +35,7 @@ pub(super) fn run(
     let target = args.engine.target()?;
     let mut session = Session::open(&target)?;
     let place = target.to_string();
-    if crate::engine::may_hide_objects(&place) {
+    if crate::remote::engine::may_hide_objects(&place) {
         terminal::complain(
             "Portainer can hide services from you, and those may use what is listed; remove it only \
              if you use the key of an administrator",

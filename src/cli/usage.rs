@@ -67,7 +67,7 @@ fn with_tips(mut error: clap::Error) -> clap::Error {
     let Some(ContextValue::String(stray)) = error.get(ContextKind::InvalidArg) else {
         return error;
     };
-    let is_file = crate::disk::is_yaml(Path::new(stray));
+    let is_file = crate::repository::disk::is_yaml(Path::new(stray));
     let usage = error.get(ContextKind::Usage).map(ToString::to_string).unwrap_or_default();
     let loads = usage.split_whitespace().any(|it| LOADING.contains(&it));
     if error.kind() == ErrorKind::UnknownArgument && is_file && loads {

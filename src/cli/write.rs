@@ -9,13 +9,13 @@ use std::sync::{Arc, LazyLock};
 
 use signal_hook::consts::{SIGINT, SIGTERM};
 use signal_hook::{flag, low_level};
+use swarm_plan_core::source::Files;
 use tempfile::{Builder, NamedTempFile};
 
 use crate::cli::error::Error;
-use crate::disk::decode::decode;
-use crate::disk::{Disk, boundary};
+use crate::repository::disk::decode::decode;
+use crate::repository::disk::{Disk, boundary};
 use crate::secrecy::redact;
-use crate::source::Files;
 
 /// Replaces the text of a file, and keeps its mode, owner and encoding. A link stays a link.
 ///

@@ -11,11 +11,11 @@ pub use with_made::WithMade;
 use std::io;
 use std::path::Path;
 
+use swarm_plan_core::sentence::Sentence;
 use termcolor::WriteColor;
 
-use crate::found::Unlisted;
 use crate::output::{CheckFormat, CheckView, Checked};
-use crate::sentence::Sentence;
+use crate::rules::framework::found::Unlisted;
 
 /// The former name of [`Unlisted`].
 #[deprecated(note = "use `Unlisted`")]

@@ -10,10 +10,10 @@ pub mod object_names {
     pub use crate::deployers::names::give;
 }
 
-use crate::source::Files;
-use crate::stack::Stack;
-use crate::swarm::convert::{self, Existing};
-use crate::swarm::spec::Specs;
+use swarm_plan_core::source::Files;
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::swarm::convert::{self, Existing};
+use swarm_plan_core::swarm::spec::Specs;
 
 /// A stack that passes Docker's loader, with its specs.
 #[derive(Debug)]

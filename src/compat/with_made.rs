@@ -7,8 +7,9 @@ use std::ops::Deref;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use crate::disk::{Disk, clean};
-use crate::source::Files;
+use swarm_plan_core::source::Files;
+
+use crate::repository::disk::{Disk, clean};
 
 /// A file system in which the files that the deploy creates, decrypts or downloads appear to exist,
 /// with placeholder contents.

@@ -1,17 +1,22 @@
 //! Judges a deploy that follows an earlier state.
 
-use rustc_hash::FxHashSet;
+use std::sync::Mutex;
 
+use rustc_hash::FxHashSet;
+use swarm_plan_core::plan::diff::{self, Diff, Object};
+use swarm_plan_core::source::Sources;
+use swarm_plan_core::stack::{Stack, Verdict};
+
+use crate::analysis::contents::running;
 use crate::analysis::not_checked::{Kind, NotChecked};
-use crate::analysis::outcome::starts_tasks;
-use crate::analysis::{self, Context, Judgment, PlanRequest, Prepared, Scope};
+use crate::analysis::outcome::{Concern, starts_tasks};
+use crate::analysis::{self, Contents, Context, Judgment, PlanRequest, Prepared, Scope};
 use crate::deploy::old_state::OldStack;
 use crate::deploy::old_state::OldState;
 use crate::deploy::{Inputs, lookups, review};
-use crate::engine::may_hide_objects;
-use crate::plan::diff::{self, Diff, Object};
-use crate::source::Sources;
-use crate::stack::{Stack, Verdict};
+use crate::remote::engine::may_hide_objects;
+use crate::rules;
+use crate::rules::framework::rule::Stops;
 
 /// Stack files that Docker refuses before it changes anything.
 #[derive(Debug)]
@@ -48,14 +53,50 @@ pub(crate) fn judge_after<T>(
     work: impl FnOnce(&Prepared, &Judgment, &Sources) -> T,
 ) -> Result<T, Box<Refused>> {
     let mut sources = inputs.sources.clone();
-    let is_state_of_seat = old.stack.is_none() && inputs.context().running().is_some();
+    let is_swarm_current = old.stack.is_none() && inputs.context().running().is_some();
     let context =
-        Context { earlier: old.facts(), is_state_of_seat, ..inputs.context_on(old.on(inputs)) };
+        Context { earlier: old.facts(), is_swarm_current, ..inputs.context_on(old.on(inputs)) };
     let prepared = Refused::unless(analysis::prepare(&mut sources, context), &sources)?;
     let mut outcome =
         analysis::judge(&prepared, &sources, Scope { simulation, ..Scope::default() });
     review::mark_new(&mut outcome, old, &sources, inputs);
     Ok(work(&prepared, &outcome, &sources))
+}
+
+/// Judges a deploy whose earlier version, `old_name`, is the same, without reading that version. Passes the
+/// outcome to `work`. `parsed` is the stack if it has been loaded, and `is_same` is asked after the stack has
+/// read its files.
+///
+/// Returns `None` if it is not the same, or has a problem that only [`judge_after`] can decide.
+pub(crate) fn judge_unchanged<T>(
+    inputs: &Inputs,
+    old_name: &str,
+    parsed: Option<(Sources, Stack)>,
+    is_same: impl FnOnce(&Stack) -> bool,
+    simulation: Option<PlanRequest>,
+    work: impl FnOnce(&Prepared, &Judgment, &Sources) -> Option<T>,
+) -> Option<T> {
+    let (sources, stack) = parsed.unzip();
+    let (mut sources, stack) =
+        (sources.unwrap_or_else(|| inputs.sources.clone()), Mutex::new(stack));
+    let context = Context { contents: Contents::Read, loaded: Some(&stack), ..inputs.context() };
+    let prepared = analysis::prepare(&mut sources, context);
+    if !is_same(&prepared.stack) || prepared.verdict.is_some() || context.running().is_some() {
+        return None;
+    }
+    let scope = Scope { is_verdict_only: true, simulation };
+    let mut outcome = analysis::judge(&prepared, &sources, scope);
+    let running = running(old_name, &prepared.specs);
+    outcome.diff = Some(diff::unchanged(&inputs.name, &prepared.specs, &running));
+    // Whether such a problem fails the deploy depends on the tasks that already run.
+    let needs_plan = |it: &Concern| {
+        let traits = rules::traits(it.finding.rule);
+        inputs.cluster.is_some() && (traits.stops == Stops::Tasks || traits.depends_on_capacity)
+    };
+    if outcome.concerns().iter().any(needs_plan) {
+        return None;
+    }
+    work(&prepared, &outcome, &sources)
 }
 
 /// Returns the checks that could not be made for the services that change.

@@ -2,13 +2,14 @@
 
 use std::sync::Arc;
 
+use swarm_plan_core::cluster::running::RunningService;
+use swarm_plan_core::source::Files;
+use swarm_plan_core::stack::Stack;
+
 use crate::analysis::contents::running;
 use crate::analysis::prepare;
-use crate::cluster::running::RunningService;
 use crate::deploy::{StackDeploy, Texts, Workspace};
-use crate::disk::Disk;
-use crate::source::Files;
-use crate::stack::Stack;
+use crate::repository::disk::Disk;
 
 /// Returns the services with mounts that `old`, a deploy of the revision with these `files`, has and that
 /// today's files of the stack lack.

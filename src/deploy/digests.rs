@@ -2,12 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use swarm_plan_core::cluster::running::Running;
+use swarm_plan_core::image::facts::{Access, ImageFacts};
+use swarm_plan_core::swarm::convert::IMAGE_LABEL;
+use swarm_plan_core::swarm::spec::ServiceSpec;
+use swarm_plan_core::value::image;
+
 use crate::analysis::Prepared;
-use crate::cluster::running::Running;
-use crate::image::facts::{Access, ImageFacts};
-use crate::swarm::convert::IMAGE_LABEL;
-use crate::swarm::spec::ServiceSpec;
-use crate::value::image;
 
 /// The one reason that is not the registry's doing.
 pub(crate) const CHANGED_BY_HAND: &str =

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::plan::diff::{Change, Diff, Field, Object, Outcome};
+use swarm_plan_core::plan::diff::{Change, Diff, Field, Object, Outcome};
 
 /// The keys that differ, by the name of a service or config. The list is empty for a service that does
 /// not exist in the swarm.

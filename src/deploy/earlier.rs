@@ -5,13 +5,13 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use rustc_hash::FxHashMap;
+use swarm_plan_core::stack::unknown::Unknown;
 
 use crate::deploy::departed;
 use crate::deploy::{Error, StackDeploy, Texts};
-use crate::disk::revision::Revision;
-use crate::project::Origin;
-use crate::project::{Deployment, Project, Tree, name_of};
-use crate::stack::unknown::Unknown;
+use crate::repository::disk::revision::Revision;
+use crate::repository::project::Origin;
+use crate::repository::project::{Deployment, Project, Tree, name_of};
 
 /// A repository at a revision. Each of its stacks is matched with at most one of today's.
 pub(crate) struct EarlierProject {
@@ -230,7 +230,7 @@ impl StackDeploy {
             levels: new.levels.clone(),
             nodes: new.nodes.clone(),
             neighbors: new.neighbors.clone(),
-            seat: new.seat.clone(),
+            in_swarm: new.in_swarm.clone(),
             node_signs: new.node_signs,
             created_earlier: Arc::clone(&new.created_earlier),
             ..self

@@ -3,15 +3,16 @@
 use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex};
 
+use swarm_plan_core::source::{Named, Sources};
+use swarm_plan_core::stack::model::{Text, is_true, text};
+use swarm_plan_core::stack::neighbors::{NeighborStack, of_stack};
+use swarm_plan_core::stack::{FileObject, Stack};
+use swarm_plan_core::swarm::convert::Existing;
+
 use crate::analysis::swarm::Member;
 use crate::analysis::{Context, prepare};
 use crate::deploy::{Inputs, StackDeploy, Workspace, is_stdin};
-use crate::disk::{Recorded, is_handed_over};
-use crate::source::{Named, Sources};
-use crate::stack::model::{Text, is_true, text};
-use crate::stack::neighbors::{NeighborStack, of_stack};
-use crate::stack::{FileObject, Stack};
-use crate::swarm::convert::Existing;
+use crate::repository::disk::{Recorded, is_handed_over};
 
 /// The size of the largest stack that is kept in memory after it was loaded for its neighbors.
 pub(super) const MAX_KEPT_BYTES: usize = 32 << 10;
@@ -85,7 +86,7 @@ pub(super) struct Footprint {
     pub stack: Arc<NeighborStack>,
     pub created: Created,
     pub needed: Created,
-    /// Its part in the simulation of its swarm, if it was loaded for [`Purpose::Seat`].
+    /// Its part in the simulation of its swarm, if it was loaded for [`Purpose::Simulation`].
     pub member: Option<Arc<Member>>,
 }
 
@@ -94,7 +95,7 @@ pub(super) struct Footprint {
 pub(super) enum Purpose {
     None,
     /// It takes room on the nodes of its inventory.
-    Seat,
+    Simulation,
     /// It is judged itself.
     Check,
 }
@@ -123,7 +124,7 @@ impl Loaded {
     }
 
     /// Takes over what `deploy`, from which it was loaded, has since learned about the other stacks.
-    pub(super) fn meet(&mut self, deploy: &StackDeploy) {
+    pub(super) fn update_neighbors(&mut self, deploy: &StackDeploy) {
         let own = &mut self.inputs.deploy;
         own.neighbors = deploy.neighbors.clone();
         own.created_earlier = Arc::clone(&deploy.created_earlier);
@@ -173,7 +174,7 @@ impl Footprint {
         let stack = Arc::new(of_stack(stack, &inputs.name, &file.to_string_lossy()));
         let footprint = Self { stack, created, needed, member: None };
         match purpose {
-            Purpose::Seat => {
+            Purpose::Simulation => {
                 let member = member(&loaded.inputs, loaded.sources, loaded.stack);
                 (Self { member: Some(Arc::new(member)), ..footprint }, None)
             }

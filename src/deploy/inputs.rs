@@ -5,16 +5,17 @@ use std::fmt;
 use std::path::PathBuf;
 use std::sync::Arc;
 
+use swarm_plan_core::cluster::{self, Cluster};
+use swarm_plan_core::hidden::{self, Hidden};
+use swarm_plan_core::source::{SourceId, Sources};
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::environment::{Environment, Given};
+use swarm_plan_core::swarm::convert::Existing;
+
 use crate::analysis::not_checked::GivenUp;
 use crate::analysis::{self, Analysis, Contents, Context, Request};
-use crate::cluster::{self, Cluster};
 use crate::deploy::{StackDeploy, Texts};
-use crate::disk::{Disk, clean};
-use crate::hidden::{self, Hidden};
-use crate::source::{SourceId, Sources};
-use crate::stack::Stack;
-use crate::stack::environment::{Environment, Given};
-use crate::swarm::convert::Existing;
+use crate::repository::disk::{Disk, clean};
 
 /// The file system of a deploy: the disk, a revision, or the buffers of an editor.
 #[derive(Clone)]
@@ -63,7 +64,7 @@ impl Inputs {
     /// Returns a copy of these inputs for another swarm.
     pub(crate) fn with_cluster(&self, cluster: Cluster) -> Self {
         let existing = self.deploy.existing_in(Some(&cluster));
-        let deploy = StackDeploy { seat: None, ..self.deploy.clone() };
+        let deploy = StackDeploy { in_swarm: None, ..self.deploy.clone() };
         Self {
             deploy,
             cluster: Some(Arc::new(cluster)),
@@ -110,9 +111,9 @@ impl Inputs {
             method: &deploy.method,
             flags: deploy.flags(),
             contents: Contents::IfCompared,
-            earlier: crate::swarm::facts::SpecFacts::NONE,
-            seat: deploy.seat.as_ref(),
-            is_state_of_seat: true,
+            earlier: swarm_plan_core::swarm::facts::SpecFacts::NONE,
+            in_swarm: deploy.in_swarm.as_ref(),
+            is_swarm_current: true,
             node_signs: deploy.node_signs,
             loaded: None,
             is_export: deploy.exported.is_some(),
@@ -123,7 +124,7 @@ impl Inputs {
     /// Like [`Inputs::context`], for a deploy to another swarm than the one that was read.
     pub(crate) fn context_on<'a>(&'a self, cluster: &'a Cluster) -> Context<'a> {
         let request = Request { cluster: Some(cluster), ..self.request() };
-        Context { request, is_state_of_seat: false, ..self.context() }
+        Context { request, is_swarm_current: false, ..self.context() }
     }
 
     /// Runs the rules. `sources` is a copy of [`Inputs::sources`], which fixes can have edited.

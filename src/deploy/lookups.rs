@@ -3,17 +3,18 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use swarm_plan_core::cluster::running::Running;
+use swarm_plan_core::image::facts::{DeployImages, ScriptLogin};
+use swarm_plan_core::source::Sources;
+use swarm_plan_core::stack::Stack;
+
 use crate::analysis::not_checked::Gap;
-use crate::cluster::running::Running;
 use crate::deploy::{Inputs, StackDeploy, Workspace, is_stdin};
 use crate::deployers::ResolveImage;
-use crate::disk;
-use crate::engine::Target;
-use crate::image::facts::{DeployImages, ScriptLogin};
+use crate::remote::engine::Target;
 use crate::remote::images::{self, Request};
+use crate::repository::disk;
 use crate::secrecy::confidential::Confidential;
-use crate::source::Sources;
-use crate::stack::Stack;
 
 /// The lookups that are made when a deploy is read. By default there are none.
 #[derive(Clone, Debug, Default)]

@@ -4,15 +4,15 @@ use std::path::PathBuf;
 use std::sync::{Arc, Mutex, PoisonError};
 
 use rustc_hash::FxHashMap;
+use swarm_plan_core::cluster::{Cluster, Problem};
+use swarm_plan_core::source::{SourceId, Sources};
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::value::shared_paths::SharedPaths;
 
 use crate::analysis;
-use crate::cluster::{Cluster, Problem};
 use crate::deploy::footprint::{Created, Footprint, MAX_KEPT_BYTES, Purpose};
 use crate::deploy::{Inputs, StackDeploy, Workspace};
-use crate::disk::Recorded;
-use crate::source::{SourceId, Sources};
-use crate::stack::Stack;
-use crate::value::shared_paths::SharedPaths;
+use crate::repository::disk::Recorded;
 
 /// A parsed inventory or swarm.
 pub(super) struct ParsedNodes {

@@ -7,6 +7,7 @@
 //! A [`StackDeploy`] names all inputs, but does not read them. Commands have no defaults of their own,
 //! so they cannot disagree.
 
+pub(crate) mod chosen;
 pub(crate) mod compare;
 mod departed;
 pub(crate) mod digests;
@@ -40,21 +41,22 @@ pub(crate) use swarm::LiveSwarm;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use crate::analysis::swarm::Seat;
-use crate::cluster::running::RunningService;
+use swarm_plan_core::cluster::running::RunningService;
+use swarm_plan_core::stack::environment::Given;
+use swarm_plan_core::stack::neighborhood::Neighborhood;
+use swarm_plan_core::stack::nodes::NodeSigns;
+use swarm_plan_core::stack::unknown::Unknown;
+use swarm_plan_core::value::shared_paths::SharedPaths;
+
+use crate::analysis::settings::Levels;
+use crate::analysis::swarm::StackInSwarm;
 use crate::deploy::footprint::Created;
 use crate::deploy::lookups::Lookups;
 use crate::deployers::{Flags, Method};
-use crate::disk;
-use crate::project::{
+use crate::repository::disk;
+use crate::repository::project::{
     Configuration, Deployment, Evidence, Origin, Project, Route, SettingsFile, deployed_by,
 };
-use crate::settings::Levels;
-use crate::stack::environment::Given;
-use crate::stack::neighborhood::Neighborhood;
-use crate::stack::nodes::NodeSigns;
-use crate::stack::unknown::Unknown;
-use crate::value::shared_paths::SharedPaths;
 
 /// The deploy of one stack. Paths are as the user sees them, and `-` is standard input.
 #[derive(Clone, Debug, Default)]
@@ -111,7 +113,7 @@ pub(crate) struct StackDeploy {
     /// The services that have left those stacks since the revision that this deploy is compared with.
     pub departed: Vec<Arc<RunningService>>,
     /// Its place among them, if they share an inventory.
-    pub seat: Option<Seat>,
+    pub in_swarm: Option<StackInSwarm>,
     /// The signs of a second node in the repository.
     pub node_signs: NodeSigns,
     /// Whether the user names its file, and nothing deploys it. Such stacks probably share a swarm.
@@ -215,7 +217,13 @@ impl StackDeploy {
     /// Returns a copy without an inventory, a swarm or image lookups, for callers that only need
     /// the stack.
     pub(crate) fn without_nodes(&self) -> Self {
-        Self { nodes: None, live: None, seat: None, lookups: Lookups::default(), ..self.clone() }
+        Self {
+            nodes: None,
+            live: None,
+            in_swarm: None,
+            lookups: Lookups::default(),
+            ..self.clone()
+        }
     }
 
     /// The absolute directory of the first stack file.

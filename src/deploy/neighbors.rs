@@ -4,19 +4,20 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::sync::Arc;
 
+use swarm_plan_core::parallel::in_parallel;
+
 use crate::deploy::footprint::{Created, Footprint, Loaded, Purpose};
 use crate::deploy::{StackDeploy, Workspace, together};
-use crate::disk::{absolute, is_handed_over};
-use crate::parallel::in_parallel;
-use crate::project::Origin;
-use crate::project::{Home, Member, Route, related_stacks};
+use crate::repository::disk::{absolute, is_handed_over};
+use crate::repository::project::Origin;
+use crate::repository::project::{Home, Member, Route, related_stacks};
 
 /// Gives each deploy its neighbors among `deploys` and `others`, which are the stacks of the repository
 /// that the user has not chosen.
 ///
 /// Unreadable stacks are skipped here, and reported when they are checked. Returns the stacks that
 /// need not be loaded again, by their indexes in `deploys`.
-pub(crate) fn introduce(
+pub(crate) fn link(
     deploys: &mut [StackDeploy],
     others: &[StackDeploy],
     workspace: &Workspace,
@@ -26,32 +27,32 @@ pub(crate) fn introduce(
     }
     let Related { footprints, mut loaded, swarms } = relate(deploys, others, false, workspace);
     for (at, it) in &mut loaded {
-        it.meet(&deploys[*at]);
+        it.update_neighbors(&deploys[*at]);
     }
     let all: Vec<&StackDeploy> = deploys.iter().chain(others).collect();
     let strongest = all.iter().map(|it| it.evidence).max().unwrap_or_default();
-    let mut seats = Vec::new();
+    let mut places = Vec::new();
     for swarm in swarms {
         let members: Vec<_> = swarm.iter().map(|at| (all[*at], *at < deploys.len())).collect();
         let known = |index: usize| {
             let of_other = footprints.get(&swarm[index]).and_then(|it| it.member.clone());
             of_other.or_else(|| loaded.get(&swarm[index]).map(|it| Arc::new(it.member())))
         };
-        let seated = together::seats(&members, &known, strongest, workspace);
-        seats.extend(swarm.iter().copied().zip(seated));
+        let joined = together::join_swarm(&members, &known, strongest, workspace);
+        places.extend(swarm.iter().copied().zip(joined));
     }
-    for (at, seat) in seats {
+    for (at, in_swarm) in places {
         if let Some(deploy) = deploys.get_mut(at) {
-            deploy.seat = seat;
+            deploy.in_swarm = in_swarm;
         }
     }
     for (at, it) in &mut loaded {
-        it.inputs.deploy.seat.clone_from(&deploys[*at].seat);
+        it.inputs.deploy.in_swarm.clone_from(&deploys[*at].in_swarm);
     }
     loaded
 }
 
-/// Like [`introduce`], but seats no deploy. Returns the swarms instead, each in the order of its deploys, as
+/// Like [`link`], but adds no deploy to a swarm. Returns the swarms instead, each in the order of its deploys, as
 /// indexes into `deploys` followed by `others`.
 pub(crate) fn swarms(
     deploys: &mut [StackDeploy],
@@ -106,7 +107,7 @@ fn relate(
         let purpose = match &deploy.nodes {
             _ if needs_swarms => Purpose::None,
             _ if at < deploys.len() && workspace.editor.is_none() => Purpose::Check,
-            Some(nodes) if !is_live && inventories.contains(nodes) => Purpose::Seat,
+            Some(nodes) if !is_live && inventories.contains(nodes) => Purpose::Simulation,
             _ => Purpose::None,
         };
         if workspace.editor.is_some() {

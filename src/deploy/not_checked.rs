@@ -1,12 +1,13 @@
 //! Finds the checks that would matter for a deploy, but need an input that is unknown.
 
+use swarm_plan_core::source::{Named, Sources};
+use swarm_plan_core::stack::model::{FileObject, is_true, text};
+use swarm_plan_core::stack::{Service, Stack};
+
 use crate::analysis::not_checked::{Kind, NotChecked};
 use crate::deploy::lookups;
 use crate::deploy::{Inputs, relative};
 use crate::rules::calls;
-use crate::source::{Named, Sources};
-use crate::stack::model::{FileObject, is_true, text};
-use crate::stack::{Service, Stack};
 use std::path::PathBuf;
 
 /// The networks that every node has.

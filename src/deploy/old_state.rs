@@ -4,18 +4,19 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::sync::OnceLock;
 
+use swarm_plan_core::cluster::Cluster;
+use swarm_plan_core::cluster::running::Running;
+use swarm_plan_core::hidden::Hidden;
+use swarm_plan_core::source::Files;
+use swarm_plan_core::source::Sources;
+use swarm_plan_core::swarm::facts::SpecFacts;
+use swarm_plan_core::swarm::spec::Specs;
+
 use crate::analysis::contents::running;
 use crate::analysis::{self, Contents, Context, swarm};
-use crate::cluster::Cluster;
-use crate::cluster::running::Running;
 use crate::deploy::Inputs;
 use crate::deploy::compare::Refused;
 use crate::deploy::review::Identity;
-use crate::hidden::Hidden;
-use crate::source::Files;
-use crate::source::Sources;
-use crate::swarm::facts::SpecFacts;
-use crate::swarm::spec::Specs;
 
 /// What runs before a deploy. It belongs to one inventory.
 #[derive(Debug)]
@@ -122,7 +123,8 @@ impl OldState {
         self.swarm.get_or_init(|| {
             let mut cluster = inputs.cluster.as_deref().cloned().unwrap_or_default();
             if let Some(stack) = self.stack.as_ref().filter(|_| inputs.cluster.is_some()) {
-                cluster = swarm::before_deploy(&stack.specs, inputs.deploy.seat.as_ref(), cluster);
+                cluster =
+                    swarm::before_deploy(&stack.specs, inputs.deploy.in_swarm.as_ref(), cluster);
             }
             let mut running = self.running.clone();
             for service in inputs.deploy.departed.iter().map(|it| &**it) {

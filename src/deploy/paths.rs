@@ -3,9 +3,10 @@
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 
-use crate::disk::{self, Disk};
-use crate::project::root_of;
-use crate::source::Sources;
+use swarm_plan_core::source::Sources;
+
+use crate::repository::disk::{self, Disk};
+use crate::repository::project::root_of;
 
 /// An absolute path as seen from the current directory, if it is below that directory or in the
 /// same repository.

@@ -4,18 +4,19 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use crate::cluster::Cluster;
-use crate::cluster::inventory::read_with_shared_paths;
+use swarm_plan_core::cluster::Cluster;
+use swarm_plan_core::cluster::inventory::read_with_shared_paths;
+use swarm_plan_core::source::{Files, SourceId, Sources};
+use swarm_plan_core::stack::environment::Environment;
+use swarm_plan_core::swarm::convert::Existing;
+use swarm_plan_core::value::shared_paths::SharedPaths;
+
 use crate::deploy::memory::{Memory, ParsedNodes};
 use crate::deploy::{Error, Inputs, StackDeploy, variables};
-use crate::disk::decode::decode;
-use crate::disk::{self, Disk};
-use crate::engine::may_hide_objects;
+use crate::remote::engine::may_hide_objects;
+use crate::repository::disk::decode::decode;
+use crate::repository::disk::{self, Disk};
 use crate::secrecy::redact;
-use crate::source::{Files, SourceId, Sources};
-use crate::stack::environment::Environment;
-use crate::swarm::convert::Existing;
-use crate::value::shared_paths::SharedPaths;
 
 /// A source of files that threads can share.
 pub(crate) type Texts = Arc<dyn Files + Send + Sync>;

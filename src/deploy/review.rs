@@ -1,22 +1,22 @@
 //! Tells the findings that a change introduces from those that were there before.
 
 use rustc_hash::{FxHashMap, FxHashSet};
+use swarm_plan_core::cluster::running::Running;
+use swarm_plan_core::image::repository;
+use swarm_plan_core::plan::diff::{self, Change, Diff, Field};
+use swarm_plan_core::source::{Sources, Span};
+use swarm_plan_core::stack::environment::Environment;
+use swarm_plan_core::swarm::convert::{Existing, IMAGE_LABEL};
 
 use crate::analysis::Context;
 use crate::analysis::contents::running;
 use crate::analysis::{self, Judgment, Request};
-use crate::cluster::running::Running;
 use crate::deploy::Inputs;
 use crate::deploy::export::Exporter;
 use crate::deploy::old_state::OldState;
-use crate::diagnostic::{Diagnostic, Severity};
-use crate::image::repository;
-use crate::plan::diff::{self, Change, Diff, Field};
-use crate::rule::{Check, Group};
 use crate::rules;
-use crate::source::{Sources, Span};
-use crate::stack::environment::Environment;
-use crate::swarm::convert::{Existing, IMAGE_LABEL};
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::rule::{Check, Group};
 
 /// The fields that identify a finding across a change. Its line and the numbers in its message,
 /// such as the replicas, can change without making it a new finding.

@@ -2,12 +2,13 @@
 
 use std::sync::Arc;
 
-use crate::cluster::running::Running;
-use crate::cluster::snapshot::Snapshot;
-use crate::cluster::{Cluster, Service, export, inventory};
+use swarm_plan_core::cluster::running::Running;
+use swarm_plan_core::cluster::snapshot::Snapshot;
+use swarm_plan_core::cluster::{Cluster, Service, export, inventory};
+use swarm_plan_core::source::{Named, SourceId, Sources};
+use swarm_plan_core::value::shared_paths::SharedPaths;
+
 use crate::deploy::memory::{Memory, ParsedNodes};
-use crate::source::{Named, SourceId, Sources};
-use crate::value::shared_paths::SharedPaths;
 
 /// The state of a running swarm.
 #[derive(Debug)]

@@ -1,16 +1,17 @@
-//! Seats the deploys of one swarm next to each other, so that they are simulated together.
+//! Puts the deploys of one swarm together, so that they are simulated together.
 
 use std::sync::{Arc, Mutex};
 
+use swarm_plan_core::cluster::Cluster;
+use swarm_plan_core::parallel::in_parallel;
+use swarm_plan_core::stack::assumed_nodes::AssumedNodes;
+
 use crate::analysis::inventory::{Inventory, assume};
-use crate::analysis::swarm::{Entry, Member, Seat, Swarm};
+use crate::analysis::swarm::{Entry, Member, StackInSwarm, Swarm};
 use crate::analysis::{Context, prepare};
-use crate::cluster::Cluster;
 use crate::deploy::{StackDeploy, Workspace, is_stdin};
-use crate::disk::is_handed_over;
-use crate::parallel::in_parallel;
-use crate::project::Evidence;
-use crate::stack::assumed_nodes::AssumedNodes;
+use crate::repository::disk::is_handed_over;
+use crate::repository::project::Evidence;
 
 impl StackDeploy {
     /// Whether its files can be read more than once, unlike a pipe.
@@ -38,34 +39,34 @@ impl StackDeploy {
     }
 }
 
-/// Returns the seats of the deploys of one swarm that has an inventory. Each deploy comes with whether the
-/// user has chosen it. A running swarm shows what the others do, so they get no seat there. `known` takes the
+/// Adds the deploys to one swarm that has an inventory, and returns each in it. A deploy comes with whether the
+/// user has chosen it. A running swarm shows what the others do, so they are left out there. `known` takes the
 /// index of a deploy, and returns what it brings if its files need not be read for that.
-pub(super) fn seats(
+pub(super) fn join_swarm(
     deploys: &[(&StackDeploy, bool)],
     known: &(dyn Fn(usize) -> Option<Arc<Member>> + Sync),
     strongest: Evidence,
     workspace: &Workspace,
-) -> Vec<Option<Seat>> {
-    let mut seats = vec![None; deploys.len()];
-    let Some((first, _)) = deploys.iter().find(|it| it.1) else { return seats };
+) -> Vec<Option<StackInSwarm>> {
+    let mut places = vec![None; deploys.len()];
+    let Some((first, _)) = deploys.iter().find(|it| it.1) else { return places };
     let is_stream = first.nodes.as_ref().is_some_and(|it| is_stdin(it) || is_handed_over(it));
     if deploys.len() < 2 || is_stream || first.is_stray {
-        return seats;
+        return places;
     }
     let nodes = StackDeploy {
         nodes: first.nodes.clone(),
         live: first.live.clone(),
         ..StackDeploy::default()
     };
-    let Ok(mut inputs) = nodes.read_from(workspace) else { return seats };
-    let Some(cluster) = inputs.cluster.take() else { return seats };
+    let Ok(mut inputs) = nodes.read_from(workspace) else { return places };
+    let Some(cluster) = inputs.cluster.take() else { return places };
     let is_live = match Inventory::new(Some(&cluster), first.node_signs) {
-        Inventory::Assumed(_) => return seats,
+        Inventory::Assumed(_) => return places,
         inventory => matches!(inventory, Inventory::Live(_)),
     };
-    let seated: Vec<usize> = (0..deploys.len()).filter(|at| deploys[*at].1 || !is_live).collect();
-    let entries = in_parallel(seated.clone(), |at| {
+    let joined: Vec<usize> = (0..deploys.len()).filter(|at| deploys[*at].1 || !is_live).collect();
+    let entries = in_parallel(joined.clone(), |at| {
         if let Some(member) = known(at) {
             return deploys[at].0.entry(member, strongest);
         }
@@ -77,10 +78,10 @@ pub(super) fn seats(
         deploy.entry(deploy.member(&cluster, workspace).unwrap_or_default(), strongest)
     });
     let swarm = Swarm::new(entries, cluster);
-    for (index, at) in seated.into_iter().enumerate() {
-        seats[at] = Some(Seat::new(&swarm, index));
+    for (index, at) in joined.into_iter().enumerate() {
+        places[at] = Some(StackInSwarm::new(&swarm, index));
     }
-    seats
+    places
 }
 
 /// Returns the fewest nodes that can run the stacks. Those that cannot be read are skipped.

@@ -3,13 +3,14 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
+use swarm_plan_core::source::{Files, clean};
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::field::known_items;
+use swarm_plan_core::stack::model::text;
+
 use crate::analysis::not_checked::GivenUp;
 use crate::deploy::Inputs;
-use crate::disk::Disk;
-use crate::source::{Files, clean};
-use crate::stack::Stack;
-use crate::stack::field::known_items;
-use crate::stack::model::text;
+use crate::repository::disk::Disk;
 
 /// The most files of one mount that are compared.
 const MAX_FILES: usize = 2000;

@@ -7,14 +7,15 @@ use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 
+use swarm_plan_core::source::Files;
+use swarm_plan_core::stack::environment::Environment;
+use swarm_plan_core::stack::unknown::Unknown;
+
 use crate::analysis::not_checked::GivenUp;
 use crate::deploy::{Error, StackDeploy, Workspace};
-use crate::disk::decode::decode;
-use crate::disk::{self, Disk, env_file, shown};
-use crate::project::Origin;
-use crate::source::Files;
-use crate::stack::environment::Environment;
-use crate::stack::unknown::Unknown;
+use crate::repository::disk::decode::decode;
+use crate::repository::disk::{self, Disk, env_file, shown};
+use crate::repository::project::Origin;
 
 /// The variables that Docker would see. The shell wins over the env files that the user names,
 /// these over the values that a script exports, and those over the env files that it sources.
@@ -107,7 +108,7 @@ fn text(path: &Path, files: &dyn Files) -> Result<String, Error> {
         Err(error) if error.kind() == ErrorKind::NotFound => Disk.read(&absolute),
         other => other,
     });
-    let bytes = bytes.and_then(crate::value::env_file::within_limit);
+    let bytes = bytes.and_then(swarm_plan_core::value::env_file::within_limit);
     let bytes = bytes.map_err(|source| Error::Read { path: path.to_owned(), source })?;
     decode(bytes).map_err(|source| Error::Decode { path: path.to_owned(), source })
 }

@@ -2,11 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use crate::cluster::running::Running;
+use swarm_plan_core::cluster::running::Running;
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::swarm::spec::{ContainerSpec, Map, ServiceSpec, Specs};
+
 use crate::deployers::Method;
 use crate::deployers::names::HASH_DIGITS;
-use crate::stack::Stack;
-use crate::swarm::spec::{ContainerSpec, Map, ServiceSpec, Specs};
 
 impl Method {
     /// Copies into `specs` the labels, networks and variables that the tool added to the running services,

@@ -1,10 +1,11 @@
 //! Stacks that are written inline in an Ansible playbook.
 
+use swarm_plan_core::source::Sources;
+use swarm_plan_core::stack::environment::Given;
+use swarm_plan_core::stack::{self, Input, Stack};
+use swarm_plan_core::yaml::{self, Document, Node, Value};
+
 use crate::deployers::{ToolLoader, load_unchanged, parse_files, tree};
-use crate::source::Sources;
-use crate::stack::environment::Given;
-use crate::stack::{self, Input, Stack};
-use crate::yaml::{self, Document, Node, Value};
 
 /// The mappings under `compose` of one `docker_stack` task.
 #[derive(Clone, Debug, PartialEq, Eq)]

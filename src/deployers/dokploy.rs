@@ -1,9 +1,10 @@
 //! The changes that Dokploy makes to a stack file.
 
+use swarm_plan_core::source::{Named, Sources, Spanned};
+use swarm_plan_core::stack::{self, Input, Network, Stack};
+use swarm_plan_core::yaml::Value;
+
 use crate::deployers::{ToolLoader, parse_files, tree};
-use crate::source::{Named, Sources, Spanned};
-use crate::stack::{self, Input, Network, Stack};
-use crate::yaml::Value;
 
 /// The network through which the Traefik of Dokploy reaches services.
 pub(crate) const NETWORK: &str = "dokploy-network";

@@ -5,9 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 use std::path::{Path, PathBuf};
 
-use crate::source::{Files, clean};
-use crate::stack::environment::Environment;
-use crate::value::interpolation::substitute;
+use swarm_plan_core::source::{Files, clean};
+use swarm_plan_core::stack::environment::Environment;
+use swarm_plan_core::value::interpolation::substitute;
 
 /// The maximum size in bytes of a value after interpolation. Docker does not read longer lines.
 const MAX_VALUE: usize = 1 << 15;

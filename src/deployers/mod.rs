@@ -22,12 +22,13 @@ pub(crate) use compose::convert;
 pub(crate) use dokploy::NETWORK as DOKPLOY_NETWORK;
 pub(crate) use table::Tool;
 
+use swarm_plan_core::source::{SourceId, Sources};
+use swarm_plan_core::stack::environment::{Environment, Given};
+use swarm_plan_core::stack::loader::{ComposeUse, Loader, LostVariable};
+use swarm_plan_core::stack::{self, Input, Stack};
+use swarm_plan_core::yaml::Document;
+
 use crate::deployers::env_files::GeneratedEnvFile;
-use crate::source::{SourceId, Sources};
-use crate::stack::environment::{Environment, Given};
-use crate::stack::loader::{ComposeUse, Loader, LostVariable};
-use crate::stack::{self, Input, Stack};
-use crate::yaml::Document;
 
 /// The flags of `docker stack deploy` that change its result. A flag is `None` if it is not known.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -3,11 +3,10 @@
 use std::path::Path;
 
 use md5::{Digest, Md5};
-
-use crate::source::{Files, Spanned};
-use crate::stack::Stack;
-use crate::stack::model::text;
-use crate::value::sha256::sha256;
+use swarm_plan_core::source::{Files, Spanned};
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::model::text;
+use swarm_plan_core::value::sha256::sha256;
 
 /// The number of hexadecimal digits of the hash in a name.
 pub(super) const HASH_DIGITS: usize = 8;

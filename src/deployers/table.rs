@@ -1,11 +1,12 @@
 //! The behavior of each deploy tool. Each row names the version from whose source it was read.
 
+use swarm_plan_core::source::Sources;
+use swarm_plan_core::stack::{Input, Stack};
+
 use crate::deployers::names::{self, Naming};
 use crate::deployers::{
     Flags, ResolveImage, ToolLoader, ansible, compose, dokploy, load_unchanged, template,
 };
-use crate::source::Sources;
-use crate::stack::{Input, Stack};
 
 /// How a tool differs from `docker stack deploy`.
 #[derive(Debug)]

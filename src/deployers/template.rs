@@ -3,10 +3,11 @@
 //! Values, string literals and conditions on one value are evaluated. Every line keeps its number, so
 //! that findings point to the right line of the template.
 
+use swarm_plan_core::source::{self, SourceId, Sources};
+use swarm_plan_core::stack::{Input, Stack};
+use swarm_plan_core::yaml::{self, Node, Value};
+
 use crate::deployers::{ToolLoader, load_unchanged, tree};
-use crate::source::{self, SourceId, Sources};
-use crate::stack::{Input, Stack};
-use crate::yaml::{self, Node, Value};
 
 /// The variable that replaces an action that cannot be evaluated.
 const UNKNOWN: &str = "${template}";

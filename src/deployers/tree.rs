@@ -1,7 +1,7 @@
 //! Small edits to YAML trees.
 
-use crate::source::{Place, Written};
-use crate::yaml::{Entry, Key, Node, Value};
+use swarm_plan_core::source::{Place, Written};
+use swarm_plan_core::yaml::{Entry, Key, Node, Value};
 
 /// Returns the entries of a mapping, or none for any other node.
 pub(super) fn entries(node: &Node) -> &[Entry] {

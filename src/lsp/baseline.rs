@@ -14,17 +14,18 @@ use std::path::PathBuf;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
-use crate::cluster::{Cluster, inventory};
+use swarm_plan_core::cluster::{Cluster, inventory};
+use swarm_plan_core::source::SourceId;
+
 use crate::deploy::earlier::EarlierProject;
 use crate::deploy::old_state::OldState;
 use crate::deploy::{StackDeploy, Workspace};
-use crate::disk::{Disk, Head};
-use crate::engine::{self, Surroundings, Target};
-use crate::found::digest;
 use crate::lsp::check::Snapshot;
 use crate::lsp::project::Key;
-use crate::project::root_of;
-use crate::source::SourceId;
+use crate::remote::engine::{self, Surroundings, Target};
+use crate::repository::disk::{Disk, Head};
+use crate::repository::project::root_of;
+use crate::rules::framework::found::digest;
 
 /// The state of a stack before the deploy.
 #[derive(Debug)]

@@ -5,20 +5,21 @@ use std::ops::Deref;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
 
+use swarm_plan_core::hidden::{self, Hidden};
+use swarm_plan_core::source::{SourceId, Sources};
+use swarm_plan_core::stack::environment::Environment;
+
 use crate::analysis::Analysis;
 use crate::deploy::Inputs;
-use crate::diagnostic::Diagnostic;
-use crate::hidden::{self, Hidden};
 use crate::lsp::convert::clean;
 use crate::lsp::files::Overlay;
 use crate::lsp::neighbors::Related;
 use crate::lsp::placement::{self, Placement};
 use crate::lsp::project::{Job, Projects};
 use crate::output::{self, Checked};
-use crate::rule::Check;
 use crate::rules;
-use crate::source::{SourceId, Sources};
-use crate::stack::environment::Environment;
+use crate::rules::framework::diagnostic::Diagnostic;
+use crate::rules::framework::rule::Check;
 
 /// The inputs of a deploy at one moment, with the result of checking them.
 #[derive(Debug)]

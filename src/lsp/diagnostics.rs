@@ -7,19 +7,19 @@ use gen_lsp_types::{
     Code, CodeDescription, Diagnostic as LspDiagnostic, DiagnosticRelatedInformation,
     DiagnosticSeverity, DiagnosticTag, Location, Message, Uri,
 };
+use swarm_plan_core::source::{SourceId, Span};
 
-use crate::diagnostic::{Diagnostic, Severity};
+use crate::analysis::settings::Mistake;
 use crate::lsp::check::Snapshot;
 use crate::lsp::client::Client;
 use crate::lsp::convert::Lines;
 use crate::lsp::files::Overlay;
 use crate::lsp::project::missing;
 use crate::lsp::variables::VariableNames;
-use crate::project::SettingsFile;
-use crate::rule::Mark;
+use crate::repository::project::SettingsFile;
 use crate::rules;
-use crate::settings::Mistake;
-use crate::source::{SourceId, Span};
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::rule::Mark;
 
 /// Diagnostics grouped by file.
 pub(super) type ByFile = BTreeMap<PathBuf, Vec<LspDiagnostic>>;

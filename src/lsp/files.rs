@@ -6,11 +6,11 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
 
 use gen_lsp_types::TextDocumentContentChangeEvent;
+use swarm_plan_core::source::Files;
 
-use crate::disk::Disk;
-use crate::disk::decode::decode;
 use crate::lsp::convert::{Encoding, Lines, clean};
-use crate::source::Files;
+use crate::repository::disk::Disk;
+use crate::repository::disk::decode::decode;
 
 /// A document that is open in the editor.
 #[derive(Clone, Debug)]

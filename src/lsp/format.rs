@@ -1,14 +1,14 @@
-//! Formats a document or a range of it with [`crate::yaml::format`].
+//! Formats a document or a range of it with [`swarm_plan_core::yaml::format`].
 
 use std::path::Path;
 
 use gen_lsp_types::{DocumentFormattingParams, DocumentRangeFormattingParams, TextEdit};
+use swarm_plan_core::yaml::format::format;
 
 use crate::lsp::convert::path_of;
 use crate::lsp::files::Document;
 use crate::lsp::project::Role;
 use crate::lsp::server::Server;
-use crate::yaml::format::format;
 
 /// Handles `textDocument/formatting`.
 pub(super) fn whole(server: &mut Server, params: &DocumentFormattingParams) -> Vec<TextEdit> {

@@ -3,14 +3,15 @@
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 
+use swarm_plan_core::source::Span;
+use swarm_plan_core::stack::neighborhood::StackName;
+
 use crate::analysis;
 use crate::deploy::{StackDeploy, Workspace};
 use crate::lsp::convert::clean;
 use crate::lsp::neighbors::Related;
 use crate::lsp::server::Server;
 use crate::rules::calls::{Call, NameKind, ServiceId};
-use crate::source::Span;
-use crate::stack::neighborhood::StackName;
 
 /// A host in a file, as one service uses it. Several services can share one through an anchor or a file.
 #[derive(Clone, Debug)]

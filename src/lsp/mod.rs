@@ -52,12 +52,12 @@ use std::thread;
 use std::time::Instant;
 
 use lsp_server::Message;
+use swarm_plan_core::stack::environment::Environment;
+use swarm_plan_core::yaml;
 
 use crate::lsp::server::Server;
 use crate::lsp::transport::Incoming;
 use crate::lsp::worker::{Checked, PreviewResult};
-use crate::stack::environment::Environment;
-use crate::yaml;
 
 /// The startup options of the server.
 #[derive(Clone, Debug, Default)]

@@ -12,6 +12,7 @@ use gen_lsp_types::{
 };
 use lsp_server::ErrorCode;
 use serde_json::{Value, json};
+use swarm_plan_core::stack::keys::Names;
 
 use crate::lsp::convert::{Lines, path_of};
 use crate::lsp::edits;
@@ -21,7 +22,6 @@ use crate::lsp::symbols::{self, Kind, Symbol};
 use crate::lsp::trees::Tree;
 use crate::output::few;
 use crate::rules::calls::ServiceId;
-use crate::stack::keys::Names;
 
 /// A position in a stack file, and what is written there.
 struct Cursor {
@@ -210,7 +210,7 @@ pub(super) fn rename(server: &mut Server, params: &RenameParams) -> Result<Value
             let bad = |c: char| c.is_whitespace() || "[]{},:*&#".contains(c);
             !new.is_empty() && !new.contains(bad)
         }
-        _ => Names::Object.fits(new) && crate::edit::quoted(new) == new,
+        _ => Names::Object.fits(new) && crate::rules::framework::edit::quoted(new) == new,
     };
     if !fits {
         return Err(fail(format!(

@@ -4,12 +4,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::sync::{Arc, Mutex, PoisonError};
 
+use swarm_plan_core::stack::environment::Environment;
+
 use crate::deploy::{StackDeploy, neighbors};
 use crate::lsp::files::Overlay;
 use crate::lsp::project::{Job, Key, Projects};
-use crate::stack::environment::Environment;
 
-/// The stacks of a project, each with its neighbors and its seat in a swarm.
+/// The stacks of a project, each with its neighbors and its place in a swarm.
 #[derive(Debug, Default)]
 pub(super) struct Related {
     pub deploys: BTreeMap<Key, StackDeploy>,
@@ -33,7 +34,7 @@ impl Related {
             let (keys, mut deploys): (Vec<_>, Vec<_>) =
                 jobs.into_iter().map(|it| (it.key, it.deploy)).unzip();
             files.take_accessed();
-            neighbors::introduce(&mut deploys, &[], &projects.workspace(files, variables));
+            neighbors::link(&mut deploys, &[], &projects.workspace(files, variables));
             let deploys = keys.into_iter().zip(deploys).collect();
             Arc::new(Self { deploys, depends: files.take_accessed() })
         };

@@ -8,6 +8,8 @@ use gen_lsp_types::{
     WorkspaceSymbolParams,
 };
 use serde_json::{Value, json};
+use swarm_plan_core::source::Span;
+use swarm_plan_core::yaml::{Entry, Node, Value as Yaml};
 
 use crate::lsp::complete::matches;
 use crate::lsp::convert::{Lines, clean, path_of};
@@ -16,8 +18,6 @@ use crate::lsp::project::SETTINGS;
 use crate::lsp::server::Server;
 use crate::lsp::target::{holds, written};
 use crate::lsp::trees::Tree;
-use crate::source::Span;
-use crate::yaml::{Entry, Node, Value as Yaml};
 
 /// The nesting depth of document symbols, which reaches the keys of a service.
 const MAX_SYMBOL_DEPTH: usize = 3;
@@ -179,7 +179,7 @@ pub(super) fn folds(server: &mut Server, params: &FoldingRangeParams) -> Vec<Fol
     }
     let own: Vec<_> = tree.document.comments.iter().filter(|it| it.own_line).collect();
     let line = |at: usize| document.lines.line_of(at);
-    let follows = |a: &&crate::yaml::Comment, b: &&crate::yaml::Comment| {
+    let follows = |a: &&swarm_plan_core::yaml::Comment, b: &&swarm_plan_core::yaml::Comment| {
         line(a.span.start()) + 1 == line(b.span.start())
     };
     for block in own.chunk_by(follows) {
@@ -309,7 +309,7 @@ pub(super) fn links(server: &mut Server, params: &DocumentLinkParams) -> Vec<Doc
 
 /// Returns the URL of an image's page on Docker Hub, or `None` if the image is hosted elsewhere.
 fn hub(image: &str) -> Option<Uri> {
-    let name = crate::image::repository(image);
+    let name = swarm_plan_core::image::repository(image);
     let plain = |c: char| c.is_ascii_alphanumeric() || "._-/".contains(c);
     if !name.chars().all(plain) || name.is_empty() {
         return None;

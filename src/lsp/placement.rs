@@ -2,14 +2,15 @@
 
 use std::fmt::Write;
 
+use swarm_plan_core::cluster::inventory;
+use swarm_plan_core::plan::{Plan, Update};
+use swarm_plan_core::scheduler::Fate;
+use swarm_plan_core::source::SourceId;
+
 use crate::analysis::inventory::assume;
 use crate::analysis::judge::MAX_PLACED_IN_EDITOR;
 use crate::analysis::{PlanRequest, Scope, judge, prepare};
-use crate::cluster::inventory;
 use crate::lsp::check::Snapshot;
-use crate::plan::{Plan, Update};
-use crate::scheduler::Fate;
-use crate::source::SourceId;
 
 /// The placement of one service's tasks.
 #[derive(Clone, Debug)]

@@ -5,6 +5,9 @@
 
 use std::collections::BTreeMap;
 
+use swarm_plan_core::plan::diff::{Reach, Stage};
+use swarm_plan_core::stack::{Problem, Verdict};
+
 use crate::analysis;
 use crate::analysis::PlanRequest;
 use crate::deploy::Inputs;
@@ -14,8 +17,6 @@ use crate::lsp::check::Snapshot;
 use crate::lsp::placement::{self, Placement};
 use crate::output::views::compare::{Options, compare};
 use crate::output::{Checked, masked};
-use crate::plan::diff::{Reach, Stage};
-use crate::stack::{Problem, Verdict};
 
 /// The predicted result of deploying a stack, as shown in code lenses, inlay hints and hovers.
 #[derive(Debug, Default)]

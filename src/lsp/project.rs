@@ -5,21 +5,22 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
+use swarm_plan_core::source::{Files, Span};
+use swarm_plan_core::stack::environment::Environment;
+
 use crate::deploy::Memory;
 use crate::deploy::{StackDeploy, Texts, Workspace};
-use crate::disk;
-use crate::disk::discover::{self, Kind};
 use crate::lsp::convert::clean;
 use crate::lsp::files::{Document, Overlay, is_folder};
 use crate::lsp::neighbors;
-use crate::project::{
+use crate::repository::disk;
+use crate::repository::disk::discover::{self, Kind};
+use crate::repository::project::{
     Configuration, Deployment, Inventories, Project, SettingsFile, Tree, is_named_inventory,
     root_of,
 };
-use crate::source::{Files, Span};
-use crate::stack::environment::Environment;
 
-pub(super) use crate::project::NAME as SETTINGS;
+pub(super) use crate::repository::project::NAME as SETTINGS;
 
 /// A stack to check, or an inventory to check without a stack.
 #[derive(Clone, Debug)]

@@ -18,7 +18,7 @@ use crate::lsp::server::Server;
 use crate::lsp::trees::Tree;
 use crate::lsp::typing::{ChangedLines, hides_services, is_half_typed};
 use crate::lsp::worker::{CheckRequest, Checked};
-use crate::project::SettingsFile;
+use crate::repository::project::SettingsFile;
 
 /// The current diagnostics, and those that the client has already received.
 #[derive(Debug, Default)]

@@ -9,6 +9,7 @@ use std::time::{Duration, Instant};
 use lsp_server::{ErrorCode, Message, Notification, Request, RequestId, Response};
 use serde::Serialize;
 use serde_json::{Value, json};
+use swarm_plan_core::stack::environment::Environment;
 
 use crate::lsp::check::SharedSnapshot;
 use crate::lsp::client::Client;
@@ -22,7 +23,6 @@ use crate::lsp::trees::TreeCache;
 use crate::lsp::worker::Worker;
 use crate::lsp::workspace_diagnostics::WorkspaceRequest;
 use crate::lsp::{Ending, Event, Options, capabilities, requests};
-use crate::stack::environment::Environment;
 
 /// The stage of the protocol's lifecycle.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -3,11 +3,12 @@
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 
+use swarm_plan_core::source::{Place, Span, Written};
+use swarm_plan_core::value::mount;
+use swarm_plan_core::yaml::{Entry, Key, Node};
+
 use crate::lsp::target::written;
 use crate::lsp::trees::Tree;
-use crate::source::{Place, Span, Written};
-use crate::value::mount;
-use crate::yaml::{Entry, Key, Node};
 
 /// The kind of object that a name refers to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -1,7 +1,7 @@
 //! Finds the key or value at a byte offset of a parsed YAML document.
 
-use crate::source::Span;
-use crate::yaml::{Key, Node, Value};
+use swarm_plan_core::source::Span;
+use swarm_plan_core::yaml::{Key, Node, Value};
 
 /// The innermost key or value that contains an offset.
 #[derive(Clone, Debug)]

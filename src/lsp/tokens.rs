@@ -5,16 +5,16 @@ use std::ops::Range;
 
 use gen_lsp_types::{SemanticTokensDeltaParams, SemanticTokensParams, SemanticTokensRangeParams};
 use serde_json::{Value, json};
+use swarm_plan_core::source::Written;
+use swarm_plan_core::stack::keys::{self, NEWEST, Shape};
+use swarm_plan_core::value::{constraint, duration, interpolation, template};
+use swarm_plan_core::yaml::{Node, Value as Yaml};
 
 use crate::lsp::complete::matches;
 use crate::lsp::convert::{Encoding, path_of};
 use crate::lsp::files::Document;
 use crate::lsp::server::Server;
 use crate::lsp::trees::Tree;
-use crate::source::Written;
-use crate::stack::keys::{self, NEWEST, Shape};
-use crate::value::{constraint, duration, interpolation, template};
-use crate::yaml::{Node, Value as Yaml};
 
 /// The token legend, which uses the protocol's standard token types.
 pub(super) const KINDS: &[&str] =

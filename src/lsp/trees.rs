@@ -4,10 +4,11 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use swarm_plan_core::source::SourceId;
+use swarm_plan_core::yaml::{self, Document, Node};
+
 use crate::lsp::files::Overlay;
 use crate::lsp::server::Server;
-use crate::source::SourceId;
-use crate::yaml::{self, Document, Node};
 
 /// A parsed file of a stack.
 #[derive(Clone, Debug)]

@@ -2,8 +2,9 @@
 
 use std::ops::Range;
 
+use swarm_plan_core::yaml::Node;
+
 use crate::lsp::check::Snapshot;
-use crate::yaml::Node;
 
 /// Returns whether exactly one file has changed, and only within one entry such as a line or a
 /// service. The user is probably still typing such a change.

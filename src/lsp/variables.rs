@@ -5,11 +5,11 @@
 
 use rustc_hash::{FxHashMap, FxHashSet};
 use std::collections::BTreeMap;
+use swarm_plan_core::source::{SourceId, Span};
+use swarm_plan_core::stack::Stack;
 
-use crate::diagnostic::Diagnostic;
+use crate::rules::framework::diagnostic::Diagnostic;
 use crate::rules::id;
-use crate::source::{SourceId, Span};
-use crate::stack::Stack;
 
 /// The rules that report unset variables.
 const RULES: [&str; 2] = [id::UNSET_VARIABLE, id::REQUIRED_VARIABLE_MISSING];

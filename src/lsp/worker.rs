@@ -7,13 +7,14 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::mpsc::{self, Sender};
 use std::thread;
 
+use swarm_plan_core::stack::environment::Environment;
+
 use crate::lsp::Event;
 use crate::lsp::baseline::{Baseline, BaselineCache, BaselineContext};
 use crate::lsp::check::{self, SharedSnapshot};
 use crate::lsp::files::Overlay;
 use crate::lsp::preview::DeployPreview;
 use crate::lsp::project::{Job, Key, Projects};
-use crate::stack::environment::Environment;
 
 /// The stacks to check, with a copy of the open documents.
 #[derive(Debug)]

@@ -5,17 +5,17 @@ use std::io;
 use std::path::Path;
 
 use serde::Serialize;
+use swarm_plan_core::source::{SourceId, Span, clean};
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
 use crate::deployers::Tool;
-use crate::diagnostic::Severity;
 use crate::output::{
     Checked, WIDTH, checkstyle, from_folder, github, gitlab, human, json, junit, mask, not_checked,
     pull_request, sarif, short,
 };
-use crate::project::Evidence;
-use crate::source::{SourceId, Span, clean};
+use crate::repository::project::Evidence;
+use crate::rules::framework::diagnostic::Severity;
 
 /// The results and display options that a format needs to write a report.
 #[derive(Clone, Copy, Debug)]

@@ -6,9 +6,9 @@ use std::io;
 use quick_xml::Writer;
 use termcolor::WriteColor;
 
-use crate::diagnostic::Severity;
 use crate::output::xml::{self, fit};
 use crate::output::{CheckView, place};
+use crate::rules::framework::diagnostic::Severity;
 
 pub(super) fn write(report: CheckView, out: &mut dyn WriteColor) -> io::Result<()> {
     let mut writer = Writer::new_with_indent(&mut *out, b' ', 2);

@@ -4,17 +4,17 @@ use std::fmt::Write;
 use std::io;
 
 use serde::{Serialize, Serializer};
+use swarm_plan_core::plan::Plan;
 use termcolor::WriteColor;
 
 use crate::analysis::outcome;
-use crate::diagnostic::Severity;
 use crate::output::escaped;
 use crate::output::markdown::{code, with_code};
 use crate::output::signs::Sign;
 use crate::output::text::wrap_to;
-use crate::plan::Plan;
-use crate::rule::{Group, Stops};
 use crate::rules;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Group, Stops};
 
 /// A finding that affects the verdict on a deploy.
 #[derive(Clone, Debug, Serialize)]
@@ -81,7 +81,7 @@ impl ShownConcern {
 
     /// Whether a plan reports the same problem, at least as severely.
     pub(super) fn is_in_plan(&self, plan: &Plan) -> bool {
-        let is_enough = |it: &crate::plan::Problem| it.cause.is_fatal() || !self.breaks;
+        let is_enough = |it: &swarm_plan_core::plan::Problem| it.cause.is_fatal() || !self.breaks;
         self.is_of_placement && plan.problems().iter().any(is_enough)
     }
 

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use rustc_hash::FxHashSet;
 
-use crate::diagnostic::Severity;
 use crate::rules;
+use crate::rules::framework::diagnostic::Severity;
 
 /// A key that is equal for all findings about the same conflict.
 #[derive(PartialEq, Eq, Hash)]

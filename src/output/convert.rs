@@ -5,16 +5,16 @@ use std::io;
 
 use indexmap::IndexMap;
 use serde::Serialize;
+use swarm_plan_core::plural::count;
+use swarm_plan_core::source::Sources;
+use swarm_plan_core::value::shell;
 use termcolor::{Color, ColorSpec, WriteColor};
 
 use crate::deployers::convert::{Conversion, Kind, Note};
-use crate::diagnostic::Severity;
 use crate::output::json::{Range, range};
 use crate::output::{escaped, place, wrap_to};
-use crate::plural::count;
+use crate::rules::framework::diagnostic::Severity;
 use crate::secrecy::escape::write_json;
-use crate::source::Sources;
-use crate::value::shell;
 
 const SCHEMA: &str = "swarm-plan/convert/1";
 

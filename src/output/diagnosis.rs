@@ -4,13 +4,13 @@ use std::collections::BTreeMap;
 use std::io;
 
 use serde::Serialize;
+use swarm_plan_core::watch::{Cause, Details, HealthFailure, Progress};
 
-use crate::explain::{explain, matches};
+use crate::output::explain::{explain, matches};
 use crate::output::plan::{NodeRefusal, Page, time};
 use crate::output::text::column;
 use crate::output::watch::without_secrets;
 use crate::output::watch_release::Release;
-use crate::watch::{Cause, Details, HealthFailure, Progress};
 
 /// An error with more characters than this is printed in full only once.
 const LONG_ERROR: usize = 100;

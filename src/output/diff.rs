@@ -4,11 +4,11 @@ use std::io;
 use std::ops::Range;
 
 use similar::{DiffOp, DiffTag};
+use swarm_plan_core::source::{SourceId, Sources, Span};
 use termcolor::{Color, ColorSpec, WriteColor};
 
-use crate::edit::lines::{lines, steps};
+use crate::rules::framework::edit::lines::{lines, steps};
 use crate::secrecy::escape;
-use crate::source::{SourceId, Sources, Span};
 
 /// The number of unchanged lines around each change.
 const CONTEXT: usize = 3;

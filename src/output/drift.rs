@@ -3,6 +3,8 @@
 
 use std::io;
 
+use swarm_plan_core::plural::count;
+use swarm_plan_core::value::shell;
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
@@ -12,8 +14,6 @@ use crate::output::plan::Page;
 use crate::output::signs::Sign;
 use crate::output::text::few;
 use crate::output::watch::NO_NETWORKS;
-use crate::plural::count;
-use crate::value::shell;
 
 /// The difference between a stack's files and the running stack.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -3,10 +3,10 @@
 
 use std::ops::Range;
 
+use swarm_plan_core::source::{Source, Span};
 use unicode_width::UnicodeWidthChar;
 
 use crate::secrecy::{escape, redact};
-use crate::source::{Source, Span};
 
 /// A source line that is ready to be printed.
 #[derive(Debug)]
@@ -129,8 +129,9 @@ fn floor(text: &str, mut at: usize) -> usize {
 
 #[cfg(test)]
 mod tests {
+    use swarm_plan_core::source::{Sources, Span};
+
     use super::lines;
-    use crate::source::{Sources, Span};
 
     /// Returns the displayed line and its underlined part.
     fn shown(text: &str, word: &str, most: usize) -> (String, String) {

@@ -3,10 +3,10 @@
 
 use rustc_hash::FxHashMap;
 
-use crate::diagnostic::Diagnostic;
 use crate::output::outline::Outlines;
 use crate::output::{CheckView, Checked};
 use crate::rules;
+use crate::rules::framework::diagnostic::Diagnostic;
 
 /// The fingerprints of one stack's findings.
 #[derive(Debug, Default)]

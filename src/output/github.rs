@@ -5,8 +5,8 @@ use std::io;
 
 use termcolor::WriteColor;
 
-use crate::diagnostic::{Diagnostic, Severity};
 use crate::output::{CheckView, Checked, escaped, place};
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::secrecy::redact;
 
 pub(super) fn write(report: CheckView, out: &mut dyn WriteColor) -> io::Result<()> {

@@ -6,11 +6,11 @@ use std::io;
 use serde::Serialize;
 use termcolor::WriteColor;
 
-use crate::diagnostic::{Diagnostic, Severity};
 use crate::output::fingerprint::fingerprints;
 use crate::output::{CheckView, Checked, place};
-use crate::rule::Group;
 use crate::rules;
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::rule::Group;
 use crate::secrecy::escape::write_json;
 
 #[derive(Serialize)]

@@ -6,16 +6,17 @@ use serde::Serialize;
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
-use crate::diagnostic::{Diagnostic, Safety, Severity};
 use crate::output::CheckExtras;
 use crate::output::fingerprint::fingerprints;
 #[cfg(test)]
 use crate::output::schema;
+use crate::rules::framework::diagnostic::{Diagnostic, Safety, Severity};
+use swarm_plan_core::sentence::Sentence;
+use swarm_plan_core::source::{Sources, Span};
+
 use crate::output::{About, CheckView, place};
-use crate::project::Evidence;
+use crate::repository::project::Evidence;
 use crate::secrecy::escape::write_json;
-use crate::sentence::Sentence;
-use crate::source::{Sources, Span};
 
 const SCHEMA: &str = "swarm-plan/check/1";
 
@@ -43,7 +44,7 @@ struct Stack<'a> {
     about: &'a About,
     /// The program that deploys the stack.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, schemars(extend("enum" = crate::settings::schema::tool_names())))]
+    #[cfg_attr(test, schemars(extend("enum" = crate::analysis::settings::schema::tool_names())))]
     deployed_with: Option<&'static str>,
     /// How sure it is that the stack exists. `from` has the place.
     #[serde(skip_serializing_if = "Option::is_none")]

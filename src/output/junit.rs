@@ -8,10 +8,10 @@ use quick_xml::Writer;
 use quick_xml::events::BytesText;
 use termcolor::WriteColor;
 
-use crate::diagnostic::{Diagnostic, Severity};
 use crate::output::xml::{self, FileFindings, fit};
 use crate::output::{CheckView, Checked, place};
-use crate::suppression::Silenced;
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::suppression::Silenced;
 
 /// The reported and the suppressed findings of one file.
 type Suite<'a> = (FileFindings<'a>, Vec<(&'a Checked<'a>, &'a Silenced)>);

@@ -5,18 +5,18 @@ use std::ops::Range;
 
 use aho_corasick::{AhoCorasick, MatchKind};
 use rustc_hash::FxHashSet;
+use swarm_plan_core::hidden::{Hidden, is_odd};
+use swarm_plan_core::secret;
+use swarm_plan_core::source::{SourceId, Span};
+use swarm_plan_core::value::interpolation;
+use swarm_plan_core::value::quote::quote;
+use swarm_plan_core::yaml::{self, Value};
 
-use crate::diagnostic::Diagnostic;
-use crate::hidden::{Hidden, is_odd};
 use crate::output::Checked;
 use crate::rules;
+use crate::rules::framework::diagnostic::Diagnostic;
+use crate::rules::framework::suppression::Silenced;
 use crate::secrecy::redact;
-use crate::secret;
-use crate::source::{SourceId, Span};
-use crate::suppression::Silenced;
-use crate::value::interpolation;
-use crate::value::quote::quote;
-use crate::yaml::{self, Value};
 
 /// The minimum length of a masked secret. Shorter strings occur in ordinary sentences.
 const SHORTEST: usize = 4;
@@ -77,7 +77,7 @@ pub(crate) fn hidden_in_settings(text: &str) -> Hidden {
     ranges.retain(|it| !is_level(it));
     ranges.extend(secret::shapes(text));
     let spans = ranges.iter().map(|it| Span::new(SourceId::default(), it.start, it.end));
-    Hidden { spans: crate::hidden::merge_spans(spans.collect()), values: Vec::new() }
+    Hidden { spans: swarm_plan_core::hidden::merge_spans(spans.collect()), values: Vec::new() }
 }
 
 /// Like [`masked`], but for many values. Also hides the values of env files outside the repository, which
@@ -149,7 +149,7 @@ impl Mask {
             self.text(text);
         }
         // Drop a fix that contains a secret: applying a masked edit would destroy the value.
-        let shows = |fix: &crate::diagnostic::Fix| {
+        let shows = |fix: &crate::rules::framework::diagnostic::Fix| {
             let edits = fix.edits.iter().map(|it| it.replacement.clone());
             edits.chain([fix.title().to_string()]).any(|mut it| self.text(&mut it))
         };

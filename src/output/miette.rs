@@ -34,17 +34,17 @@
 use rustc_hash::FxHashMap;
 use std::fmt::{self, Display};
 use std::sync::Arc;
+use swarm_plan_core::hidden::hidden;
+use swarm_plan_core::source::{SourceId, Sources, Span};
+use swarm_plan_core::stack::environment::Environment;
 
 use ::miette::{Diagnostic, LabeledSpan, NamedSource, Severity, SourceCode};
 
 use crate::analysis::Analysis;
-use crate::diagnostic;
-use crate::hidden::hidden;
 use crate::output::{Checked, escaped, without_secrets};
 use crate::rules;
+use crate::rules::framework::diagnostic;
 use crate::secrecy::escape;
-use crate::source::{SourceId, Sources, Span};
-use crate::stack::environment::Environment;
 
 /// The text of a file, with stars for its secrets.
 type Text = NamedSource<Arc<str>>;
@@ -174,12 +174,12 @@ impl Diagnostic for Finding {
 #[cfg(test)]
 mod tests {
     use ::miette::NarratableReportHandler;
+    use swarm_plan_core::hidden::Hidden;
+    use swarm_plan_core::source::{Sources, Span};
 
     use super::of;
-    use crate::diagnostic::{Diagnostic, Severity};
-    use crate::hidden::Hidden;
     use crate::output::Checked;
-    use crate::source::{Sources, Span};
+    use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 
     #[test]
     fn miette_prints_all_spans_and_masks_secrets() {

@@ -45,11 +45,12 @@ mod xml;
 use std::borrow::Cow;
 use std::path::Path;
 
-use crate::diagnostic::{Diagnostic, Severity};
-use crate::hidden::Hidden;
-use crate::plural;
-use crate::source::{Columns, Sources, Span};
-use crate::suppression::Silenced;
+use swarm_plan_core::hidden::Hidden;
+use swarm_plan_core::plural;
+use swarm_plan_core::source::{Columns, Sources, Span};
+
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::suppression::Silenced;
 
 #[expect(deprecated, reason = "part of the released API")]
 pub use crate::compat::{Format, Report};

@@ -5,12 +5,13 @@ use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::io::{self, Write};
 
+use swarm_plan_core::plural::{count, plural};
+
 use crate::analysis::not_checked::{Gap, Kind, NotChecked};
 use crate::output::escaped;
 use crate::output::markdown::{plain, with_code};
 use crate::output::plan::escaped_html;
 use crate::output::text::{padded, shortened, wrap_to};
-use crate::plural::{count, plural};
 
 /// The maximum width of a line in columns, also in a pipe.
 const WIDEST: usize = 100;

@@ -3,8 +3,9 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
+use swarm_plan_core::source::{Source, SourceId, Span};
+
 use crate::output::Checked;
-use crate::source::{Source, SourceId, Span};
 
 /// The maximum number of keys in a path.
 const DEEPEST: usize = 32;
@@ -142,9 +143,10 @@ fn key(text: &str) -> Option<Range<usize>> {
 
 #[cfg(test)]
 mod tests {
+    use swarm_plan_core::source::{Sources, Span};
+
     use super::Outlines;
     use crate::output::Checked;
-    use crate::source::{Sources, Span};
 
     #[test]
     fn keys_are_read_from_the_indentation() {

@@ -7,13 +7,13 @@ use std::io;
 use termcolor::{NoColor, WriteColor};
 
 use crate::analysis::not_checked::NotChecked;
-use crate::diagnostic::{Diagnostic, Severity};
 use crate::output::human::{causes, findings, names, sentence};
 use crate::output::markdown::{Comment, block, code, folded, with_code};
 use crate::output::not_checked;
 use crate::output::text::few;
 use crate::output::{CheckView, Checked, Show, WIDTH, place};
 use crate::rules;
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 
 /// With more findings than this, the table has one row per rule.
 const MOST: usize = 20;

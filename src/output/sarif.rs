@@ -5,18 +5,18 @@ use std::io;
 
 use indexmap::{IndexMap, IndexSet};
 use serde_json::{Map, Value, json};
+use swarm_plan_core::source::{Columns, SourceId, Span};
 use termcolor::WriteColor;
 
-use crate::diagnostic::{Diagnostic, Fix, Severity};
 use crate::output::fingerprint::fingerprints;
 use crate::output::outline::Outlines;
 use crate::output::uri::encoded;
 use crate::output::{CheckView, Checked, escaped};
-use crate::rule::Group;
 use crate::rules;
+use crate::rules::framework::diagnostic::{Diagnostic, Fix, Severity};
+use crate::rules::framework::rule::Group;
+use crate::rules::framework::suppression::Silenced;
 use crate::secrecy::escape::write_json;
-use crate::source::{Columns, SourceId, Span};
-use crate::suppression::Silenced;
 
 const SCHEMA: &str = "https://json.schemastore.org/sarif-2.1.0.json";
 

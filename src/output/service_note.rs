@@ -1,8 +1,9 @@
 //! Describes the notes on a service's update, and services that are missing tasks.
 
+use swarm_plan_core::plan::diff::{Change, ServiceNote};
+use swarm_plan_core::plural::count;
+
 use crate::output::text::few;
-use crate::plan::diff::{Change, ServiceNote};
-use crate::plural::count;
 
 /// Returns a note as a sentence, or `None` if another part of its row says the same.
 pub(super) fn sentence(note: &ServiceNote) -> Option<String> {

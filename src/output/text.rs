@@ -1,7 +1,7 @@
 //! Line wrapping, and lists in English.
 
-use crate::plural::{NAMED, joined};
-pub(crate) use crate::plural::{few, shortened};
+use swarm_plan_core::plural::{NAMED, joined};
+pub(crate) use swarm_plan_core::plural::{few, shortened};
 
 /// Splits text at spaces. A code span counts as one word, because it can be a command to copy.
 fn words(text: &str) -> Vec<&str> {

@@ -9,13 +9,14 @@ use termcolor::WriteColor;
 use crate::output::plan::Page;
 #[cfg(test)]
 use crate::output::schema;
+use swarm_plan_core::plural::count;
+use swarm_plan_core::stack::Object;
+use swarm_plan_core::unused::Unused;
+use swarm_plan_core::value::shell;
+
 use crate::output::signs::Sign;
 use crate::output::text::{either, few, listed};
-use crate::plural::count;
 use crate::secrecy::escape::write_json;
-use crate::stack::Object;
-use crate::unused::Unused;
-use crate::value::shell;
 
 /// The unused objects of a swarm, with the context that the output needs.
 #[derive(Clone, Copy, Debug)]

@@ -6,21 +6,22 @@ use std::io;
 
 use serde::Serialize;
 use serde_json::json;
+use swarm_plan_core::cluster::hide;
 use termcolor::WriteColor;
 
-use crate::cluster::hide;
 use crate::output::diagnosis::{self, Diagnosis, Evidence, TaskLog, has_log, long_error};
 use crate::output::escaped;
 use crate::output::plan::{NodeRefusal, Page, time};
 #[cfg(test)]
 use crate::output::schema;
+use swarm_plan_core::plural::count;
+use swarm_plan_core::value::shell;
+use swarm_plan_core::watch::{Cause, Details, Progress, Stall, State};
+
 use crate::output::signs::Sign;
 use crate::output::text::few;
 use crate::output::watch_note::WatchNote;
 use crate::output::watch_release::{LastState, versions};
-use crate::plural::count;
-use crate::value::shell;
-use crate::watch::{Cause, Details, Progress, Stall, State};
 
 /// The result of a followed deploy.
 #[derive(Clone, Debug, PartialEq, Eq)]

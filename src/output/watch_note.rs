@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use swarm_plan_core::plan::moved::MovedTask;
+
 use crate::output::signs::Sign;
 use crate::output::text::few;
-use crate::plan::moved::MovedTask;
 
 /// A remark on a deploy whose services all run.
 #[derive(Clone, Debug)]

@@ -4,13 +4,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 
 use serde::Serialize;
+use swarm_plan_core::plural::count;
+use swarm_plan_core::value::shell;
+use swarm_plan_core::watch::{Details, Earlier, Progress, State};
 
 use crate::output::diagnosis::Evidence;
 use crate::output::plan::Page;
 use crate::output::text::listed;
-use crate::plural::count;
-use crate::value::shell;
-use crate::watch::{Details, Earlier, Progress, State};
 
 /// What is known about the command that deployed.
 #[derive(Debug, Default)]

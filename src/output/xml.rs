@@ -7,8 +7,8 @@ use indexmap::IndexMap;
 use quick_xml::Writer;
 use quick_xml::events::{BytesDecl, Event};
 
-use crate::diagnostic::Diagnostic;
 use crate::output::{CheckView, Checked, escaped};
+use crate::rules::framework::diagnostic::Diagnostic;
 
 /// Writes `<?xml version="1.0" encoding="UTF-8"?>`.
 pub(super) fn declaration<W: io::Write>(writer: &mut Writer<W>) -> io::Result<()> {

@@ -1,7 +1,8 @@
 //! Formats amounts and lists of nodes for the messages of rules.
 
-pub(super) use crate::plural::count;
-use crate::plural::plural;
+pub(super) use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::plural;
+
 use crate::rules::words::code;
 
 /// Formats billionths of a CPU, such as `0.5 CPUs` or `1 CPU`.

@@ -1,7 +1,7 @@
 //! Whether the repository builds the image of a service.
 
-use crate::image::repository;
-use crate::stack::{Service, Stack, placeholder};
+use swarm_plan_core::image::repository;
+use swarm_plan_core::stack::{Service, Stack, placeholder};
 
 /// Whether the stack, a script or a workflow builds the image of a service.
 pub(super) fn is_built(service: &Service, stack: &Stack) -> bool {

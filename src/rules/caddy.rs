@@ -1,7 +1,8 @@
 //! The labels of `caddy-docker-proxy`.
 
+use swarm_plan_core::stack::Stack;
+
 use crate::rules::reach::{Peer, Proxy};
-use crate::stack::Stack;
 
 /// Whether the name of a label is `caddy` or `caddy_NUMBER`, or is below one of them. The text can
 /// continue with `=` and the value.

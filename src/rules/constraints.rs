@@ -1,11 +1,11 @@
 //! The parsed placement constraints of a service, with their locations.
 
-use crate::source::{Named, Place};
-use crate::stack::Service;
-use crate::stack::field::{Field, has_unknown};
-use crate::stack::model::Text;
-use crate::value::Part;
-use crate::value::constraint::Constraint;
+use swarm_plan_core::source::{Named, Place};
+use swarm_plan_core::stack::Service;
+use swarm_plan_core::stack::field::{Field, has_unknown};
+use swarm_plan_core::stack::model::Text;
+use swarm_plan_core::value::Part;
+use swarm_plan_core::value::constraint::Constraint;
 
 /// A constraint and the string that it was parsed from.
 pub(super) struct ParsedConstraint<'a> {

@@ -1,13 +1,14 @@
 //! Detects dollar signs that are meant for the container and must not be interpolated by
 //! `docker stack deploy`.
 
-use crate::edit::Patch;
-use crate::rule::Findings;
+use swarm_plan_core::secret::HASH_PREFIXES;
+use swarm_plan_core::source::Span;
+use swarm_plan_core::stack::model::{Text, Variable};
+use swarm_plan_core::stack::{Stack, VariableUse};
+
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::Findings;
 use crate::rules::words::code;
-use crate::secret::HASH_PREFIXES;
-use crate::source::Span;
-use crate::stack::model::{Text, Variable};
-use crate::stack::{Stack, VariableUse};
 
 /// The minimum length in bytes of a hash whose prefix starts with a digit.
 const SHORTEST: usize = 20;

@@ -1,9 +1,10 @@
 //! The versions of Docker on the nodes.
 
-use crate::cluster::Node;
+use swarm_plan_core::cluster::Node;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::value::release::Version;
+
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::value::release::Version;
 
 /// Returns the version of Docker on a node, if the inventory has it.
 pub(super) fn version(node: &Node) -> Option<Version> {

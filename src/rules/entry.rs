@@ -1,6 +1,6 @@
 //! Links a rule to its documentation.
 
-use crate::rule::{Rule, Traits};
+use crate::rules::framework::rule::{Rule, Traits};
 
 /// A rule and the source of its documentation.
 #[derive(Debug)]

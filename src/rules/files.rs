@@ -1,9 +1,10 @@
 //! The paths at which secrets and configs are mounted in a container.
 
+use swarm_plan_core::stack::Service;
+use swarm_plan_core::stack::field::has_unknown;
+use swarm_plan_core::stack::model::{FileReference, text};
+
 use crate::rules::mounts::could_mount;
-use crate::stack::Service;
-use crate::stack::field::has_unknown;
-use crate::stack::model::{FileReference, text};
 
 /// The directory of secrets whose target is a bare name.
 const SECRETS: &str = "/run/secrets/";

@@ -1,10 +1,11 @@
 //! Fixes that rules share.
 
-use crate::edit::{New, Patch, Site};
-use crate::rule::Findings;
-use crate::source::{Named, SourceId};
-use crate::stack::Service;
-use crate::yaml::Value;
+use swarm_plan_core::source::{Named, SourceId};
+use swarm_plan_core::stack::Service;
+use swarm_plan_core::yaml::Value;
+
+use crate::rules::framework::edit::{New, Patch, Site};
+use crate::rules::framework::rule::Findings;
 
 /// Removes `version` from all files together, because their versions must match. Without it, Docker
 /// uses the newest format.

@@ -1,10 +1,11 @@
 //! The health check of a service as rules see it: from the stack file, the image, or both.
 
-use crate::rule::Findings;
+use swarm_plan_core::source::{Named, Place};
+use swarm_plan_core::stack::{Service, Stack};
+
 use crate::rules::calls::Call;
+use crate::rules::framework::rule::Findings;
 use crate::rules::services::head;
-use crate::source::{Named, Place};
-use crate::stack::{Service, Stack};
 
 /// The command of a health check.
 pub(super) struct HealthCommand<'a> {

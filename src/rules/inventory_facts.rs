@@ -1,12 +1,13 @@
 //! Inventory queries that several rules share.
 
-use crate::cluster::subnet::Subnet;
-use crate::cluster::{Cluster, Node};
-use crate::rule::Deployment;
-use crate::source::{Named, Place};
-use crate::stack::model::Port;
-use crate::stack::{Network, Service};
-use crate::value::constraint::Role;
+use swarm_plan_core::cluster::subnet::Subnet;
+use swarm_plan_core::cluster::{Cluster, Node};
+use swarm_plan_core::source::{Named, Place};
+use swarm_plan_core::stack::model::Port;
+use swarm_plan_core::stack::{Network, Service};
+use swarm_plan_core::value::constraint::Role;
+
+use crate::rules::framework::rule::Deployment;
 use std::collections::BTreeMap;
 use std::net::IpAddr;
 

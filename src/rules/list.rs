@@ -1,7 +1,7 @@
 //! Every rule, by id. The tests write the list: `UPDATE=1 cargo test conventions::`.
 
-use crate::rule::Traits;
 use crate::rules::entry::Page;
+use crate::rules::framework::rule::Traits;
 use crate::rules::{Entry, refusals};
 
 /// The traits of a rule whose file defines no constant of this name.

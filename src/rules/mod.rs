@@ -78,7 +78,7 @@ use std::sync::LazyLock;
 
 use rustc_hash::FxHashMap;
 
-use crate::rule::{Rule, Subjects, Traits};
+use crate::rules::framework::rule::{Rule, Subjects, Traits};
 
 pub use causes::{GUESSING, ONE_CAUSE};
 pub use covered::COVERED;
@@ -122,7 +122,7 @@ pub(crate) mod id {
 pub fn about(there: Subjects) -> impl Iterator<Item = &'static Rule> {
     static SUBJECTS: LazyLock<Vec<(Subjects, &Rule)>> =
         LazyLock::new(|| ALL.iter().map(|it| (Subjects::of(&it.rule.check), it.rule)).collect());
-    SUBJECTS.iter().filter(move |it| it.0.meet(there)).map(|it| it.1)
+    SUBJECTS.iter().filter(move |it| it.0.intersects(there)).map(|it| it.1)
 }
 
 /// Returns the rule that has `id` as its current or former ID.

@@ -1,13 +1,14 @@
 //! Queries about mounts and their volumes that several rules share.
 
-use crate::image::{Kind, Known};
-use crate::rules::services::has_unknown_variable;
-use crate::source::Named;
-use crate::stack::field::{
+use swarm_plan_core::image::{Kind, Known};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::{
     Field, could_be_anything, could_start_with, has_unknown, known_items, known_start,
 };
-use crate::stack::model::{Mount, Text, is_true, text};
-use crate::stack::{Service, Stack, Volume};
+use swarm_plan_core::stack::model::{Mount, Text, is_true, text};
+use swarm_plan_core::stack::{Service, Stack, Volume};
+
+use crate::rules::services::has_unknown_variable;
 
 /// Returns the top-level declaration of a volume.
 pub(super) fn volume<'a>(stack: &'a Stack, name: &str) -> Option<&'a Named<Volume>> {

@@ -1,11 +1,12 @@
 //! Services whose tasks each speak for their own node, such as exporters of metrics.
 
-use crate::image::Kind;
+use swarm_plan_core::image::Kind;
+use swarm_plan_core::stack::Service;
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::model::Text;
+
 use crate::rules::mounts::bind_source;
 use crate::rules::services::{known, mode};
-use crate::stack::Service;
-use crate::stack::field::Field;
-use crate::stack::model::Text;
 
 /// The paths that show the state of a node.
 const OF_NODE: &[&str] =

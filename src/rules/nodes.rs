@@ -1,12 +1,12 @@
 //! Lowers the findings that need more nodes than are assumed.
 
-use crate::diagnostic::{Diagnostic, Severity};
-pub(super) use crate::stack::nodes::Holds;
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+pub(super) use swarm_plan_core::stack::nodes::Holds;
 
 const ASSUMED: &str = "Without an inventory, swarm-plan assumes ";
 const MORE: &str = ". This applies once there are more.";
 
-/// The note of a warning that rests on [`crate::stack::nodes::Nodes::probably_confine`].
+/// The note of a warning that rests on [`swarm_plan_core::stack::nodes::Nodes::probably_confine`].
 pub(super) const ONE_NODE: &str =
     "This assumes that only one node can run it. If there are more, list them in `nodes.yml`.";
 

@@ -1,8 +1,9 @@
 //! Recognizes an override file, such as `stack.staging.yml`, that is checked alone. Anything that
 //! the base file could provide is not reported as missing.
 
-use crate::rule::Rule;
-use crate::yaml::Node;
+use swarm_plan_core::yaml::Node;
+
+use crate::rules::framework::rule::Rule;
 
 /// Returns whether a stack looks like an override file: one file with several services, none of
 /// which has `image` or `build`. With only one service, the image may simply be forgotten.

@@ -1,14 +1,15 @@
 //! Which networks a reverse proxy shares with a service, also if the proxy is in another stack.
 
-use crate::image::repository;
+use swarm_plan_core::image::repository;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::neighborhood::Key;
+use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack};
+use swarm_plan_core::stack::{Service, Stack};
+
 use crate::rules::calls::networks::{SwarmName, has_key, swarm_name};
 use crate::rules::services::{has_unknown_network, networks};
 use crate::rules::services::{image, program};
 use crate::rules::traefik::is_traefik;
-use crate::source::Named;
-use crate::stack::neighborhood::Key;
-use crate::stack::neighbors::{NeighborService, NeighborStack};
-use crate::stack::{Service, Stack};
 
 /// Whether the network with this key can have `name` in the swarm, under any name of the stack.
 pub(super) fn is_called(key: &str, name: &str, stack: &Stack) -> bool {

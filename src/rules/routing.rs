@@ -1,10 +1,11 @@
 //! Parses the routers, middlewares and services that labels define for Traefik.
 
+use swarm_plan_core::source::{Named, Place};
+use swarm_plan_core::stack::field::{Field, known_items};
+use swarm_plan_core::stack::model::Text;
+use swarm_plan_core::stack::{Service, Stack};
+
 use crate::rules::traefik::{could_have_label, hides, labels, wants_label};
-use crate::source::{Named, Place};
-use crate::stack::field::{Field, known_items};
-use crate::stack::model::Text;
-use crate::stack::{Service, Stack};
 
 /// A router, a middleware or a service of Traefik, as the labels of one service define it.
 pub(super) struct Definition<'a> {

@@ -4,15 +4,18 @@ pub(super) use crate::rules::calls::networks::{DEFAULT_NETWORK, networks};
 
 use std::collections::BTreeMap;
 
-use crate::image::{self, Known};
+use swarm_plan_core::image::{self, Known};
+use swarm_plan_core::source::{Named, Place, Span};
+use swarm_plan_core::stack::field::{
+    Field, could_start_with, has_unknown, known_items, known_start,
+};
+use swarm_plan_core::stack::model::{Port, Text, UpdateConfig, text};
+use swarm_plan_core::stack::{Network, Service, Stack};
+use swarm_plan_core::value::constraint::{Key, Operator};
+use swarm_plan_core::value::image::Image;
+
 use crate::rules::constraints::parsed_constraints;
 use crate::rules::words::code;
-use crate::source::{Named, Place, Span};
-use crate::stack::field::{Field, could_start_with, has_unknown, known_items, known_start};
-use crate::stack::model::{Port, Text, UpdateConfig, text};
-use crate::stack::{Network, Service, Stack};
-use crate::value::constraint::{Key, Operator};
-use crate::value::image::Image;
 
 /// Returns the image, or `None` if it is empty or unknown.
 pub(super) fn image(service: &Service) -> Option<&Text> {

@@ -1,11 +1,12 @@
 //! Visits the keys and strings of the stack files as they are written.
 
-use crate::rule::Findings;
-use crate::source::Place;
-use crate::stack::Stack;
-use crate::stack::model::Text;
-use crate::value::interpolation::{VariableUse, substitute};
-use crate::yaml::{Entry, Node, Value};
+use swarm_plan_core::source::Place;
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::model::Text;
+use swarm_plan_core::value::interpolation::{VariableUse, substitute};
+use swarm_plan_core::yaml::{Entry, Node, Value};
+
+use crate::rules::framework::rule::Findings;
 
 /// The maximum nesting depth that is visited.
 const DEPTH: usize = 64;

@@ -2,14 +2,15 @@
 
 pub(super) use crate::rules::calls::routes::{is_true, labels, of_service, router};
 
-use crate::image;
+use swarm_plan_core::image;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::{Field, could_be_anything, could_start_with};
+use swarm_plan_core::stack::model::{Labels, Text};
+use swarm_plan_core::stack::{Service, Stack};
+
 use crate::rules::calls::routes::PREFIX;
 use crate::rules::reach::{Peer, Proxy};
 use crate::rules::services::{command_line, image};
-use crate::source::Named;
-use crate::stack::field::{Field, could_be_anything, could_start_with};
-use crate::stack::model::{Labels, Text};
-use crate::stack::{Service, Stack};
 
 /// Whether a label in `deploy.labels` has an unknown name that could start with `prefix`.
 pub(super) fn could_have_label(service: &Service, prefix: &str) -> bool {

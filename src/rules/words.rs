@@ -1,8 +1,9 @@
 //! Helpers for the wording of messages: spelling suggestions, lists and quoting.
 
-use crate::diagnostic::{Diagnostic, Severity};
-use crate::sentence::Sentence;
-use crate::source::Unreadable;
+use swarm_plan_core::sentence::Sentence;
+use swarm_plan_core::source::Unreadable;
+
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 
 /// The candidate that a misspelled word most likely meant.
 pub fn nearest<'a>(word: &str, candidates: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {

@@ -9,12 +9,11 @@ use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
 
 use rustc_hash::FxHashSet;
-
-use crate::secret;
-use crate::source::{SourceId, Sources, Span};
-use crate::stack::environment::Environment;
-use crate::stack::model::Text;
-use crate::stack::{Stack, VariableUse};
+use swarm_plan_core::secret;
+use swarm_plan_core::source::{SourceId, Sources, Span};
+use swarm_plan_core::stack::environment::Environment;
+use swarm_plan_core::stack::model::Text;
+use swarm_plan_core::stack::{Stack, VariableUse};
 
 /// The minimum length in bytes of a value that is recognized without its variable.
 const MIN_TRACED: usize = 6;

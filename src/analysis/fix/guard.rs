@@ -3,16 +3,16 @@
 use rustc_hash::{FxHashMap, FxHashSet};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
+use swarm_plan_core::sentence::Sentence;
+use swarm_plan_core::stack::problem::FileStep;
+use swarm_plan_core::stack::{Refusal, Step as DeployStep, config_verdict, verdict};
+use swarm_plan_core::swarm::spec::Specs;
 
 use crate::analysis::Analysis;
-use crate::diagnostic::{Change, Effect};
-use crate::fix::select::Candidate;
-use crate::fix::tree::{Difference, Kind, Step, differences};
-use crate::found::digest;
-use crate::sentence::Sentence;
-use crate::stack::problem::FileStep;
-use crate::stack::{Refusal, Step as DeployStep, config_verdict, verdict};
-use crate::swarm::spec::Specs;
+use crate::analysis::fix::select::Candidate;
+use crate::analysis::fix::tree::{Difference, Kind, Step, differences};
+use crate::rules::framework::diagnostic::{Change, Effect};
+use crate::rules::framework::found::digest;
 
 /// Compares the analyses from before and after applying `fixes`.
 ///

@@ -7,11 +7,12 @@ mod guard;
 mod select;
 mod tree;
 
+use swarm_plan_core::sentence::Sentence;
+use swarm_plan_core::source::{SourceId, Sources};
+
 use crate::analysis::Analysis;
-use crate::diagnostic::{Edit, Effect, Safety};
-use crate::fix::select::Candidate;
-use crate::sentence::Sentence;
-use crate::source::{SourceId, Sources};
+use crate::analysis::fix::select::Candidate;
+use crate::rules::framework::diagnostic::{Edit, Effect, Safety};
 
 /// The result of fixing a stack.
 #[derive(Debug)]

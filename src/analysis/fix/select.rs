@@ -3,10 +3,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::diagnostic::{Change, Diagnostic, Edit, Effect, Safety};
-use crate::fix::Applied;
-use crate::sentence::Sentence;
-use crate::source::{SourceId, Sources, Span};
+use swarm_plan_core::sentence::Sentence;
+use swarm_plan_core::source::{SourceId, Sources, Span};
+
+use crate::analysis::fix::Applied;
+use crate::rules::framework::diagnostic::{Change, Diagnostic, Edit, Effect, Safety};
 
 /// A fix, and the findings that it resolves.
 #[derive(Clone, Debug)]

@@ -1,9 +1,8 @@
 //! Compares two YAML trees. All spans refer to the old tree.
 
 use rustc_hash::FxHashMap;
-
-use crate::source::Span;
-use crate::yaml::{Entry, Map, Node, Value};
+use swarm_plan_core::source::Span;
+use swarm_plan_core::yaml::{Entry, Map, Node, Value};
 
 /// One difference between two trees.
 #[derive(Debug)]

@@ -7,8 +7,8 @@ use std::sync::{Mutex, PoisonError};
 use serde::Deserialize;
 use toml::Spanned;
 
-use crate::diagnostic::Severity;
 use crate::rules;
+use crate::rules::framework::diagnostic::Severity;
 
 /// A policy as the settings declare it.
 #[derive(Clone, Debug)]

@@ -1,11 +1,11 @@
 //! Finds where the stack files set a value of the merged service.
 
 use serde_json::Value as Json;
+use swarm_plan_core::source::{Named, Place};
+use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::yaml::{Node, Value};
 
 use crate::analysis::policy::view::View;
-use crate::source::{Named, Place};
-use crate::stack::{Service, Stack};
-use crate::yaml::{Node, Value};
 
 /// Where a value is written.
 #[derive(Clone, Copy)]

@@ -13,14 +13,14 @@ use indexmap::IndexMap;
 use jsonschema::error::ValidationErrorKind;
 use jsonschema::{PatternOptions, ValidationError, Validator};
 use serde_json::Value as Json;
+use swarm_plan_core::source::{self, Files, Named, SourceId, Sources, Span, Unreadable};
+use swarm_plan_core::stack::environment::Environment;
+use swarm_plan_core::stack::{self, Service, Stack};
+use swarm_plan_core::yaml::{self, Node, Value};
 
-use crate::diagnostic::{Diagnostic, Severity};
-use crate::found::Found;
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::found::Found;
 use crate::secrecy::confidential::Confidential;
-use crate::source::{self, Files, Named, SourceId, Sources, Span, Unreadable};
-use crate::stack::environment::Environment;
-use crate::stack::{self, Service, Stack};
-use crate::yaml::{self, Node, Value};
 
 use declaration::Declaration;
 pub(crate) use declaration::{PolicyError, declarations};

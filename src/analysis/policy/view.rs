@@ -6,14 +6,14 @@
 use std::collections::BTreeMap;
 
 use serde_json::{Map, Value as Json};
+use swarm_plan_core::secret;
+use swarm_plan_core::source::{Named, Place, Sources};
+use swarm_plan_core::stack::model::Variable;
+use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::yaml::{Node, Value};
 
 use crate::analysis::policy::schema::segment;
 use crate::secrecy::confidential::Confidential;
-use crate::secret;
-use crate::source::{Named, Place, Sources};
-use crate::stack::model::Variable;
-use crate::stack::{Service, Stack};
-use crate::yaml::{Node, Value};
 
 /// The part of a value that is unknown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,9 +1,9 @@
 //! Adds variables to `given` in a settings file, and preserves its formatting.
 
+use swarm_plan_core::source::SourceId;
 use toml::de::DeTable;
 
-use crate::settings::parse;
-use crate::source::SourceId;
+use crate::analysis::settings::parse;
 
 /// Returns the settings file `text`, which can be empty, with these variables added to `given`.
 /// Returns `None` if the file cannot be parsed or edited safely.

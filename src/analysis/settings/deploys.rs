@@ -3,8 +3,9 @@
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
+use swarm_plan_core::source::clean;
+
 use crate::deployers::{Flags, Tool};
-use crate::source::clean;
 
 /// The keys of a settings file about its deploys.
 #[derive(Clone, Debug, Default)]

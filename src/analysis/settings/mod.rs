@@ -11,14 +11,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use globset::GlobSet;
+use swarm_plan_core::cluster::Cluster;
+use swarm_plan_core::source::{SourceId, Span, Spanned};
+use swarm_plan_core::value::release::Release;
 
 use crate::analysis::policy::{self, PolicyError};
-use crate::cluster::Cluster;
-use crate::diagnostic::Severity;
-use crate::rule::{Options, Preset, Rule};
 use crate::rules;
-use crate::source::{SourceId, Span, Spanned};
-use crate::value::release::Release;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Options, Preset, Rule};
 
 pub use declare::declare_given;
 pub(crate) use deploys::DeploySettings;

@@ -3,20 +3,20 @@
 use std::ops::Range;
 
 use globset::{Glob, GlobSet, GlobSetBuilder};
+use swarm_plan_core::source::{Place, SourceId, Span, Spanned};
+use swarm_plan_core::value::release::Release;
 use toml::Spanned as Toml;
 use toml::de::{DeTable, DeValue};
 
 use crate::analysis::policy;
-use crate::deployers::{Flags, ResolveImage, Tool};
-use crate::diagnostic::Severity;
-use crate::rule::Preset;
-use crate::rules;
-use crate::settings::deploys::StackDeploy;
-use crate::settings::{
+use crate::analysis::settings::deploys::StackDeploy;
+use crate::analysis::settings::{
     DeploySettings, Level, Mistake, Override, Policy, RuleSetting, Settings, StackSetting,
 };
-use crate::source::{Place, SourceId, Span, Spanned};
-use crate::value::release::Release;
+use crate::deployers::{Flags, ResolveImage, Tool};
+use crate::rules;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::Preset;
 
 type Value<'a> = Toml<DeValue<'a>>;
 

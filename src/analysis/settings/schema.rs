@@ -10,13 +10,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema, schema_for};
 use serde_json::{Value, json};
+use swarm_plan_core::source::SourceId;
+use swarm_plan_core::value::release::Release;
 
 use crate::deployers::Tool;
-use crate::diagnostic::Severity;
-use crate::rule::Preset;
 use crate::rules;
-use crate::source::SourceId;
-use crate::value::release::Release;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::Preset;
 
 const POLICY_ID: &str = "^[a-z][a-z0-9-]*$";
 

@@ -5,14 +5,15 @@
 
 use std::sync::Mutex;
 
+use swarm_plan_core::hidden::Clues;
+use swarm_plan_core::source::Sources;
+use swarm_plan_core::stack::Stack;
+
 use crate::analysis::{self, Analysis, Context};
 use crate::cli::check::checked_stack::CheckedStack;
 use crate::cli::error::Error;
 use crate::deploy::footprint::Loaded;
 use crate::deploy::{Inputs, StackDeploy, Workspace};
-use crate::hidden::Clues;
-use crate::source::Sources;
-use crate::stack::Stack;
 
 /// The size in bytes from which source files count as large.
 const LARGE_SOURCE_BYTES: usize = 1 << 20;

@@ -4,13 +4,14 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
+use swarm_plan_core::source::Files;
+
 use crate::cli::error::Error;
 use crate::cli::project::Projects;
 use crate::deploy::StackDeploy;
-use crate::disk::clean;
-use crate::disk::decode::decode;
-use crate::project::{Deployment, Origin};
-use crate::source::Files;
+use crate::repository::disk::clean;
+use crate::repository::disk::decode::decode;
+use crate::repository::project::{Deployment, Origin};
 
 /// Returns whether the stack depends on one of the `changed` files, which are absolute paths.
 pub(super) fn affects_stack(

@@ -2,17 +2,18 @@
 
 use std::sync::OnceLock;
 
+use swarm_plan_core::hidden::{Clues, Hidden};
+use swarm_plan_core::source::{Sources, Span};
+
 use crate::analysis::Analysis;
 use crate::analysis::not_checked::{Gap, Kind, NotChecked};
 use crate::deploy::{Inputs, make_names_relative};
 use crate::deployers::Tool;
-use crate::diagnostic::Diagnostic;
-use crate::found::place;
-use crate::hidden::{Clues, Hidden};
 use crate::output::{About, Checked};
-use crate::project::Evidence;
-use crate::source::{Sources, Span};
-use crate::suppression::Silenced;
+use crate::repository::project::Evidence;
+use crate::rules::framework::diagnostic::Diagnostic;
+use crate::rules::framework::found::place;
+use crate::rules::framework::suppression::Silenced;
 
 /// The findings of a stack, and the files that they refer to.
 pub(super) struct CheckedStack {

@@ -3,6 +3,13 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
+use swarm_plan_core::hidden::{Clues, Hidden};
+use swarm_plan_core::plural;
+use swarm_plan_core::source::{SourceId, Sources};
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::model::is_true;
+
+use crate::analysis::fix::{self, Applied, Fixed};
 use crate::cli::args::{Color, Global};
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::checked_stack::CheckedStack;
@@ -11,14 +18,8 @@ use crate::cli::error::shown;
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::write;
 use crate::deploy::{self, Inputs, StackDeploy};
-use crate::diagnostic::{Diagnostic, Safety, Severity};
-use crate::fix::{self, Applied, Fixed};
-use crate::hidden::{Clues, Hidden};
 use crate::output;
-use crate::plural;
-use crate::source::{SourceId, Sources};
-use crate::stack::Stack;
-use crate::stack::model::is_true;
+use crate::rules::framework::diagnostic::{Diagnostic, Safety, Severity};
 
 /// The content of standard output.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -6,7 +6,7 @@ use std::fmt::Write as _;
 use crate::analysis::not_checked::{Gap, Kind, NotChecked};
 use crate::cli::terminal;
 use crate::output::{About, escaped};
-use crate::project::{LeftOut, Reason};
+use crate::repository::project::{LeftOut, Reason};
 
 /// The maximum number of skipped files listed in the error "no stack files found".
 const MAX_LISTED_FILES: usize = 5;

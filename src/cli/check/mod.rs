@@ -18,6 +18,7 @@ pub(super) use left_out::not_checked as skipped_files;
 
 use std::path::Path;
 
+use swarm_plan_core::parallel;
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
@@ -34,13 +35,12 @@ use crate::cli::terminal::{self, Terminal};
 use crate::deploy::footprint::Loaded;
 use crate::deploy::lookups;
 use crate::deploy::{self, StackDeploy, Workspace, neighbors};
-use crate::diagnostic::{Diagnostic, Severity};
-use crate::disk::Disk;
 use crate::output::{CheckExtras, CheckFormat, CheckView, Checked, Show};
-use crate::parallel;
-use crate::project::root_of;
 use crate::remote::progress::Bar;
+use crate::repository::disk::Disk;
+use crate::repository::project::root_of;
 use crate::rules;
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 
 pub(super) fn run(
     args: &Arguments,
@@ -59,7 +59,7 @@ pub(super) fn run(
     };
 
     let workspace = Workspace::of(selection.read_ahead);
-    let mut loaded = neighbors::introduce(&mut selection.deploys, &selection.others, &workspace);
+    let mut loaded = neighbors::link(&mut selection.deploys, &selection.others, &workspace);
     // The process exits soon, which frees the neighbors faster than dropping them.
     std::mem::forget(selection.deploys.iter().map(|it| it.neighbors.clone()).collect::<Vec<_>>());
     let started = std::time::Instant::now();
@@ -124,7 +124,7 @@ pub(super) fn run(
     // The process is about to exit, which frees the memory faster than dropping the results.
     std::mem::forget(checked);
     match (failed, fails) {
-        (true, _) => terminal.finish().and(Err(Error::Told)),
+        (true, _) => terminal.finish().and(Err(Error::AlreadyReported)),
         (false, true) => Ok(Outcome::Findings),
         (false, false) => Ok(Outcome::Clean),
     }

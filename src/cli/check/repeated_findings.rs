@@ -3,9 +3,9 @@
 use rustc_hash::FxHashMap;
 
 use crate::cli::check::checked_stack::CheckedStack;
-use crate::diagnostic::Diagnostic;
 use crate::output::conflict::Conflict;
 use crate::output::few;
+use crate::rules::framework::diagnostic::Diagnostic;
 
 /// Identifies a finding across stacks: its file, byte range, rule, message and severity.
 type Key = (String, std::ops::Range<usize>, &'static str, String, &'static str);

@@ -10,10 +10,10 @@ use crate::deploy::earlier::EarlierProject;
 use crate::deploy::old_state::OldState;
 use crate::deploy::review::has_check;
 use crate::deploy::{StackDeploy, Workspace};
-use crate::diagnostic::{Diagnostic, Severity};
-use crate::disk::Disk;
-use crate::project::root_of;
-use crate::rule::Check;
+use crate::repository::disk::Disk;
+use crate::repository::project::root_of;
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::rule::Check;
 
 /// Adds to each checked stack what `diff --git HEAD` would report about the change. These are warnings, because the last
 /// commit may not be what runs. Without a readable commit, nothing is added.

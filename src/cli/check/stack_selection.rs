@@ -18,9 +18,9 @@ use crate::cli::error::shown;
 use crate::cli::project::{Projects, Reach};
 use crate::cli::{running_stacks, terminal};
 use crate::deploy::{self, StackDeploy};
-use crate::diagnostic::Severity;
-use crate::disk::{self, ReadAhead};
-use crate::project::{Deployment, LeftOut};
+use crate::repository::disk::{self, ReadAhead};
+use crate::repository::project::{Deployment, LeftOut};
+use crate::rules::framework::diagnostic::Severity;
 
 /// Identifies a stack by the absolute paths of its files and env files, and by its name.
 type StackKey = (Vec<PathBuf>, Option<String>);
@@ -85,7 +85,7 @@ pub(super) fn select(args: &Arguments, global: &Global) -> Result<StackSelection
         selection.failed = true;
     }
     if selection.deploys.is_empty() && selection.failed {
-        return Err(Error::Told);
+        return Err(Error::AlreadyReported);
     }
     let only_reads = !args.changed && args.paths.is_empty() && !args.fix && !args.diff;
     if selection.deploys.is_empty() && args.live.live && only_reads {

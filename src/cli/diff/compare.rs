@@ -5,6 +5,10 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::sync::Arc;
 
+use swarm_plan_core::cluster::running::Running;
+use swarm_plan_core::cluster::snapshot::Snapshot;
+use swarm_plan_core::stack::Stack;
+
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::{PlanRequest, prepare};
 use crate::cli::args::Global;
@@ -13,16 +17,13 @@ use crate::cli::diff::sides::{Old, Pair};
 use crate::cli::error::Error;
 use crate::cli::plan as planning;
 use crate::cli::{refusal, terminal};
-use crate::cluster::running::Running;
-use crate::cluster::snapshot::Snapshot;
 use crate::deploy::compare::Refused;
 use crate::deploy::old_state::OldState;
 use crate::deploy::{Inputs, StackDeploy, Workspace};
-use crate::disk::Disk;
-use crate::disk::{Recorded, shown};
 use crate::output::views::compare::{self, Options, Unchanged};
 use crate::output::{Review, Reviewed};
-use crate::stack::Stack;
+use crate::repository::disk::Disk;
+use crate::repository::disk::{Recorded, shown};
 
 /// The result of comparing one stack.
 pub(super) enum Compared<T> {
@@ -63,7 +64,7 @@ pub(super) fn compare<T>(
         (new.read_from(&Workspace::disk().with_files(files.clone()))?, files, None)
     };
     if !refusal::check_inventory(&inputs) {
-        return Err(Error::Told);
+        return Err(Error::AlreadyReported);
     }
     if let Some(cluster) = &inputs.cluster {
         planning::check_policy(inputs.deploy.levels.policy(), cluster)?;
@@ -150,7 +151,7 @@ fn of_file(
     }
     OldState::deployed(&old, &name, &new.object_files(&stack)).map_err(|refused| {
         terminal::complain(&refusal::describe(&old, *refused, args.stack.show_secrets));
-        Error::Told
+        Error::AlreadyReported
     })
 }
 

@@ -4,6 +4,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
+use swarm_plan_core::cluster::running::Running;
+use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
+
 use crate::analysis::not_checked::Kind;
 use crate::analysis::outcome::DeploySign;
 use crate::analysis::prepare;
@@ -13,15 +16,13 @@ use crate::cli::diff::compare::{Compared, IfSame, compare};
 use crate::cli::diff::sides::{Old, Pair};
 use crate::cli::error::Error;
 use crate::cli::troubles::troubles;
-use crate::cluster::running::Running;
 use crate::deploy::drift::{self, Differences};
 use crate::deploy::earlier::EarlierProject;
 use crate::deploy::{CHANGED_BY_HAND, StackDeploy, Workspace};
-use crate::disk::Disk;
-use crate::disk::revision::recent;
 use crate::output::{Drift, DriftExtras, Drifted, Origin, Reviewed, ServiceDrift, StackDrift};
-use crate::project;
-use crate::swarm::convert::NAMESPACE_LABEL;
+use crate::repository::disk::Disk;
+use crate::repository::disk::revision::recent;
+use crate::repository::project;
 
 /// The maximum number of revisions to search, of the files of a stack and of the whole repository.
 const REVISIONS: usize = 30;

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use serde_json::Value;
+use swarm_plan_core::source::read_json;
 use termcolor::NoColor;
 
 use crate::cli::diff::arguments::Arguments;
@@ -14,7 +15,6 @@ use crate::cli::{terminal, write};
 use crate::deploy;
 use crate::output::{Overview, PlanFormat, Reviewed, StackChange, View};
 use crate::secrecy::redact;
-use crate::source::read_json;
 
 /// Verifies the changes in `document` against those of `--check`, and then writes them atomically to
 /// `--output`. Returns `false`, after saying why, if they differ.

@@ -3,18 +3,19 @@
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use swarm_plan_core::cluster::running::Running;
+use swarm_plan_core::cluster::snapshot::Snapshot;
+
 use crate::cli::args::Global;
 use crate::cli::diff::arguments::Arguments;
 use crate::cli::error::Error;
 use crate::cli::project::{Projects, Reach};
 use crate::cli::{choose, live};
-use crate::cluster::running::Running;
-use crate::cluster::snapshot::Snapshot;
 use crate::deploy::earlier::EarlierProject;
 use crate::deploy::footprint::Loaded;
 use crate::deploy::lookups;
 use crate::deploy::{self, LiveSwarm, StackDeploy, Texts, Workspace, neighbors};
-use crate::disk::shown;
+use crate::repository::disk::shown;
 
 /// One stack, before and after.
 pub(super) struct Pair {
@@ -73,7 +74,7 @@ pub(super) fn sides(
     let workspace = Workspace::of(projects.texts.clone());
     let is_named = !(words.is_empty() && args.stack.files.is_empty() && args.stack.name.is_none());
     if let Some(revision) = &args.git {
-        let loaded = neighbors::introduce(&mut deploys, &others, &workspace);
+        let loaded = neighbors::link(&mut deploys, &others, &workspace);
         let mut pairs = at_revision(revision, deploys, is_named, args, projects)?;
         for (at, mut loaded) in loaded {
             // A stack can have got its name from the revision.
@@ -97,7 +98,7 @@ pub(super) fn sides(
         let manager = (args.live.engine.target()?, Running::of_snapshot(snapshot));
         lookups::enable(&mut deploys, args.deploy.images, Some(manager), global.quiet);
     }
-    neighbors::introduce(&mut deploys, &others, &workspace);
+    neighbors::link(&mut deploys, &others, &workspace);
     let is_overview = args.is_whole() && args.is_for_people();
     let one = deploys.len() == 1 && !is_overview;
     let pair = |new| Pair { old: old.clone(), new: Some(new), loaded: None };

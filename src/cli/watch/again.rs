@@ -1,9 +1,10 @@
 //! Writes the commands that the verdict suggests, so that they reach the swarm that was watched.
 
+use swarm_plan_core::secret;
+use swarm_plan_core::value::shell;
+
 use crate::cli::swarm_args::Engine;
 use crate::deploy::StackDeploy;
-use crate::secret;
-use crate::value::shell;
 
 /// Returns `docker` with the options that select the Engine.
 pub(super) fn docker(engine: &Engine) -> String {

@@ -6,7 +6,7 @@ use std::process::{Command, Stdio};
 
 use crate::cli::error::Error;
 use crate::cli::swarm_args::Engine;
-use crate::engine::ClientOptions;
+use crate::remote::engine::ClientOptions;
 
 /// The arguments of a `docker stack deploy` command.
 #[derive(Debug, Default, PartialEq, Eq)]

@@ -3,6 +3,9 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use swarm_plan_core::plan::Assumptions;
+use swarm_plan_core::plan::diff::{Change, Remark};
+
 use crate::analysis::{PlanRequest, Scope, judge, prepare};
 use crate::cli::args::Global;
 use crate::cli::error::Error;
@@ -10,9 +13,7 @@ use crate::cli::swarm_args::Engine;
 use crate::cli::{live, refusal};
 use crate::deploy::drift::{self, Differences};
 use crate::deploy::{Inputs, LiveSwarm, StackDeploy};
-use crate::disk::clean;
-use crate::plan::Assumptions;
-use crate::plan::diff::{Change, Remark};
+use crate::repository::disk::clean;
 
 /// The stack files of a deploy, and the current state of the swarm.
 pub(super) struct DeclaredState(Inputs);

@@ -5,17 +5,17 @@ use std::thread::sleep;
 use std::time::{Duration, Instant};
 
 use serde_json::Value;
+use swarm_plan_core::plan::moved::{MovedTask, moved_tasks};
+use swarm_plan_core::watch::{
+    Answers, Context, Details, Log, LogSecrets, Progress, Service, State, Task, Watch,
+    unreadable_driver,
+};
 
 use crate::cli::error::Error;
 use crate::cli::terminal::Terminal;
 use crate::cli::watch::show::ProgressPrinter;
-use crate::engine::{List, Session, Target};
 use crate::output::{Evidence, TaskLog, WatchEnd, has_log};
-use crate::plan::moved::{MovedTask, moved_tasks};
-use crate::watch::{
-    Answers, Context, Details, Log, LogSecrets, Progress, Service, State, Task, Watch,
-    unreadable_driver,
-};
+use crate::remote::engine::{List, Session, Target};
 
 /// The time between two polls.
 const INTERVAL: Duration = Duration::from_millis(500);
@@ -165,7 +165,7 @@ impl<'a> Manager<'a> {
             return Ok(Answers::default());
         }
         let mut tasks = self.session.need(List::TasksOf(&existing))?;
-        crate::cluster::hide::in_task_errors(&values, &mut tasks, |_| "***".to_owned());
+        swarm_plan_core::cluster::hide::in_task_errors(&values, &mut tasks, |_| "***".to_owned());
         let current = self.session.need(List::CurrentTasksOf(&existing))?;
         for spec in values.iter().flat_map(|it| [it.get("PreviousSpec"), it.get("Spec")]).flatten()
         {

@@ -10,6 +10,8 @@ use rustc_hash::FxHashMap;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::time::Duration;
+use swarm_plan_core::value::{duration, shell};
+use swarm_plan_core::watch::{Service, State};
 
 use clap::Args;
 
@@ -25,10 +27,8 @@ use crate::cli::watch::files::DeclaredState;
 use crate::cli::watch::follow::{Manager, follow};
 use crate::cli::watch::show::ProgressPrinter;
 use crate::cli::{choose, live};
-use crate::engine::{self, may_hide_objects};
 use crate::output::{NodeRefusal, Release, WatchEnd, WatchNote, node_refusals};
-use crate::value::{duration, shell};
-use crate::watch::{Service, State};
+use crate::remote::engine::{self, may_hide_objects};
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {

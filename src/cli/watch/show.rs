@@ -5,12 +5,12 @@ use std::io::{IsTerminal, stderr, stdout};
 use std::time::Duration;
 
 use indicatif::{MultiProgress, ProgressBar, ProgressStyle};
+use swarm_plan_core::watch::{Details, Progress};
 
 use crate::cli::args::{Global, ListFormat};
 use crate::cli::error::Error;
 use crate::cli::terminal::{self, Terminal};
 use crate::output::{Evidence, WatchEnd, WatchNote, WatchView, abbreviated, escaped};
-use crate::watch::{Details, Progress};
 
 pub(super) struct ProgressPrinter {
     view: WatchView,

@@ -3,14 +3,14 @@
 use std::collections::BTreeMap;
 
 use indexmap::IndexSet;
+use swarm_plan_core::secret::Context;
+use swarm_plan_core::swarm::spec::{ContainerSpec, FileTarget, HealthConfig, Mount, Ulimit};
+use swarm_plan_core::value::mount;
+use swarm_plan_core::yaml::emit::Item;
 
 use crate::deploy::export::objects::{self, FileKind};
 use crate::deploy::export::service::ServiceWriter;
 use crate::deploy::export::value::{self, Mapping, literal, number};
-use crate::secret::Context;
-use crate::swarm::spec::{ContainerSpec, FileTarget, HealthConfig, Mount, Ulimit};
-use crate::value::mount;
-use crate::yaml::emit::Item;
 
 /// The permissions of a secret or config by default.
 const DEFAULT_MODE: u32 = 0o444;

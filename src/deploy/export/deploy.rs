@@ -3,15 +3,16 @@
 //! Swarm replaces all tasks if a section of their template appears or disappears, even an empty one.
 //! Such sections are therefore kept, and only their default values are left out.
 
+use swarm_plan_core::secret::Context;
+use swarm_plan_core::swarm::convert::IMAGE_LABEL;
+use swarm_plan_core::swarm::spec::{
+    GenericResource, Mode, Placement, Resources, RestartPolicy, UpdateConfig,
+};
+use swarm_plan_core::yaml::emit::Item;
+
 use crate::deploy::export::objects;
 use crate::deploy::export::service::ServiceWriter;
 use crate::deploy::export::value::{self, Mapping, literal, number};
-use crate::secret::Context;
-use crate::swarm::convert::IMAGE_LABEL;
-use crate::swarm::spec::{
-    GenericResource, Mode, Placement, Resources, RestartPolicy, UpdateConfig,
-};
-use crate::yaml::emit::Item;
 
 impl ServiceWriter<'_, '_> {
     pub(super) fn deploy(&mut self) -> Item {

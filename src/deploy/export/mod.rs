@@ -16,19 +16,19 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 
 use serde_json::Value;
+use swarm_plan_core::cluster::running::Running;
+use swarm_plan_core::cluster::snapshot::Snapshot;
+use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
+use swarm_plan_core::swarm::spec::ServiceSpec;
+use swarm_plan_core::value::release::Release;
+use swarm_plan_core::value::shell;
+use swarm_plan_core::yaml::emit::{self, Item};
 
-use crate::cluster::running::Running;
-use crate::cluster::snapshot::Snapshot;
 use crate::deploy::export::objects::{AddressPool, Keys, Objects};
 use crate::deploy::export::service::ServiceWriter;
 use crate::deploy::export::variables::Variables;
 use crate::secrecy::escape::escaped;
 use crate::secrecy::redact;
-use crate::swarm::convert::NAMESPACE_LABEL;
-use crate::swarm::spec::ServiceSpec;
-use crate::value::release::Release;
-use crate::value::shell;
-use crate::yaml::emit::{self, Item};
 
 /// The start of every exported file.
 pub(crate) const HEADER: &str = "# Exported by swarm-plan";

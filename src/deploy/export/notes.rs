@@ -3,10 +3,9 @@
 use std::collections::BTreeSet;
 
 use serde_json::Value;
-
-use crate::cluster::running::RunningService;
-use crate::plural::few;
-use crate::swarm::spec::{Platform, ServiceSpec, TaskSpec};
+use swarm_plan_core::cluster::running::RunningService;
+use swarm_plan_core::plural::few;
+use swarm_plan_core::swarm::spec::{Platform, ServiceSpec, TaskSpec};
 
 /// Gives a service whose last update is unfinished the version that most of its tasks run. Returns the
 /// comment for it, or `None` if the update is finished.

@@ -3,15 +3,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
+use swarm_plan_core::cluster::running::{Running, is_of};
+use swarm_plan_core::cluster::subnet::Subnet;
+use swarm_plan_core::secret::Context;
+use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
+use swarm_plan_core::swarm::spec::{IpamConfig, Map, NetworkSpec, VolumeOptions};
+use swarm_plan_core::yaml::emit::Item;
 
-use crate::cluster::running::{Running, is_of};
-use crate::cluster::subnet::Subnet;
 use crate::deploy::export::value::{Mapping, literal};
 use crate::deploy::export::variables::Variables;
-use crate::secret::Context;
-use crate::swarm::convert::NAMESPACE_LABEL;
-use crate::swarm::spec::{IpamConfig, Map, NetworkSpec, VolumeOptions};
-use crate::yaml::emit::Item;
 
 /// The option that the Engine adds to every overlay network.
 const VXLAN_OPTION: &str = "com.docker.network.driver.overlay.vxlanid_list";

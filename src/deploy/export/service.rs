@@ -1,13 +1,14 @@
 //! Writes the definition of one service: its image, networks and ports, and the order of all keys.
 
+use swarm_plan_core::secret::Context;
+use swarm_plan_core::swarm::convert::IMAGE_LABEL;
+use swarm_plan_core::swarm::spec::{NetworkAttachment, PortConfig, ServiceSpec};
+use swarm_plan_core::value::image;
+use swarm_plan_core::yaml::emit::Item;
+
 use crate::deploy::export::objects::Objects;
 use crate::deploy::export::value::{self, Mapping, literal, number};
 use crate::deploy::export::variables::Variables;
-use crate::secret::Context;
-use crate::swarm::convert::IMAGE_LABEL;
-use crate::swarm::spec::{NetworkAttachment, PortConfig, ServiceSpec};
-use crate::value::image;
-use crate::yaml::emit::Item;
 
 /// Writes one service, and declares the objects and variables that it uses.
 pub(super) struct ServiceWriter<'w, 'a> {

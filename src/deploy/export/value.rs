@@ -2,9 +2,10 @@
 
 use std::fmt::Write;
 
+use swarm_plan_core::value::duration;
+use swarm_plan_core::yaml::emit::{self, Item};
+
 use crate::secrecy::redact;
-use crate::value::duration;
-use crate::yaml::emit::{self, Item};
 
 /// The maximum width of a list that is printed on one line, in bytes.
 const MAX_INLINE: usize = 72;

@@ -4,13 +4,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use aho_corasick::{AhoCorasick, MatchKind};
+use swarm_plan_core::secret::{self, Context, Text};
+use swarm_plan_core::stack::environment::Environment;
+use swarm_plan_core::swarm::spec::{Map, ServiceSpec};
+use swarm_plan_core::yaml::emit::Item;
 
 use crate::deploy::export::value::{self, escape};
 use crate::secrecy::redact;
-use crate::secret::{self, Context, Text};
-use crate::stack::environment::Environment;
-use crate::swarm::spec::{Map, ServiceSpec};
-use crate::yaml::emit::Item;
 
 /// Variables that a shell usually sets. A deploy would silently use their values.
 const SHELL_VARIABLES: [&str; 6] = ["HOME", "OLDPWD", "PATH", "PWD", "SHELL", "USER"];

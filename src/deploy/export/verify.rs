@@ -4,12 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 use std::path::Path;
 
-use crate::cluster::running::Running;
-use crate::plan::diff::{self, Change, Object, Outcome};
-use crate::source::{Files, Sources};
-use crate::stack::environment::Environment;
-use crate::stack::{self, Step};
-use crate::swarm::convert::{self, Existing};
+use swarm_plan_core::cluster::running::Running;
+use swarm_plan_core::plan::diff::{self, Change, Object, Outcome};
+use swarm_plan_core::source::{Files, Sources};
+use swarm_plan_core::stack::environment::Environment;
+use swarm_plan_core::stack::{self, Step};
+use swarm_plan_core::swarm::convert::{self, Existing};
 
 /// An exported file refers to no other files.
 struct NoFiles;

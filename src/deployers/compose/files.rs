@@ -3,13 +3,14 @@
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use swarm_plan_core::source::{self, SourceId, Sources, clean};
+use swarm_plan_core::stack::unknown::Partial;
+use swarm_plan_core::stack::{File, Input, Stack};
+use swarm_plan_core::value::interpolation::substitute;
+use swarm_plan_core::yaml::{self, Document, Entry, Map, Node, Value};
+
 use crate::deployers::compose::merge::Merger;
 use crate::deployers::{parse_files, tree};
-use crate::source::{self, SourceId, Sources, clean};
-use crate::stack::unknown::Partial;
-use crate::stack::{File, Input, Stack};
-use crate::value::interpolation::substitute;
-use crate::yaml::{self, Document, Entry, Map, Node, Value};
 
 /// The maximum number of files in a project, and the maximum length of a chain of `extends`.
 pub(super) const MAX_FILES: usize = 200;

@@ -1,11 +1,11 @@
 //! The merge rules of the Compose Specification, which differ from those of Docker.
 
 use indexmap::IndexMap;
+use swarm_plan_core::source::Sources;
+use swarm_plan_core::yaml::{Entry, Map, Node, Value};
 
 use crate::deployers::compose::variables::fields;
 use crate::deployers::tree;
-use crate::source::Sources;
-use crate::yaml::{Entry, Map, Node, Value};
 
 /// Keys whose lists are replaced instead of extended.
 const REPLACED: [&str; 3] = ["command", "entrypoint", "test"];

@@ -20,13 +20,14 @@ use std::path::Path;
 
 pub(crate) use pipeline::Pipeline;
 
+use swarm_plan_core::source::{Named, Sources, Spanned};
+use swarm_plan_core::stack::model::{Text, is_true, text};
+use swarm_plan_core::stack::{self, File, Input, Network, Stack};
+
 use crate::deployers::compose::files::Project;
 use crate::deployers::compose::output::Printer;
 use crate::deployers::env_files::ComposeEnvFiles;
 use crate::deployers::{ToolLoader, tree};
-use crate::source::{Named, Sources, Spanned};
-use crate::stack::model::{Text, is_true, text};
-use crate::stack::{self, File, Input, Network, Stack};
 
 pub(super) fn load(loader: &ToolLoader, sources: &mut Sources, input: &Input) -> Stack {
     let pipeline = loader.method.pipeline.clone().unwrap_or_else(Pipeline::unknown);

@@ -7,17 +7,18 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
+use swarm_plan_core::source::{Place, Span, clean};
+use swarm_plan_core::stack::check::{Violation, ViolationKind};
+use swarm_plan_core::stack::keys::{SERVICE, Type};
+use swarm_plan_core::stack::loader::{ComposeForm, ComposeOutput, Likelihood};
+use swarm_plan_core::stack::problem::FileStep;
+use swarm_plan_core::stack::{Fact, Input, Problem, Stack, Step};
+use swarm_plan_core::value::cast::{Cast, Scalar};
+use swarm_plan_core::yaml::{Entry, Node, Value};
+
 use crate::deployers::compose::Pipeline;
 use crate::deployers::compose::scalars::{self, to_string};
 use crate::deployers::tree;
-use crate::source::{Place, Span, clean};
-use crate::stack::check::{Violation, ViolationKind};
-use crate::stack::keys::{SERVICE, Type};
-use crate::stack::loader::{ComposeForm, ComposeOutput, Likelihood};
-use crate::stack::problem::FileStep;
-use crate::stack::{Fact, Input, Problem, Stack, Step};
-use crate::value::cast::{Cast, Scalar};
-use crate::yaml::{Entry, Node, Value};
 
 pub(super) struct Printer<'a> {
     pipeline: &'a Pipeline,
@@ -188,7 +189,8 @@ impl<'a> Printer<'a> {
             let path = format!("{path}.volumes.{index}");
             if let Some(size) = tree::get_mut(mount, &["tmpfs", "size"]) {
                 self.refuse(ComposeForm::TmpfsSize, size.span(), format!("{path}.tmpfs.size"));
-                if let Some(bytes) = size.as_text().and_then(|it| crate::value::size::read(it).ok())
+                if let Some(bytes) =
+                    size.as_text().and_then(|it| swarm_plan_core::value::size::read(it).ok())
                 {
                     size.value = Value::Int(bytes);
                 }

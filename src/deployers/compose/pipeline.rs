@@ -2,7 +2,7 @@
 //!
 //! The effect of a filter is found by applying it to a sample of what Compose prints.
 
-use crate::stack::loader::{ComposeForm, Likelihood};
+use swarm_plan_core::stack::loader::{ComposeForm, Likelihood};
 
 /// An excerpt of the output of Compose with each form that Docker refuses.
 const SAMPLE: &str = r#"name: sample

@@ -1,10 +1,11 @@
 //! Converts each value to the type of its key, as Compose does before it prints it.
 
+use swarm_plan_core::stack::keys::{self, NEWEST, Shape, Type};
+use swarm_plan_core::value::cast::{Cast, Scalar};
+use swarm_plan_core::value::duration;
+use swarm_plan_core::yaml::{Node, Value};
+
 use crate::deployers::tree;
-use crate::stack::keys::{self, NEWEST, Shape, Type};
-use crate::value::cast::{Cast, Scalar};
-use crate::value::duration;
-use crate::yaml::{Node, Value};
 
 /// The units that Compose has in addition to those of Go, in hours.
 const LONG_UNITS: [(char, f64); 2] = [('d', 24.0), ('w', 168.0)];

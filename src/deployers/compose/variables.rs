@@ -1,8 +1,9 @@
 //! The expressions that Compose interpolates and Docker does not.
 
+use swarm_plan_core::stack::environment::Environment;
+use swarm_plan_core::yaml::Node;
+
 use crate::deployers::tree;
-use crate::stack::environment::Environment;
-use crate::yaml::Node;
 
 /// The maximum depth of nested expressions.
 pub(super) const MAX_DEPTH: usize = 16;

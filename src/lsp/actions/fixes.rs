@@ -1,12 +1,12 @@
 //! Code actions that apply the fixes of rules, individually or all together.
 
 use similar::DiffTag;
+use swarm_plan_core::source::{Sources, Span};
 
-use crate::diagnostic::{Edit, Safety};
-use crate::edit::lines::{lines, steps};
-use crate::fix;
+use crate::analysis::fix;
 use crate::lsp::actions::{Action, ActionContext};
-use crate::source::{Sources, Span};
+use crate::rules::framework::diagnostic::{Edit, Safety};
+use crate::rules::framework::edit::lines::{lines, steps};
 
 /// The kind of the code action that applies all safe fixes.
 pub(super) const ALL: &str = "source.fixAll.swarm-plan";

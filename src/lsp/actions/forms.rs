@@ -1,15 +1,16 @@
 //! Refactorings that switch an entry between its short and long syntax, or move a value to a
 //! secret.
 
-use crate::diagnostic::Edit;
-use crate::edit::{New, Patch, Site, quoted};
-use crate::image;
+use swarm_plan_core::image;
+use swarm_plan_core::source::Span;
+use swarm_plan_core::value::{mount, port};
+use swarm_plan_core::yaml::{Node, Value};
+
 use crate::lsp::actions::{Action, ActionContext, adds_no_errors};
 use crate::lsp::complete::matches;
 use crate::lsp::target::{holds, written};
-use crate::source::Span;
-use crate::value::{mount, port};
-use crate::yaml::{Node, Value};
+use crate::rules::framework::diagnostic::Edit;
+use crate::rules::framework::edit::{New, Patch, Site, quoted};
 
 /// The code action kind of these refactorings.
 pub(super) const KIND: &str = "refactor.rewrite";

@@ -3,13 +3,14 @@
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use crate::diagnostic::{Diagnostic, Edit};
+use swarm_plan_core::source::{SourceId, Span};
+
+use crate::analysis::settings::declare_given;
 use crate::lsp::actions::fixes::between;
 use crate::lsp::actions::{Action, ActionContext};
 use crate::lsp::project::Projects;
 use crate::lsp::variables::VariableNames;
-use crate::settings::declare_given;
-use crate::source::{SourceId, Span};
+use crate::rules::framework::diagnostic::{Diagnostic, Edit};
 
 /// Edits to a file outside the stack, such as the settings file.
 pub(in crate::lsp) struct ExternalEdit {

@@ -1,8 +1,9 @@
 //! Code actions that suppress a finding with an ignore comment.
 
-use crate::diagnostic::Edit;
+use swarm_plan_core::source::Span;
+
 use crate::lsp::actions::{Action, ActionContext, adds_no_errors};
-use crate::source::Span;
+use crate::rules::framework::diagnostic::Edit;
 
 /// The maximum number of findings to try, since each comment needs another analysis.
 const MAX_FINDINGS: usize = 20;
@@ -25,13 +26,13 @@ pub(super) fn of(context: &ActionContext) -> Vec<Action> {
             let edit = std::slice::from_ref(edit);
             let after = context.after(edit);
             let before = &context.snapshot.analysis;
-            let of = |findings: &[crate::diagnostic::Diagnostic]| {
+            let of = |findings: &[crate::rules::framework::diagnostic::Diagnostic]| {
                 findings
                     .iter()
                     .filter(|own| own.rule == it.rule && own.message() == it.message())
                     .count()
             };
-            let unused = |findings: &[crate::diagnostic::Diagnostic]| {
+            let unused = |findings: &[crate::rules::framework::diagnostic::Diagnostic]| {
                 findings.iter().filter(|own| own.rule == crate::rules::id::UNUSED_IGNORE).count()
             };
             after.specs == before.specs

@@ -13,17 +13,17 @@ use std::path::{Path, PathBuf};
 
 use gen_lsp_types::{CodeActionParams, TextEdit};
 use serde_json::{Value, json};
+use swarm_plan_core::source::{SourceId, Sources};
+use swarm_plan_core::stack::verdict;
 
 use crate::analysis::Analysis;
-use crate::diagnostic::Edit;
 use crate::lsp::actions::given_variables::ExternalEdit;
 use crate::lsp::check::SharedSnapshot;
 use crate::lsp::convert::{Lines, path_of};
 use crate::lsp::edits;
 use crate::lsp::files::Overlay;
 use crate::lsp::server::Server;
-use crate::source::{SourceId, Sources};
-use crate::stack::verdict;
+use crate::rules::framework::diagnostic::Edit;
 
 /// A code action before its conversion to the protocol's format.
 pub(super) struct Action {

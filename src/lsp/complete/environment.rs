@@ -2,17 +2,17 @@
 
 use rustc_hash::FxHashSet;
 use std::collections::BTreeSet;
+use swarm_plan_core::image;
+use swarm_plan_core::yaml::{Node, Value};
 
 use gen_lsp_types::CompletionItemKind;
 
-use crate::edit::New;
-use crate::image;
 use crate::lsp::complete::Context;
 use crate::lsp::complete::item::Item;
 use crate::lsp::complete::names::elsewhere;
 use crate::lsp::cursor::Slot;
 use crate::lsp::trees;
-use crate::yaml::{Node, Value};
+use crate::rules::framework::edit::New;
 
 /// Completes the value in `NAME: VALUE` or `NAME=VALUE`.
 pub(super) fn of(context: &Context) -> Vec<Item> {

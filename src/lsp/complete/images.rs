@@ -4,15 +4,15 @@
 use rustc_hash::FxHashSet;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
+use swarm_plan_core::image;
 
 use gen_lsp_types::CompletionItemKind;
 
-use crate::disk::clock;
-use crate::image;
 use crate::lsp::complete::Context;
 use crate::lsp::complete::item::Item;
 use crate::lsp::files::Overlay;
 use crate::lsp::server::Server;
+use crate::repository::disk::clock;
 
 /// The maximum number of stack files that are searched for images.
 const MAX_STACK_FILES: usize = 300;

@@ -5,15 +5,15 @@ use gen_lsp_types::{
     InsertTextFormat, InsertTextMode, MarkupContent, MarkupKind, TextEdit,
 };
 use serde_json::{Value, json};
+use swarm_plan_core::stack::keys;
 
-use crate::diagnostic::Edit;
 use crate::lsp::client::Client;
 use crate::lsp::cursor::{Place, Slot};
 use crate::lsp::files::Document;
 use crate::lsp::hover;
 use crate::lsp::server::Server;
 use crate::rules;
-use crate::stack::keys;
+use crate::rules::framework::diagnostic::Edit;
 
 /// A completion, before it is adapted to the client.
 #[derive(Clone, Debug)]

@@ -1,13 +1,13 @@
 //! Completes keys, with a snippet for their value.
 
 use gen_lsp_types::CompletionItemKind;
+use swarm_plan_core::stack::keys::{self, KeyDoc, NEWEST, Shape, Type, Usage};
+use swarm_plan_core::yaml::Node;
 
 use crate::lsp::complete::Context;
 use crate::lsp::complete::item::Item;
 use crate::lsp::cursor::Slot;
 use crate::lsp::trees;
-use crate::stack::keys::{self, KeyDoc, NEWEST, Shape, Type, Usage};
-use crate::yaml::Node;
 
 /// Offers the keys that are valid here and not yet present, or list items if a list is expected.
 pub(super) fn of(context: &Context) -> Vec<Item> {

@@ -15,8 +15,11 @@ use std::path::{Path, PathBuf};
 
 use gen_lsp_types::{CompletionItem, CompletionParams};
 use serde_json::{Value, json};
+use swarm_plan_core::cluster::Cluster;
+use swarm_plan_core::stack::environment::Environment;
+use swarm_plan_core::stack::keys::{NEWEST, Shape, shapes};
+use swarm_plan_core::yaml::Node;
 
-use crate::cluster::Cluster;
 use crate::lsp::complete::item::Item;
 use crate::lsp::convert::path_of;
 use crate::lsp::cursor::{self, Place, Slot};
@@ -26,9 +29,6 @@ use crate::lsp::server::Server;
 use crate::lsp::toml;
 use crate::lsp::trees::{self, Tree};
 use crate::rules;
-use crate::stack::environment::Environment;
-use crate::stack::keys::{NEWEST, Shape, shapes};
-use crate::yaml::Node;
 
 pub(super) use item::resolve;
 

@@ -1,15 +1,15 @@
 //! Completes references to the stack's networks, secrets, configs, volumes, services and anchors.
 
 use gen_lsp_types::CompletionItemKind;
+use swarm_plan_core::image;
+use swarm_plan_core::source::SourceId;
+use swarm_plan_core::yaml::Node;
 
-use crate::diagnostic::Edit;
-use crate::edit::{New, Patch, Site};
-use crate::image;
 use crate::lsp::complete::Context;
 use crate::lsp::complete::item::Item;
 use crate::lsp::trees;
-use crate::source::SourceId;
-use crate::yaml::Node;
+use crate::rules::framework::diagnostic::Edit;
+use crate::rules::framework::edit::{New, Patch, Site};
 
 /// The paths that hold a reference, each with the top-level section that it refers to.
 const USES: &[(&str, &str)] = &[
@@ -165,17 +165,17 @@ pub(super) fn anchors(context: &Context) -> Vec<Item> {
     }
     let own = context.trees.iter().find(|it| it.path == context.document.path);
     let text = &context.document.text;
-    let holds_keys = |anchor: &crate::yaml::Anchor| {
+    let holds_keys = |anchor: &swarm_plan_core::yaml::Anchor| {
         let after = text.get(anchor.span.end()..).unwrap_or_default();
         let (line, below) = after.split_once('\n').unwrap_or((after, ""));
         let is_list = below.trim_start().starts_with("- ");
         line.trim_start().starts_with('{') || line.trim().is_empty() && !is_list
     };
-    let fits = |anchor: &&crate::yaml::Anchor| {
+    let fits = |anchor: &&swarm_plan_core::yaml::Anchor| {
         anchor.span.end() <= context.place.typed.start && (!is_merge || holds_keys(anchor))
     };
     let anchors = own.into_iter().flat_map(|it| &it.document.anchors).filter(fits);
-    let item = |anchor: &crate::yaml::Anchor| {
+    let item = |anchor: &swarm_plan_core::yaml::Anchor| {
         Item::word(&format!("*{}", anchor.name))
             .of_kind(CompletionItemKind::Reference)
             .detail("anchor")

@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use gen_lsp_types::CompletionItemKind;
+use swarm_plan_core::cluster::{Cluster, Node};
 
-use crate::cluster::{Cluster, Node};
 use crate::lsp::complete::Context;
 use crate::lsp::complete::item::Item;
 use crate::lsp::hover;

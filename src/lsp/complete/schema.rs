@@ -4,15 +4,15 @@ use std::path::Path;
 
 use gen_lsp_types::CompletionItemKind;
 use serde_json::Value;
+use swarm_plan_core::plan::Survive;
+use swarm_plan_core::yaml::Node;
 
 use crate::lsp::complete::item::Item;
 use crate::lsp::complete::{matches, words};
 use crate::lsp::cursor::{Place, Slot};
 use crate::lsp::files::Document;
 use crate::lsp::{schema, toml, trees};
-use crate::plan::Survive;
 use crate::rules;
-use crate::yaml::Node;
 
 /// The settings whose values are file paths.
 const FILES: &[&str] = &["nodes", "stacks.*.files.*", "stacks.*.env-files.*"];

@@ -1,8 +1,8 @@
 //! Completes the labels that Traefik reads, and the options of its command.
 
 use gen_lsp_types::CompletionItemKind;
+use swarm_plan_core::image;
 
-use crate::image;
 use crate::lsp::complete::Context;
 use crate::lsp::complete::item::Item;
 use crate::lsp::cursor::Slot;

@@ -3,17 +3,17 @@
 use std::collections::BTreeSet;
 
 use gen_lsp_types::CompletionItemKind;
+use swarm_plan_core::image;
+use swarm_plan_core::value::env_file;
+use swarm_plan_core::value::interpolation;
+use swarm_plan_core::yaml::{Node, Value};
 
-use crate::image;
 use crate::lsp::complete::Context;
 use crate::lsp::complete::item::Item;
 use crate::lsp::cursor::Slot;
 use crate::lsp::files::Overlay;
 use crate::lsp::server::Server;
 use crate::lsp::trees;
-use crate::value::env_file;
-use crate::value::interpolation;
-use crate::yaml::{Node, Value};
 use std::path::{Path, PathBuf};
 
 /// The path of a service's environment.

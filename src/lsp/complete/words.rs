@@ -3,10 +3,10 @@
 use std::path::Path;
 
 use gen_lsp_types::CompletionItemKind;
+use swarm_plan_core::stack::keys::{Shape, Type};
 
 use crate::lsp::complete::Context;
 use crate::lsp::complete::item::Item;
-use crate::stack::keys::{Shape, Type};
 
 /// The values for each path, most common first.
 const WORDS: &[(&str, &[&str])] = &[

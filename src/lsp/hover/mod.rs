@@ -8,6 +8,9 @@ use std::fmt::Write;
 use std::path::Path;
 
 use gen_lsp_types::{Contents, Hover, HoverParams, MarkupContent, MarkupKind};
+use swarm_plan_core::source::Span;
+use swarm_plan_core::stack::keys::{KeyDoc, Usage};
+use swarm_plan_core::yaml::Node;
 
 use crate::lsp::complete::{keys, matches};
 use crate::lsp::convert::path_of;
@@ -17,9 +20,6 @@ use crate::lsp::symbols::{self, Kind};
 use crate::lsp::target::{Target, target};
 use crate::lsp::trees::Tree;
 use crate::rules;
-use crate::source::Span;
-use crate::stack::keys::{KeyDoc, Usage};
-use crate::yaml::Node;
 
 pub(super) use value::nodes_that_meet;
 
@@ -114,7 +114,10 @@ fn rule(text: &str, offset: usize) -> Option<(String, Span)> {
     let comment = text.get(line..start)?;
     comment.contains("swarm-plan:").then_some(())?;
     let entry = rules::find(text.get(start..end)?)?;
-    Some((entry.documentation(), Span::new(crate::source::SourceId::default(), start, end)))
+    Some((
+        entry.documentation(),
+        Span::new(swarm_plan_core::source::SourceId::default(), start, end),
+    ))
 }
 
 /// Describes the anchor or alias at `offset`.

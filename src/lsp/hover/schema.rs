@@ -1,11 +1,12 @@
 //! Hover information for inventories and settings files.
 
+use swarm_plan_core::source::{SourceId, Span};
+use swarm_plan_core::yaml::Node;
+
 use crate::lsp::cursor::Slot;
 use crate::lsp::target::target;
 use crate::lsp::{schema, toml};
 use crate::rules;
-use crate::source::{SourceId, Span};
-use crate::yaml::Node;
 
 /// Describes the inventory key at `offset`.
 pub(super) fn inventory(root: &Node, offset: usize) -> Option<(String, Span)> {

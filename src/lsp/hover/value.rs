@@ -3,16 +3,17 @@
 use std::fmt::Write;
 use std::path::Path;
 
-use crate::cluster::Cluster;
-use crate::disk::clock;
-use crate::image;
+use swarm_plan_core::cluster::Cluster;
+use swarm_plan_core::image;
+use swarm_plan_core::plural;
+use swarm_plan_core::stack::keys::{self, NEWEST, Shape};
+use swarm_plan_core::value::{constraint, duration, port, size};
+
 use crate::lsp::hover::is_at;
 use crate::lsp::placement::Placement;
 use crate::lsp::server::Server;
 use crate::lsp::target::Target;
-use crate::plural;
-use crate::stack::keys::{self, NEWEST, Shape};
-use crate::value::{constraint, duration, port, size};
+use crate::repository::disk::clock;
 
 /// The maximum number of names in a list.
 const MAX_NAMES: usize = 12;
@@ -42,7 +43,7 @@ pub(super) fn meaning(server: &mut Server, path: &Path, target: &Target) -> Vec<
 
 fn number(target: &Target) -> Option<String> {
     match target.node.value {
-        crate::yaml::Value::Int(it) => Some(it.to_string()),
+        swarm_plan_core::yaml::Value::Int(it) => Some(it.to_string()),
         _ => None,
     }
 }

@@ -3,12 +3,13 @@
 use std::fmt::Write;
 use std::path::Path;
 
+use swarm_plan_core::secret;
+use swarm_plan_core::source::{Place, Span, Written};
+use swarm_plan_core::value::interpolation::{self, VariableUse};
+
 use crate::lsp::hover::Target;
 use crate::lsp::server::Server;
 use crate::lsp::trees::Tree;
-use crate::secret;
-use crate::source::{Place, Span, Written};
-use crate::value::interpolation::{self, VariableUse};
 
 /// The longest value that is shown, in characters.
 const MAX_VALUE_CHARS: usize = 200;
@@ -47,8 +48,9 @@ fn describe(server: &mut Server, path: &Path, used: &VariableUse) -> String {
         let env_files = jobs.iter().flat_map(|it| it.deploy.all_env_files().rev());
         env_files.into_iter().find_map(|file| {
             let text = files.text(file)?;
-            let lines = crate::disk::env_file::lines(&text);
-            let mut read = lines.filter_map(|it| crate::disk::env_file::parse(it).ok().flatten());
+            let lines = crate::repository::disk::env_file::lines(&text);
+            let mut read =
+                lines.filter_map(|it| crate::repository::disk::env_file::parse(it).ok().flatten());
             let value = read.rfind(|it| it.0 == *name)?.1;
             let file = file.file_name()?.to_string_lossy().into_owned();
             Some((value, format!("`{file}`")))

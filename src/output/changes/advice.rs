@@ -1,8 +1,9 @@
 //! Advice for changes that Docker refuses.
 
+use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome, Remark};
+use swarm_plan_core::value::shell;
+
 use crate::output::changes::Reviewed;
-use crate::plan::diff::{Change, Diff, Object, Outcome, Remark};
-use crate::value::shell;
 
 /// Returns how to avoid the refusal of a change, or `None` if no fix is known. `message` is Docker's
 /// error, with secrets masked.

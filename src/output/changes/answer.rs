@@ -8,14 +8,14 @@ use crate::output::changes::{Reviewed, left, words};
 use crate::output::concern::ShownConcern;
 use crate::output::connections::Dependents;
 use crate::output::signs::Sign;
-use crate::plan::diff::{self, Object, Outcome, Reach};
-use crate::plan::effect::Unit;
-use crate::plan::{Plan, Update};
-use crate::plural::count;
-use crate::swarm::spec::{Mode, ServiceSpec, UpdateConfig};
-use crate::value::image;
 
 use serde_json::Value;
+use swarm_plan_core::plan::diff::{self, Object, Outcome, Reach};
+use swarm_plan_core::plan::effect::Unit;
+use swarm_plan_core::plan::{Plan, Update};
+use swarm_plan_core::plural::count;
+use swarm_plan_core::swarm::spec::{Mode, ServiceSpec, UpdateConfig};
+use swarm_plan_core::value::image;
 
 #[derive(Clone)]
 pub(super) struct Answer {

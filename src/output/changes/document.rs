@@ -15,12 +15,13 @@ use crate::output::concern::{ShownConcern, verdict_word};
 use crate::output::plan::PlanJson;
 #[cfg(test)]
 use crate::output::schema;
+use swarm_plan_core::plan::diff::{self, Object};
+use swarm_plan_core::plan::effect::Unit;
+use swarm_plan_core::source::Span;
+
 use crate::output::service_note;
 use crate::output::{Connections, place};
-use crate::plan::diff::{self, Object};
-use crate::plan::effect::Unit;
 use crate::secrecy::escape::write_json;
-use crate::source::Span;
 
 const SCHEMA: &str = "swarm-plan/diff/1";
 

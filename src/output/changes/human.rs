@@ -2,16 +2,16 @@
 
 use std::io;
 
+use swarm_plan_core::plan::Plan;
+use swarm_plan_core::plural::plural;
 use termcolor::{ColorSpec, WriteColor};
 
-use crate::diagnostic::Severity;
 use crate::output::changes::answer::{AHEAD, Answer, Entry, POSSIBLE, Row};
 use crate::output::changes::{View, left};
 use crate::output::plan::{causes, left_out, placement, problems};
 use crate::output::text::wrap_to;
 use crate::output::{ShownConcern, escaped, not_checked};
-use crate::plan::Plan;
-use crate::plural::plural;
+use crate::rules::framework::diagnostic::Severity;
 
 /// The minimum terminal width for a table. Narrower terminals get one block per change.
 const TABLE: usize = 80;

@@ -1,9 +1,10 @@
 //! The objects that a deploy does not remove, and the services that still use them.
 
+use swarm_plan_core::plan::diff::{Diff, KeptVolume, Left, Object};
+use swarm_plan_core::plural::plural;
+use swarm_plan_core::value::shell;
+
 use crate::output::text::few;
-use crate::plan::diff::{Diff, KeptVolume, Left, Object};
-use crate::plural::plural;
-use crate::value::shell;
 
 /// Objects of a kind that are used by the same services.
 #[derive(Clone)]

@@ -4,13 +4,14 @@
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
 
+use swarm_plan_core::plan::Plan;
+use swarm_plan_core::plan::diff::{Change, Diff, Field, Object, Outcome, Reach, Remark, Stage};
+use swarm_plan_core::plural::count;
+
 use crate::output::changes::value::SecretFilter;
 use crate::output::changes::{Comparison, Review, Reviewed, words};
 use crate::output::plan::{nowhere, time};
 use crate::output::text::few;
-use crate::plan::Plan;
-use crate::plan::diff::{Change, Diff, Field, Object, Outcome, Reach, Remark, Stage};
-use crate::plural::count;
 
 /// Returns the summary of each service, keyed by its name in the stack file.
 pub fn service_lines(it: &Comparison) -> BTreeMap<String, String> {

@@ -3,6 +3,7 @@
 
 use std::io;
 
+use swarm_plan_core::plan::Plan;
 use termcolor::{NoColor, WriteColor};
 
 use crate::output::changes::answer::{AHEAD, Answer, Entry, POSSIBLE, Row};
@@ -11,7 +12,6 @@ use crate::output::markdown::{Comment, block, code, folded, plain, with_code};
 use crate::output::plan::{causes, markdown_placement, markdown_problems};
 use crate::output::signs::Sign;
 use crate::output::{PlanFormat, not_checked};
-use crate::plan::Plan;
 
 /// With more changed fields than this, they move from the table to a collapsed section.
 const MAX_LISTED_FIELDS: usize = 12;

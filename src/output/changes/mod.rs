@@ -22,15 +22,15 @@ pub use view::View;
 
 use std::io;
 
+use swarm_plan_core::plan::Plan;
+use swarm_plan_core::plan::diff::Diff;
+use swarm_plan_core::source::Sources;
 use termcolor::WriteColor;
 
 use crate::output::changes::answer::Answer;
 use crate::output::changes::document::{Document, Undeclared};
 use crate::output::changes::value::SecretFilter;
 use crate::output::{Checked, PlanFormat};
-use crate::plan::Plan;
-use crate::plan::diff::Diff;
-use crate::source::Sources;
 
 /// A diff with everything that is needed to print it.
 #[derive(Clone, Copy, Debug)]

@@ -19,10 +19,11 @@ use crate::output::plan::problems;
 use crate::output::plan::{causes, nowhere};
 #[cfg(test)]
 use crate::output::schema;
+use swarm_plan_core::plural::count;
+
 use crate::output::signs::Sign;
 use crate::output::text::{listed, padded};
 use crate::output::{About, PlanFormat, escaped, not_checked};
-use crate::plural::count;
 use crate::secrecy::escape::write_json;
 
 /// The stacks of one comparison.

@@ -3,15 +3,16 @@
 use std::collections::BTreeMap;
 use std::ops::Deref;
 
+use swarm_plan_core::plan::{Cause, Problem};
+
 use crate::analysis::not_checked::Kind;
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::outcome::{self, DeploySign};
 use crate::output::changes::{Comparison, words};
 use crate::output::text::few;
 use crate::output::{Connections, ShownConcern, counted};
-use crate::plan::{Cause, Problem};
-use crate::rule::Stops;
 use crate::rules;
+use crate::rules::framework::rule::Stops;
 
 /// The parts of an outcome for which [`Comparison`] has no fields.
 #[derive(Clone, Debug, Default)]

@@ -3,13 +3,13 @@
 use std::ops::Range;
 
 use serde_json::Value;
+use swarm_plan_core::plan::effect::Unit;
+use swarm_plan_core::secret::{self, Context, Text};
+use swarm_plan_core::value::sha256;
 
 use crate::output::Checked;
 use crate::output::ShownConcern;
 use crate::output::mask::veil;
-use crate::plan::effect::Unit;
-use crate::secret::{self, Context, Text};
-use crate::value::sha256;
 
 /// Masks secrets in the values and messages of a diff.
 pub(super) struct SecretFilter<'a> {
@@ -241,8 +241,9 @@ fn part(text: &str, from: usize) -> String {
 
 #[cfg(test)]
 mod tests {
+    use swarm_plan_core::plan::effect::Unit;
+
     use super::{SecretFilter, duration, pair, written};
-    use crate::plan::effect::Unit;
     use serde_json::json;
 
     #[test]

@@ -1,16 +1,17 @@
 //! The wording of a diff.
 
+use swarm_plan_core::plan::Plan;
+use swarm_plan_core::plan::diff::{
+    Change, Diff, Field, FieldNote, Halt, Object, Outcome, Reach, Remark, Stage,
+};
+use swarm_plan_core::plural::count;
+
 use crate::deploy::relative;
 use crate::output::plan::resumes;
 use crate::output::service_note;
 use crate::output::signs::Sign;
 use crate::output::text::few;
 use crate::output::watch_release::SHORT_DIGEST;
-use crate::plan::Plan;
-use crate::plan::diff::{
-    Change, Diff, Field, FieldNote, Halt, Object, Outcome, Reach, Remark, Stage,
-};
-use crate::plural::count;
 
 /// Returns the sign of a change and the word next to it, such as `↻` and `restart`.
 pub(super) fn sign(change: &Change) -> (Sign, &'static str) {

@@ -2,8 +2,9 @@
 //!
 //! The label `caddy` or `caddy_NUMBER` has the addresses of a site, and the labels below it are its directives.
 
+use swarm_plan_core::stack::Service;
+
 use crate::rules::calls::routes::Route;
-use crate::stack::Service;
 
 /// Returns a route for each host of each site that forwards to the tasks of the service.
 pub(super) fn routes(service: &Service) -> Vec<Route> {

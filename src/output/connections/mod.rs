@@ -5,18 +5,18 @@ mod caddy;
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Serialize;
+use swarm_plan_core::plural::plural;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::source::Sources;
+use swarm_plan_core::stack::{Service, Stack};
 
 use crate::output::mask::veil;
 use crate::output::text::few;
 use crate::output::{Checked, place};
-use crate::plural::plural;
 use crate::rules::calls::incoming;
 use crate::rules::calls::routes::Route;
 use crate::rules::calls::{self, Balancing, Call, Calls, Resolution, ServiceId};
 use crate::rules::reach::Proxy;
-use crate::source::Named;
-use crate::source::Sources;
-use crate::stack::{Service, Stack};
 
 /// Who calls whom, with the services by their names in the swarm.
 #[derive(Clone, Debug, Default, Serialize)]

@@ -5,10 +5,10 @@ use std::sync::LazyLock;
 
 use regex::Regex;
 use serde::Deserialize;
+use swarm_plan_core::stack::keys;
 
-use crate::explain::pattern::Captures;
+use crate::output::explain::pattern::Captures;
 use crate::rules::is_compose_key;
-use crate::stack::keys;
 
 /// The text that Docker, or the log of a CI job, prints before a message in the same line.
 static PREFIX: LazyLock<Option<Regex>> = LazyLock::new(|| {

@@ -2,9 +2,9 @@
 
 use std::cmp::Reverse;
 
-use crate::explain::context::is_start;
-use crate::explain::pattern::{self, Captures, Pattern, placeholders};
-use crate::explain::{ENTRIES, Entry, Match};
+use crate::output::explain::context::is_start;
+use crate::output::explain::pattern::{self, Captures, Pattern, placeholders};
+use crate::output::explain::{ENTRIES, Entry, Match};
 
 /// The number of lines that are searched.
 const MAX_LINES: usize = 50;

@@ -13,8 +13,8 @@ use std::sync::LazyLock;
 
 use serde::Deserialize;
 
-use crate::explain::context::{Context, Input};
-use crate::explain::pattern::{Captures, Pattern};
+use crate::output::explain::context::{Context, Input};
+use crate::output::explain::pattern::{Captures, Pattern};
 
 /// The tables of known messages, with more specific messages first.
 const FILES: [&str; 8] = [

@@ -3,8 +3,7 @@
 use std::ops::Range;
 
 use regex::Regex;
-
-use crate::value::shell;
+use swarm_plan_core::value::shell;
 
 /// The placeholders that can match several words. All others match one word.
 const MULTI_WORD_PLACEHOLDERS: [&str; 11] = [

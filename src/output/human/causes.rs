@@ -4,14 +4,14 @@
 use rustc_hash::FxHashMap;
 use std::collections::BTreeMap;
 use std::io;
+use swarm_plan_core::plural;
 
 use termcolor::{ColorSpec, WriteColor};
 
-use crate::diagnostic::{Diagnostic, Severity};
 use crate::output::human::{WIDTHS, count, files, repeated, words};
 use crate::output::{CheckView, Checked, escaped, place, text};
-use crate::plural;
 use crate::rules;
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 
 /// A report is summarized if more than `STACKS` stacks have findings, or if it has more than
 /// `FINDINGS` findings.

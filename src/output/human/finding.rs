@@ -8,17 +8,17 @@ use std::path::Path;
 use codespan_reporting::diagnostic::{self as codespan, LabelStyle};
 use codespan_reporting::files;
 use codespan_reporting::term::{Chars, Config, Renderer, Styles, StylesWriter};
+use swarm_plan_core::plural;
+use swarm_plan_core::source::{SourceId, Span};
 use termcolor::{Buffer, Color, ColorSpec, WriteColor};
 use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
 
-use crate::diagnostic::{ALSO_HERE, Label, Severity};
 use crate::output::excerpt::{self, Line};
 use crate::output::human::{FindingGroup, repeated, words};
 use crate::output::uri::encoded;
 use crate::output::{CheckView, Checked, escaped, place};
-use crate::plural;
 use crate::rules;
-use crate::source::{SourceId, Span};
+use crate::rules::framework::diagnostic::{ALSO_HERE, Label, Severity};
 
 /// The minimum width of the line numbers.
 const MARGIN: usize = 2;

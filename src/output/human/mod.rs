@@ -16,8 +16,8 @@ use std::io;
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
-use crate::diagnostic::{Diagnostic, Severity};
 use crate::output::{CheckView, Checked, escaped, place};
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 
 /// The minimum and maximum width to which prose is wrapped.
 const WIDTHS: (usize, usize) = (40, 100);

@@ -2,14 +2,14 @@
 
 use std::io;
 
+use swarm_plan_core::plural;
+use swarm_plan_core::value::shell;
 use termcolor::WriteColor;
 
-use crate::diagnostic::{Diagnostic, Safety};
 use crate::output::human::{WIDTHS, causes, files};
 use crate::output::{Again, CheckView, Checked, escaped};
-use crate::plural;
+use crate::rules::framework::diagnostic::{Diagnostic, Safety};
 use crate::rules::{self, id};
-use crate::value::shell;
 
 pub(super) fn write(report: CheckView, by_cause: bool, out: &mut dyn WriteColor) -> io::Result<()> {
     let Some(again) = report.again else { return Ok(()) };

@@ -3,12 +3,13 @@
 
 use std::collections::BTreeMap;
 
-use crate::diagnostic::{ALSO_HERE, Diagnostic};
+use swarm_plan_core::sentence::Sentence;
+use swarm_plan_core::source::Span;
+
 use crate::output::text::shortened;
 use crate::output::{Checked, place};
 use crate::rules;
-use crate::sentence::Sentence;
-use crate::source::Span;
+use crate::rules::framework::diagnostic::{ALSO_HERE, Diagnostic};
 
 /// Returns one entry per finding: the indexes of the rest of its group if it is the first,
 /// otherwise `None`.

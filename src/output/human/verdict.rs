@@ -3,13 +3,13 @@
 
 use std::io;
 
+use swarm_plan_core::plural;
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
-use crate::diagnostic::{Diagnostic, Severity};
 use crate::output::human::{count, files, finding, is_brief, words};
 use crate::output::{CheckView, Checked, Sign, escaped, not_checked, text};
-use crate::plural;
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 
 pub(super) fn write(
     report: CheckView,

@@ -2,18 +2,18 @@
 
 use std::io;
 
+use swarm_plan_core::cluster::{Cluster, Node, NodeStatus};
+use swarm_plan_core::plan::Quorum;
+use swarm_plan_core::plural::count;
+use swarm_plan_core::secret::{self, Context, Text};
+use swarm_plan_core::value::constraint::Role;
 use termcolor::WriteColor;
 
-use crate::cluster::{Cluster, Node, NodeStatus};
 use crate::output::plan::amount::{cpus, memory};
 use crate::output::plan::page::{Cell, Page, Table};
 use crate::output::plan::words;
 use crate::output::signs::Sign;
 use crate::output::text::shortened;
-use crate::plan::Quorum;
-use crate::plural::count;
-use crate::secret::{self, Context, Text};
-use crate::value::constraint::Role;
 
 /// The most nodes that have a row.
 const MOST: usize = 100;

@@ -3,13 +3,14 @@
 
 use std::io::{self, Write};
 
+use swarm_plan_core::plan::Plan;
+
 use crate::output::escaped;
 use crate::output::markdown::plain;
 use crate::output::plan::page::Table;
 use crate::output::plan::words::{self, Advice, ProblemText};
 use crate::output::plan::{PlanExtras, human, mermaid};
 use crate::output::signs::Sign;
-use crate::plan::Plan;
 
 pub(super) fn write(
     plan: &Plan,

@@ -3,10 +3,11 @@
 use std::collections::BTreeMap;
 use std::io::{self, Write};
 
+use swarm_plan_core::plan::{Plan, is_running};
+
 use crate::output::escaped;
 use crate::output::plan::amount::{cpus, memory};
 use crate::output::plan::words;
-use crate::plan::{Plan, is_running};
 
 /// The maximum number of nodes or tasks in a diagram. More would be unreadable.
 const MOST: usize = 60;
@@ -39,8 +40,9 @@ pub(super) fn nodes(plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
                 label.extend(["<br/>", &share]);
             }
             writeln!(out, "    N{index}[\"{label}\"]")?;
-            let is_full =
-                |it: crate::plan::Share| it.reserved > 0 && it.free().is_some_and(|it| it <= 0);
+            let is_full = |it: swarm_plan_core::plan::Share| {
+                it.reserved > 0 && it.free().is_some_and(|it| it <= 0)
+            };
             if is_full(load.cpus) || is_full(load.memory) {
                 full.push(format!("N{index}"));
             }

@@ -30,6 +30,7 @@ pub(in crate::output) use words::{left_out, nowhere, resumes};
 use std::collections::BTreeMap;
 use std::io;
 
+use swarm_plan_core::plan::{Cause, Plan};
 use termcolor::{Color, WriteColor};
 
 use crate::analysis::not_checked::NotChecked;
@@ -38,7 +39,6 @@ use crate::output::concern::Broken;
 use crate::output::connections::Dependents;
 use crate::output::signs::Sign;
 use crate::output::{Connections, ShownConcern, not_checked};
-use crate::plan::{Cause, Plan};
 
 /// Returns the color, sign and text of the plan's problems, for display below the headline of a
 /// diff.

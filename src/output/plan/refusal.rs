@@ -1,9 +1,9 @@
 //! The reasons of the nodes for refusing a pending task, for reports that are not a plan.
 
 use serde::Serialize;
+use swarm_plan_core::plan::{Plan, Reason};
 
 use crate::output::plan::words;
-use crate::plan::{Plan, Reason};
 
 /// Nodes that refuse a task for the same reasons.
 #[derive(Clone, Debug, Serialize)]

@@ -3,12 +3,13 @@
 
 use std::io::{self, Write};
 
-use crate::cluster::firewall::Ports;
+use swarm_plan_core::cluster::firewall::Ports;
+use swarm_plan_core::ports::{Matrix, Purpose, Row};
+
 use crate::output::escaped;
 use crate::output::ports::hcl::{arguments, list, text};
 use crate::output::ports::peers::Clients;
 use crate::output::ports::words;
-use crate::ports::{Matrix, Purpose, Row};
 
 const HEAD: &str = "\
 # Security groups for the nodes of the swarm. Written by swarm-plan from the inventory.

@@ -3,10 +3,11 @@
 
 use std::io::{self, Write};
 
+use swarm_plan_core::ports::{Matrix, Row};
+
 use crate::output::escaped;
 use crate::output::ports::peers::Clients;
 use crate::output::ports::words;
-use crate::ports::{Matrix, Row};
 
 pub(super) fn write(matrix: &Matrix, clients: &Clients, out: &mut dyn Write) -> io::Result<()> {
     writeln!(

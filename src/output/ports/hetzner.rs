@@ -3,11 +3,12 @@
 
 use std::io::{self, Write};
 
+use swarm_plan_core::ports::{Matrix, Purpose, Row};
+
 use crate::output::escaped;
 use crate::output::ports::hcl::{arguments, list, text};
 use crate::output::ports::peers::{Clients, Peers};
 use crate::output::ports::words;
-use crate::ports::{Matrix, Purpose, Row};
 
 const HEAD: &str = "\
 # Firewalls for the nodes of the swarm. Written by swarm-plan from the inventory.

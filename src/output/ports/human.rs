@@ -3,13 +3,13 @@
 
 use std::io;
 
+use swarm_plan_core::ports::Matrix;
 use termcolor::WriteColor;
 
 use crate::output::plan::Page;
 use crate::output::ports::PortsView;
 use crate::output::ports::words::{self, Group};
 use crate::output::signs::Sign;
-use crate::ports::Matrix;
 
 /// Writes the report. It `is_complete` if no gap can hide a port.
 pub(super) fn write(

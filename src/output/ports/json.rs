@@ -4,16 +4,17 @@ use std::collections::BTreeSet;
 use std::io;
 
 use serde::Serialize;
+use swarm_plan_core::cluster::firewall::Ports;
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
-use crate::cluster::firewall::Ports;
 use crate::output::ports::words;
 #[cfg(test)]
 use crate::output::schema;
-use crate::ports::{Matrix, Purpose, Row};
+use swarm_plan_core::ports::{Matrix, Purpose, Row};
+use swarm_plan_core::value::constraint::Role;
+
 use crate::secrecy::escape::write_json;
-use crate::value::constraint::Role;
 
 const SCHEMA: &str = "swarm-plan/ports/1";
 

@@ -2,10 +2,11 @@
 
 use std::io::{self, Write};
 
+use swarm_plan_core::ports::Matrix;
+
 use crate::output::markdown::{plain, with_code};
 use crate::output::plan::markdown_table;
 use crate::output::ports::words;
-use crate::ports::Matrix;
 
 pub(super) fn write(
     matrix: &Matrix,

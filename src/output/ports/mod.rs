@@ -17,11 +17,11 @@ mod words;
 
 use std::io;
 
+use swarm_plan_core::ports::Matrix;
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
 use crate::output::{WIDTH, not_checked};
-use crate::ports::Matrix;
 
 pub use peers::{Clients, Peers};
 

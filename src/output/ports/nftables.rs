@@ -3,11 +3,12 @@
 
 use std::io::{self, Write};
 
-use crate::cluster::firewall::Ports;
+use swarm_plan_core::cluster::firewall::Ports;
+use swarm_plan_core::ports::{Matrix, Row};
+
 use crate::output::escaped;
 use crate::output::ports::peers::{Clients, Peers};
 use crate::output::ports::words;
-use crate::ports::{Matrix, Row};
 
 const HEAD: &str = "\
 #!/usr/sbin/nft -f

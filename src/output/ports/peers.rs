@@ -2,8 +2,8 @@
 
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 
-use crate::cluster::Cluster;
-use crate::value::constraint::Address;
+use swarm_plan_core::cluster::Cluster;
+use swarm_plan_core::value::constraint::Address;
 
 /// The addresses of all nodes, sorted and without duplicates.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

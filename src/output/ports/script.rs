@@ -3,11 +3,11 @@
 use std::io::{self, Write};
 
 use indexmap::IndexMap;
+use swarm_plan_core::ports::{Matrix, Row};
+use swarm_plan_core::value::shell;
 
 use crate::output::escaped;
 use crate::output::ports::words;
-use crate::ports::{Matrix, Row};
-use crate::value::shell;
 
 /// Writes the shebang and the introductory comment.
 pub(super) fn head(out: &mut dyn Write, tool: &str, what: &str) -> io::Result<()> {

@@ -2,9 +2,10 @@
 
 use std::io::{self, Write};
 
+use swarm_plan_core::ports::Matrix;
+
 use crate::output::ports::peers::Peers;
 use crate::output::ports::{script, words};
-use crate::ports::Matrix;
 
 pub(super) fn write(matrix: &Matrix, peers: &Peers, out: &mut dyn Write) -> io::Result<()> {
     script::head(

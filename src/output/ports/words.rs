@@ -2,10 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::cluster::firewall::{Ports, Transport};
+use swarm_plan_core::cluster::firewall::{Ports, Transport};
+use swarm_plan_core::ports::{Matrix, Purpose, Row};
+
 use crate::output::plan::{Cell, Table};
 use crate::output::text::{few, in_column, listed};
-use crate::ports::{Matrix, Purpose, Row};
 
 /// The most nodes that a comment names.
 const NAMED: usize = 8;

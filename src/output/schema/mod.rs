@@ -13,7 +13,7 @@ use schemars::transform::RecursiveTransform;
 use schemars::{JsonSchema, Schema};
 use serde_json::{Map, Value};
 
-use crate::settings::schema::SettingsFile;
+use crate::analysis::settings::schema::SettingsFile;
 
 /// The values of `verdict` in the outputs of `plan` and `diff`.
 pub(super) const VERDICTS: [&str; 3] = ["good", "doubtful", "bad"];

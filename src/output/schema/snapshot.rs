@@ -10,8 +10,8 @@ use std::collections::BTreeMap;
 use schemars::JsonSchema;
 use serde::Deserialize;
 use serde_json::Value;
+use swarm_plan_core::cluster::snapshot::{SCHEMA, Snapshot};
 
-use crate::cluster::snapshot::{SCHEMA, Snapshot};
 use crate::output::schema::may_be_absent;
 
 type Object = serde_json::Map<String, Value>;

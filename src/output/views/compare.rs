@@ -1,21 +1,16 @@
 //! The view of `diff` and of the editor's lenses: the outcome of a deploy that follows an earlier state.
 
-use std::sync::Mutex;
+use swarm_plan_core::plan::diff::{Change, Outcome, Remark};
+use swarm_plan_core::source::Sources;
+use swarm_plan_core::stack::Stack;
 
-use crate::analysis::contents::running;
 use crate::analysis::not_checked::Kind;
-use crate::analysis::outcome::Concern;
-use crate::analysis::{self, Contents, Context, Judgment, PlanRequest, Scope};
-use crate::deploy::compare::{Refused, judge_after, not_checked};
+use crate::analysis::{Judgment, PlanRequest};
+use crate::deploy::compare::{Refused, judge_after, judge_unchanged, not_checked};
 use crate::deploy::old_state::OldState;
 use crate::deploy::{Inputs, digests};
 use crate::output::views::{concerns, connections};
 use crate::output::{Checked, Comparison, Review, Reviewed};
-use crate::plan::diff::{self, Change, Outcome, Remark};
-use crate::rule::Stops;
-use crate::rules;
-use crate::source::Sources;
-use crate::stack::Stack;
 
 /// How a comparison is made.
 #[derive(Clone, Copy, Debug)]
@@ -108,37 +103,29 @@ pub(crate) fn unchanged<T>(
     options: Options,
     show: impl FnOnce(&Reviewed) -> T,
 ) -> Option<T> {
-    let (sources, stack) = parsed.unzip();
-    let (mut sources, stack) =
-        (sources.unwrap_or_else(|| inputs.sources.clone()), Mutex::new(stack));
-    let context = Context { contents: Contents::Read, loaded: Some(&stack), ..inputs.context() };
-    let prepared = analysis::prepare(&mut sources, context);
-    if !is_same(&prepared.stack) || prepared.verdict.is_some() || context.running().is_some() {
-        return None;
-    }
-    let scope = Scope { is_verdict_only: true, simulation: options.simulation };
-    let mut outcome = analysis::judge(&prepared, &sources, scope);
-    let running = running(old_name, &prepared.specs);
-    outcome.diff = Some(diff::unchanged(&inputs.name, &prepared.specs, &running));
-    let has_concern = !outcome.concerns().is_empty();
-    // Whether such a problem fails the deploy depends on the tasks that already run.
-    let needs_plan = |it: &Concern| {
-        let traits = rules::traits(it.finding.rule);
-        inputs.cluster.is_some() && (traits.stops == Stops::Tasks || traits.is_of_room)
-    };
-    if has_concern && !is_brief || outcome.concerns().iter().any(needs_plan) {
-        return None;
-    }
-    let is_masked = !options.show_secrets && (has_concern || with_calls);
-    let hidden = is_masked.then(|| inputs.secrets(&sources, &prepared.stack));
-    // No value is shown, so there is nothing to mask.
-    let (diff, plan) = (outcome.diff.as_ref()?, outcome.plan.as_ref());
-    let comparison = Comparison { diff, plan, sources: &sources, hidden: Some(&[]) };
-    let concerns = concerns::describe(&outcome, &sources, hidden.as_ref(), inputs);
-    let mut review = Review { concerns, is_untouched: true, ..Review::default() };
-    if with_calls {
-        review.connections =
-            connections::describe(&prepared, &sources, hidden.as_ref(), inputs, &[]);
-    }
-    Some(show(&Reviewed { comparison, review: &review }))
+    judge_unchanged(
+        inputs,
+        old_name,
+        parsed,
+        is_same,
+        options.simulation,
+        |prepared, outcome, sources| {
+            let has_concern = !outcome.concerns().is_empty();
+            if has_concern && !is_brief {
+                return None;
+            }
+            let is_masked = !options.show_secrets && (has_concern || with_calls);
+            let hidden = is_masked.then(|| inputs.secrets(sources, &prepared.stack));
+            // No value is shown, so there is nothing to mask.
+            let (diff, plan) = (outcome.diff.as_ref()?, outcome.plan.as_ref());
+            let comparison = Comparison { diff, plan, sources, hidden: Some(&[]) };
+            let concerns = concerns::describe(outcome, sources, hidden.as_ref(), inputs);
+            let mut review = Review { concerns, is_untouched: true, ..Review::default() };
+            if with_calls {
+                review.connections =
+                    connections::describe(prepared, sources, hidden.as_ref(), inputs, &[]);
+            }
+            Some(show(&Reviewed { comparison, review: &review }))
+        },
+    )
 }

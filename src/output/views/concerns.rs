@@ -1,16 +1,17 @@
 //! Describes the findings that keep a deploy from getting a tick.
 
+use swarm_plan_core::hidden::Hidden;
+use swarm_plan_core::plan::diff::Diff;
+use swarm_plan_core::source::Sources;
+
 use crate::analysis::Judgment;
 use crate::analysis::outcome::{Concern, DeploySign};
 use crate::deploy::review::has_check;
 use crate::deploy::{Inputs, make_names_relative};
-use crate::diagnostic::{Diagnostic, Severity};
-use crate::hidden::Hidden;
 use crate::output::{self, Checked, ShownConcern, without_secrets};
-use crate::plan::diff::Diff;
-use crate::rule::Check;
 use crate::rules;
-use crate::source::Sources;
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::rule::Check;
 
 /// Describes the concerns of an outcome for a report. The `hidden` secrets are masked.
 pub(super) fn describe(

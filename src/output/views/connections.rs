@@ -2,13 +2,14 @@
 
 use std::path::Path;
 
+use swarm_plan_core::hidden::Hidden;
+use swarm_plan_core::source::Sources;
+
 use crate::analysis::Prepared;
 use crate::deploy::Inputs;
 use crate::deploy::relative;
-use crate::disk;
-use crate::hidden::Hidden;
 use crate::output::{CallingStack, Checked, Connections};
-use crate::source::Sources;
+use crate::repository::disk;
 
 /// Returns the calls and routes of a deploy, with the `hidden` secrets masked. Those of the stacks in
 /// `others` are left out, because the report has their own tables.

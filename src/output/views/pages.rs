@@ -2,10 +2,11 @@
 
 use std::io::{self, Write};
 
+use swarm_plan_core::plan::Plan;
+
+use crate::deploy::chosen::Deploys;
 use crate::output::PlanExtras;
 use crate::output::plan::{SwarmPage, write_pages};
-use crate::output::views::planned::Deploys;
-use crate::plan::Plan;
 
 /// The name of each swarm, with its part of the page. A swarm has none if Docker refuses all of its stacks.
 pub(crate) struct Pages(Vec<(String, Option<SwarmPage>)>);

@@ -1,34 +1,23 @@
 //! The chosen stacks of one swarm, for `plan` and `ports`.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::{Arc, Mutex};
+use std::sync::Arc;
 
 use rustc_hash::FxHashMap;
+use swarm_plan_core::cluster::Cluster;
+use swarm_plan_core::swarm::spec::Specs;
+use swarm_plan_core::swarm::unknown::Unknowns;
 
 use crate::analysis::not_checked::NotChecked;
-use crate::analysis::outcome::{self, DeploySign};
-use crate::analysis::swarm::{Member, Seat, Swarm};
-use crate::analysis::{self, Context, Prepared, Scope};
-use crate::cluster::Cluster;
-use crate::deploy::compare::Refused;
-use crate::deploy::{Error, Inputs, StackDeploy, Workspace};
+use crate::analysis::outcome::DeploySign;
+use crate::analysis::swarm::{Member, Swarm};
+use crate::deploy::chosen::{Deploys, JudgedStack, Rejected};
+use crate::deploy::{Error, StackDeploy};
 use crate::output::concern::Broken;
 use crate::output::conflict::Conflict;
 use crate::output::few;
 use crate::output::views::{concerns, connections};
 use crate::output::{Connections, ShownConcern};
-use crate::project::Evidence;
-use crate::swarm::spec::Specs;
-use crate::swarm::unknown::Unknowns;
-
-/// The deploys of one swarm, in their order. Each has whether the user has chosen it.
-pub(crate) struct Deploys {
-    pub all: Vec<(StackDeploy, bool)>,
-    /// The strongest evidence of the repository.
-    pub strongest: Evidence,
-    /// It has the stacks that were loaded to find the swarms.
-    pub workspace: Workspace,
-}
 
 impl Deploys {
     /// Returns the names of the chosen stacks of each swarm. Stacks of one name also get their file or, if
@@ -51,10 +40,6 @@ impl Deploys {
         let named = |it: &Self| few(&titles.by_ref().take(it.chosen().count()).collect::<Vec<_>>());
         swarms.iter().map(named).collect()
     }
-
-    pub(crate) fn chosen(&self) -> impl Iterator<Item = &StackDeploy> {
-        self.all.iter().filter(|it| it.1).map(|it| &it.0)
-    }
 }
 
 /// A chosen stack that Docker accepts.
@@ -69,13 +54,6 @@ pub(crate) struct Accepted {
     not_checked: NotChecked,
 }
 
-/// A chosen stack that Docker or the manager refuses.
-#[derive(Debug)]
-pub(crate) struct Rejected {
-    pub inputs: Inputs,
-    pub refused: Refused,
-}
-
 /// A swarm, and the judgments of its chosen stacks.
 #[derive(Debug)]
 pub(crate) struct Planned {
@@ -86,78 +64,28 @@ pub(crate) struct Planned {
 }
 
 impl Planned {
-    /// Prepares and judges the deploys on the nodes of `cluster`. If these `are_assumed`, the rules do not
-    /// see them, as in `check`.
+    /// Has the deploys judged on the nodes of `cluster`, and describes each judgment.
     ///
     /// # Errors
     ///
-    /// If a file of a chosen stack cannot be read.
-    pub(crate) fn judge(
+    /// As [`Deploys::judge`].
+    pub(crate) fn new(
         deploys: Deploys,
         cluster: Cluster,
         are_assumed: bool,
         show_secrets: bool,
     ) -> Result<Self, Error> {
-        let (workspace, cluster) = (deploys.workspace.clone(), Arc::new(cluster));
         let names: Vec<String> = deploys.chosen().map(StackDeploy::stack_name).collect();
-        let known = Some(&*cluster).filter(|_| !are_assumed);
-        let (mut entries, mut chosen, mut rejected) = (Vec::new(), Vec::new(), Vec::new());
-        for (deploy, is_chosen) in deploys.all {
-            if !is_chosen {
-                entries.extend(
-                    deploy
-                        .member(&cluster, &workspace)
-                        .map(|it| deploy.entry(it, deploys.strongest)),
-                );
-                continue;
-            }
-            let inputs = deploy.read_for(&cluster, &workspace)?;
-            let (mut sources, stack) = workspace.memory.load(&inputs);
-            let stack = Mutex::new(Some(stack));
-            let context = Context { loaded: Some(&stack), ..context(&inputs, known) };
-            let prepared = analysis::prepare(&mut sources, context);
-            if let Prepared { stack, verdict: Some(verdict), .. } = prepared {
-                rejected.push(Rejected { inputs, refused: Refused { sources, stack, verdict } });
-                continue;
-            }
-            let entry = inputs.deploy.entry(Member::of(&prepared, &sources), deploys.strongest);
-            chosen.push((entries.len(), Arc::clone(&entry.member), inputs));
-            entries.push(entry);
-        }
-        let swarm = Swarm::new(entries, Arc::clone(&cluster));
         let (mut accepted, mut connections) = (Vec::new(), Connections::default());
-        for (index, member, inputs) in chosen {
-            let (mut sources, stack) = workspace.memory.load(&inputs);
-            let (stack, seat) = (Mutex::new(Some(stack)), Seat::new(&swarm, index));
-            let context = Context {
-                loaded: Some(&stack),
-                seat: Some(&seat),
-                is_state_of_seat: true,
-                ..context(&inputs, known)
-            };
-            let prepared = analysis::prepare(&mut sources, context);
-            let judged = analysis::judge(
-                &prepared,
-                &sources,
-                Scope { is_verdict_only: true, simulation: None },
-            );
-            let sign = outcome::sign(
-                judged.diff.as_ref(),
-                None,
-                judged.concerns().into_iter().map(|it| it.sign),
-            );
-            let hidden = (!show_secrets).then(|| inputs.secrets(&sources, &prepared.stack));
-            let concerns = concerns::describe(&judged, &sources, hidden.as_ref(), &inputs);
-            connections.extend(connections::describe(
-                &prepared,
-                &sources,
-                hidden.as_ref(),
-                &inputs,
-                &names,
-            ));
-            let not_checked = inputs.not_checked(&prepared.stack, &sources, true);
+        let (swarm, rejected) = deploys.judge(cluster, are_assumed, |it| {
+            let JudgedStack { inputs, sources, prepared, judgment, member, index, sign } = it;
+            let hidden = (!show_secrets).then(|| inputs.secrets(sources, &prepared.stack));
+            let hidden = hidden.as_ref();
+            let concerns = concerns::describe(judgment, sources, hidden, inputs);
+            connections.extend(connections::describe(prepared, sources, hidden, inputs, &names));
+            let not_checked = inputs.not_checked(&prepared.stack, sources, true);
             accepted.push(Accepted { member, index, sign, concerns, not_checked });
-        }
+        })?;
         Ok(Self { swarm, accepted, rejected, connections })
     }
 
@@ -237,8 +165,4 @@ impl Planned {
         }
         names
     }
-}
-
-fn context<'a>(inputs: &'a Inputs, cluster: Option<&'a Cluster>) -> Context<'a> {
-    cluster.map_or_else(|| inputs.context(), |it| inputs.context_on(it))
 }

@@ -3,9 +3,9 @@
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
-use crate::engine::error::{Error, Kind, quoted};
-use crate::engine::http::Http;
-use crate::engine::keep::{Keep, pruned};
+use crate::remote::engine::error::{Error, Kind, quoted};
+use crate::remote::engine::http::Http;
+use crate::remote::engine::keep::{Keep, pruned};
 
 /// An HTTP response.
 pub(super) struct Answer {

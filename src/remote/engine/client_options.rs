@@ -2,8 +2,8 @@
 
 use std::path::PathBuf;
 
-use crate::engine::target::Transport;
-use crate::engine::{Error, Surroundings, Target};
+use crate::remote::engine::target::Transport;
+use crate::remote::engine::{Error, Surroundings, Target};
 
 /// The connection options of a `docker` command, other than `--host` and `--context`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -9,9 +9,9 @@ use std::sync::mpsc::{self, Receiver, RecvTimeoutError, SyncSender};
 use std::thread;
 use std::time::Duration;
 
-use crate::engine::Clock;
-use crate::engine::error::{Kind, quoted};
-use crate::engine::target::Transport;
+use crate::remote::engine::Clock;
+use crate::remote::engine::error::{Kind, quoted};
+use crate::remote::engine::target::Transport;
 
 /// The timeout for connecting.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(3);

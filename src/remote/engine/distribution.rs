@@ -1,13 +1,13 @@
 //! Asks a manager what its registry reports for an image, as `docker stack deploy` does.
 
 use serde::Deserialize;
+use swarm_plan_core::image::facts::ImagePlatform;
+use swarm_plan_core::value::digest;
 
-use crate::engine::error::{Error, Kind};
-use crate::engine::http::Http;
-use crate::engine::target::Transport;
-use crate::engine::{Clock, Engine, Target, negotiate};
-use crate::image::facts::ImagePlatform;
-use crate::value::digest;
+use crate::remote::engine::error::{Error, Kind};
+use crate::remote::engine::http::Http;
+use crate::remote::engine::target::Transport;
+use crate::remote::engine::{Clock, Engine, Target, negotiate};
 
 /// Messages with which a registry states that an image does not exist.
 const MISSING: &[&str] = &["manifest unknown", "name unknown", "manifest_unknown", "name_unknown"];

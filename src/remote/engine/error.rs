@@ -2,9 +2,8 @@
 
 use std::io;
 
+use swarm_plan_core::secret;
 use thiserror::Error;
-
-use crate::secret;
 
 /// A failure to read a swarm. The message is meant to follow `swarm-plan: `.
 #[derive(Debug, Error)]

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::fmt::{self, Write};
 
-use crate::engine::error::{Error, Kind};
+use crate::remote::engine::error::{Error, Kind};
 
 /// Headers that describe the connection, and that a user cannot replace.
 const RESERVED: &[&str] =

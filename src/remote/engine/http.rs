@@ -3,11 +3,11 @@
 
 use std::io::ErrorKind;
 
-use crate::engine::answer::Answer;
-use crate::engine::connection::Connection;
-use crate::engine::error::{Error, Kind};
-use crate::engine::target::Target;
-use crate::engine::{Clock, TIME};
+use crate::remote::engine::answer::Answer;
+use crate::remote::engine::connection::Connection;
+use crate::remote::engine::error::{Error, Kind};
+use crate::remote::engine::target::Target;
+use crate::remote::engine::{Clock, TIME};
 
 /// The maximum size of a body, in bytes.
 pub(super) const LARGEST: usize = 64 << 20;

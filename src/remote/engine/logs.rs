@@ -5,8 +5,8 @@ use std::time::{Duration, Instant};
 
 use thiserror::Error;
 
-use crate::engine::http::Http;
-use crate::engine::{Clock, Engine, percent_encoded};
+use crate::remote::engine::http::Http;
+use crate::remote::engine::{Clock, Engine, percent_encoded};
 
 /// The time for all logs together. A manager waits without a limit for the log of a node that is down.
 const LOG_TIME: Duration = Duration::from_secs(2);

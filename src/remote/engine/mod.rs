@@ -27,11 +27,11 @@ pub use target::{Surroundings, Target};
 use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
+use swarm_plan_core::cluster::snapshot::{SCHEMA, Snapshot};
 
-use crate::cluster::snapshot::{SCHEMA, Snapshot};
-use crate::engine::answer::{Answer, Refused};
-use crate::engine::http::Http;
-use crate::engine::keep::{CONFIG, INFO, Keep, NETWORK, NODE, SECRET, SERVICE, TASK};
+use crate::remote::engine::answer::{Answer, Refused};
+use crate::remote::engine::http::Http;
+use crate::remote::engine::keep::{CONFIG, INFO, Keep, NETWORK, NODE, SECRET, SERVICE, TASK};
 
 /// The total time limit for reading a swarm, or for one request of a [`Session`].
 pub const TIME: Duration = Duration::from_secs(10);

@@ -5,12 +5,12 @@ use std::time::Instant;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use serde_json::{Value, json};
 
-use crate::engine::answer::Refused;
-use crate::engine::error::{Error, Kind};
-use crate::engine::http::Http;
-use crate::engine::keep::{CONFIG, Keep, NETWORK, NODE, SECRET, SERVICE, TASK_IN_FULL};
-use crate::engine::logs::{self, LogError};
-use crate::engine::{Clock, Engine, Target, negotiate};
+use crate::remote::engine::answer::Refused;
+use crate::remote::engine::error::{Error, Kind};
+use crate::remote::engine::http::Http;
+use crate::remote::engine::keep::{CONFIG, Keep, NETWORK, NODE, SECRET, SERVICE, TASK_IN_FULL};
+use crate::remote::engine::logs::{self, LogError};
+use crate::remote::engine::{Clock, Engine, Target, negotiate};
 
 /// A connection to a manager. Nothing but `GET` is sent.
 pub struct Session<'a> {

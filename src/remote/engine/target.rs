@@ -5,10 +5,10 @@ use std::fmt;
 use std::path::{Path, PathBuf};
 
 use serde::Deserialize;
+use swarm_plan_core::value::sha256::sha256;
 
-use crate::engine::error::{Error, Kind};
-use crate::engine::headers::Headers;
-use crate::value::sha256::sha256;
+use crate::remote::engine::error::{Error, Kind};
+use crate::remote::engine::headers::Headers;
 
 /// The default address of the Engine.
 const DEFAULT_HOST: &str = "unix:///var/run/docker.sock";
@@ -281,7 +281,7 @@ mod tests {
     fn precedence_matches_the_docker_cli() {
         let folder = tempfile::tempdir().expect("a folder");
         let context = |name: &str, meta: &str| {
-            let sum = crate::value::sha256::sha256(name.as_bytes());
+            let sum = swarm_plan_core::value::sha256::sha256(name.as_bytes());
             let at = folder.path().join("contexts/meta").join(&sum);
             std::fs::create_dir_all(&at).expect("a folder");
             std::fs::write(at.join("meta.json"), meta).expect("a file");

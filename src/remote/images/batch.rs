@@ -5,7 +5,8 @@ use std::sync::{Mutex, PoisonError};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use crate::image::facts::ImageFacts;
+use swarm_plan_core::image::facts::ImageFacts;
+
 use crate::remote::progress::Bar;
 
 /// The time after which a batch starts no further lookup.

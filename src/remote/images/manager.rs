@@ -3,14 +3,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Mutex, PoisonError};
 
-use crate::cluster::running::Running;
-use crate::engine::{Resolution, Resolver, Target};
-use crate::image::facts::{Access, ImageFacts};
+use swarm_plan_core::cluster::running::Running;
+use swarm_plan_core::image::facts::{Access, ImageFacts};
+use swarm_plan_core::swarm::images::with_tag;
+use swarm_plan_core::value::image::{self, Image};
+
+use crate::remote::engine::{Resolution, Resolver, Target};
 use crate::remote::images::batch::Results;
 use crate::remote::images::{CLIENT, Request, is_resolved, public_name};
 use crate::remote::registry::real_platforms;
-use crate::swarm::images::with_tag;
-use crate::value::image::{self, Image};
 
 /// The manager's answers to requests without and with the user's login.
 static WITHOUT_LOGIN: Results = Results::new();

@@ -9,19 +9,20 @@ mod manager;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
-use crate::cluster::running::Running;
+use swarm_plan_core::cluster::running::Running;
+use swarm_plan_core::image::facts::{Access, ImageFacts};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::Text;
+use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::swarm::convert::IMAGE_LABEL;
+use swarm_plan_core::value::image;
+
 use crate::deployers::Flags;
-use crate::engine::{Surroundings, Target};
-use crate::image::facts::{Access, ImageFacts};
+use crate::remote::engine::{Surroundings, Target};
 use crate::remote::images::batch::Results;
 use crate::remote::registry::Client;
 use crate::secrecy::confidential::Confidential;
 use crate::secrecy::redact;
-use crate::source::Named;
-use crate::stack::model::Text;
-use crate::stack::{Service, Stack};
-use crate::swarm::convert::IMAGE_LABEL;
-use crate::value::image;
 
 /// The number of images that are read from registries at the same time.
 const REGISTRY_WORKERS: usize = 20;

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use serde_json::Value;
 use ureq::http::Uri;
 
-use crate::engine::percent_encoded;
+use crate::remote::engine::percent_encoded;
 use crate::remote::registry::Failure;
 use crate::remote::registry::http::{Request, Transport, resolve};
 use crate::remote::registry::login::Login;

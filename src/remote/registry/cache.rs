@@ -4,7 +4,7 @@ use std::io::{self, Write};
 use std::path::PathBuf;
 use std::{env, fs};
 
-use crate::value::sha256::{digits, hashed};
+use swarm_plan_core::value::sha256::{digits, hashed};
 
 /// The cache of the user. Without a usable directory, it stores nothing.
 pub(super) struct Cache {

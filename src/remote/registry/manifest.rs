@@ -2,8 +2,8 @@
 
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
+use swarm_plan_core::image::facts::{ImageConfig, ImageFacts, ImagePlatform};
 
-use crate::image::facts::{ImageConfig, ImageFacts, ImagePlatform};
 use crate::remote::registry::Failure;
 use crate::remote::registry::repository::{Content, Repository};
 

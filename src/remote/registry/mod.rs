@@ -18,13 +18,13 @@ use std::collections::BTreeSet;
 use std::path::Path;
 use std::sync::{Mutex, PoisonError};
 
+use swarm_plan_core::image::facts::{Access, ImageFacts};
+use swarm_plan_core::value::image::Image;
 use thiserror::Error;
 
-use crate::image::facts::{Access, ImageFacts};
 use crate::remote::registry::cache::Cache;
 use crate::remote::registry::http::Transport;
 use crate::remote::registry::repository::Repository;
-use crate::value::image::Image;
 
 /// A client for all registries. Threads can share it.
 pub(crate) struct Client {

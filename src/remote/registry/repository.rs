@@ -1,13 +1,13 @@
 //! The requests for one image, and the authorization that they need.
 
 use serde_json::Value;
+use swarm_plan_core::value::image::Image;
+use swarm_plan_core::value::sha256::{digits, hashed};
 
 use crate::remote::registry::auth::Challenge;
 use crate::remote::registry::http::{Request, Response};
 use crate::remote::registry::manifest::ACCEPT;
 use crate::remote::registry::{Client, Failure};
-use crate::value::image::Image;
-use crate::value::sha256::{digits, hashed};
 
 /// A kind of content that has a digest.
 #[derive(Clone, Copy)]

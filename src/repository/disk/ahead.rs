@@ -7,9 +7,9 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use memchr::memmem;
 use rustc_hash::FxHashMap;
+use swarm_plan_core::source::Files;
 
-use crate::disk::{Disk, absolute, is_yaml};
-use crate::source::Files;
+use crate::repository::disk::{Disk, absolute, is_yaml};
 
 /// The size in bytes of the largest file that is kept. A larger one is read again instead of copied.
 const MAX_KEPT: usize = 1 << 20;

@@ -3,10 +3,11 @@
 
 use std::path::{Path, PathBuf};
 
-use crate::disk::Disk;
-use crate::disk::decode::decode;
-use crate::source::{Files, SourceId};
-use crate::yaml::{self, Node};
+use swarm_plan_core::source::{Files, SourceId};
+use swarm_plan_core::yaml::{self, Node};
+
+use crate::repository::disk::Disk;
+use crate::repository::disk::decode::decode;
 
 /// The names of base files, without the extension.
 const BASES: [&str; 4] = ["compose", "docker-compose", "docker-stack", "stack"];

@@ -9,8 +9,8 @@ use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 use std::{env, fs};
 
-use crate::disk::decode::decode;
-use crate::disk::{absolute, clean, git};
+use crate::repository::disk::decode::decode;
+use crate::repository::disk::{absolute, clean, git};
 use crate::secrecy::redact;
 
 /// The paths on the command line.

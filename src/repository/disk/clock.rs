@@ -3,7 +3,7 @@
 use std::env;
 use std::time::{Duration, SystemTime};
 
-use crate::value::day::Day;
+use swarm_plan_core::value::day::Day;
 
 /// Returns the current date, or that of `SOURCE_DATE_EPOCH` if it is set, so that a run can be
 /// reproduced.

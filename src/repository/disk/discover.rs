@@ -5,11 +5,11 @@ use std::path::{Path, PathBuf};
 use std::sync::mpsc;
 
 use ignore::{DirEntry, WalkState};
+use swarm_plan_core::source::{Files, SourceId};
+use swarm_plan_core::yaml::{self, Document, Node};
 
-use crate::disk::decode::decode;
-use crate::disk::{Disk, ignores};
-use crate::source::{Files, SourceId};
-use crate::yaml::{self, Document, Node};
+use crate::repository::disk::decode::decode;
+use crate::repository::disk::{Disk, ignores};
 
 /// The result of a search for stack files, sorted by path.
 #[derive(Debug, Default)]

@@ -9,7 +9,7 @@ use std::{env, fs};
 
 use rustc_hash::FxHashMap;
 
-use crate::disk::{clean, read_regular};
+use crate::repository::disk::{clean, read_regular};
 
 /// The tracked files of one repository.
 struct Tracked {

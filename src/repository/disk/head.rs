@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 
-use crate::disk::{git, read_regular};
+use crate::repository::disk::{git, read_regular};
 
 /// A fingerprint of `HEAD` that changes with each commit or checkout. It is equal for all
 /// directories without a repository.

@@ -11,7 +11,7 @@ use ignore::gitignore::{Gitignore, GitignoreBuilder};
 use ignore::{Match, WalkBuilder};
 use rustc_hash::FxHashMap;
 
-use crate::disk::{absolute, clean, git, read_regular};
+use crate::repository::disk::{absolute, clean, git, read_regular};
 
 /// Returns a walker that skips ignored files and `.git`, and includes other hidden files.
 pub(super) fn walker(directory: &Path) -> WalkBuilder {

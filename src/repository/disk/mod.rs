@@ -21,14 +21,15 @@ use std::fs::{self, File};
 use std::io::{self, ErrorKind, Read};
 use std::path::Path;
 
+use swarm_plan_core::source::Files;
+
 use crate::secrecy::escape::escaped;
-use crate::source::Files;
-pub use crate::source::clean;
 pub(crate) use ahead::ReadAhead;
 pub use head::Head;
 pub(crate) use path::{absolute, below, is_tidy};
 pub(crate) use recorded::Recorded;
 pub use remembered::Remembered;
+pub use swarm_plan_core::source::clean;
 
 /// Reads files from the real file system.
 #[derive(Clone, Copy, Debug, Default)]

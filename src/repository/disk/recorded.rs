@@ -5,7 +5,7 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
 
-use crate::source::Files;
+use swarm_plan_core::source::Files;
 
 /// A source of files, with what it answered for each absolute path.
 pub(crate) struct Recorded {

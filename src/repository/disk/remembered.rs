@@ -8,9 +8,9 @@ use std::io::{self, ErrorKind};
 use std::path::Path;
 
 use rustc_hash::FxHashMap;
+use swarm_plan_core::source::Files;
 
-use crate::disk::{Disk, walk};
-use crate::source::Files;
+use crate::repository::disk::{Disk, walk};
 
 /// The maximum size of a cached directory listing. In larger directories, looking up a few names is
 /// faster than listing all of them.

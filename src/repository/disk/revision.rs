@@ -10,9 +10,9 @@ use std::sync::{Mutex, MutexGuard, OnceLock, PoisonError};
 use ring::digest::{Context, SHA256};
 use rustc_hash::FxHashMap;
 use sha1::{Digest, Sha1};
+use swarm_plan_core::source::Files;
 
-use crate::disk::{Disk, clean, is_yaml};
-use crate::source::Files;
+use crate::repository::disk::{Disk, clean, is_yaml};
 
 /// The most symbolic links that one path can lead through, as on Linux.
 const MAX_LINKS: usize = 40;

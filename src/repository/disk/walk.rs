@@ -7,9 +7,9 @@ use std::sync::mpsc;
 
 use ignore::WalkState;
 use ignore::gitignore::Gitignore;
+use swarm_plan_core::source::without_number;
 
-use crate::disk::{git, ignores};
-use crate::source::without_number;
+use crate::repository::disk::{git, ignores};
 
 /// The file with patterns to skip. Unlike `.gitignore`, it also applies outside a repository.
 const IGNORE: &str = ".ignore";

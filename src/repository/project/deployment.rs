@@ -1,6 +1,6 @@
 //! The results of discovery: the stacks that a repository deploys, and the files that were skipped.
 
-use crate::stack::environment::Given;
+use swarm_plan_core::stack::environment::Given;
 
 /// The result of searching a tree for stacks. All paths are relative to its root and use `/`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

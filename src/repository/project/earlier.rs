@@ -2,8 +2,8 @@
 
 use std::path::Path;
 
-use crate::disk::stack_name;
-use crate::project::{Deployment, Project};
+use crate::repository::disk::stack_name;
+use crate::repository::project::{Deployment, Project};
 
 /// Returns the name of a stack, which defaults to the name of its directory. The stack's paths are
 /// relative to `root`.

@@ -2,11 +2,11 @@
 
 use rustc_hash::FxHashSet;
 
-use crate::project::deployment::Deployment;
-use crate::project::facts::Discovered;
-use crate::project::kind::{Kind, kind};
-use crate::project::path;
-use crate::project::world::World;
+use crate::repository::project::deployment::Deployment;
+use crate::repository::project::facts::Discovered;
+use crate::repository::project::kind::{Kind, kind};
+use crate::repository::project::path;
+use crate::repository::project::world::World;
 
 /// The evidence for a stack, from the weakest to the strongest.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, serde::Serialize)]

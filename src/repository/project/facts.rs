@@ -1,10 +1,11 @@
 //! Facts about a discovered stack for which the public [`Deployment`] has no fields.
 
+use swarm_plan_core::stack::unknown::Unknown;
+
 use crate::deployers::Method;
-use crate::project::deployment::Deployment;
-use crate::project::shell::Processing;
-use crate::project::{Evidence, Route};
-use crate::stack::unknown::Unknown;
+use crate::repository::project::deployment::Deployment;
+use crate::repository::project::shell::Processing;
+use crate::repository::project::{Evidence, Route};
 
 /// How a stack is deployed, and which inputs of that deploy are unknown.
 #[derive(Clone, Debug, Default, PartialEq)]

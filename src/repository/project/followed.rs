@@ -9,13 +9,13 @@ use std::rc::Rc;
 use std::sync::{Mutex, PoisonError};
 
 use rustc_hash::FxHashSet;
+use swarm_plan_core::source::Files;
 
-use crate::project::Tree;
-use crate::project::script::Script;
-use crate::project::script_facts::ScriptFacts;
-use crate::project::stack_file::StackFile;
-use crate::project::world::{Lookup, World};
-use crate::source::Files;
+use crate::repository::project::Tree;
+use crate::repository::project::script::Script;
+use crate::repository::project::script_facts::ScriptFacts;
+use crate::repository::project::stack_file::StackFile;
+use crate::repository::project::world::{Lookup, World};
 
 /// A call of a method of [`Files`].
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -50,12 +50,12 @@ impl Question {
 type Answers = BTreeMap<(Question, PathBuf), Answer>;
 
 /// The files of a tree, with the answers that they have given.
-struct Witness<'a> {
+struct RecordingFiles<'a> {
     files: &'a (dyn Files + Sync),
     answers: Mutex<Answers>,
 }
 
-impl Witness<'_> {
+impl RecordingFiles<'_> {
     fn note(&self, question: Question, path: &Path) {
         let mut answers = self.answers.lock().unwrap_or_else(PoisonError::into_inner);
         answers
@@ -64,7 +64,7 @@ impl Witness<'_> {
     }
 }
 
-impl Files for Witness<'_> {
+impl Files for RecordingFiles<'_> {
     fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
         self.note(Question::Content, path);
         self.files.read(path)
@@ -146,8 +146,8 @@ pub(super) fn once(
         return Rc::default();
     }
     let followed = LAST.take().filter(|it| it.holds_for(world, scripts)).unwrap_or_else(|| {
-        let witness = Witness { files: world.tree.texts, answers: Mutex::default() };
-        let tree = Tree::new(world.tree.root.clone(), world.tree.files.clone(), &witness);
+        let recording = RecordingFiles { files: world.tree.texts, answers: Mutex::default() };
+        let tree = Tree::new(world.tree.root.clone(), world.tree.files.clone(), &recording);
         let mut own = World::new(&tree, outlines(world), world.scripts.clone());
         own.lookups = Some(Mutex::default());
         let facts = Rc::new(follow(&own));
@@ -155,7 +155,7 @@ pub(super) fn once(
         let lookups = lookups.and_then(|it| it.into_inner().ok()).unwrap_or_default();
         let Tree { root, files, .. } = tree;
         let scripts = scripts.iter().copied().cloned().collect();
-        let answers = witness.answers.into_inner().unwrap_or_else(PoisonError::into_inner);
+        let answers = recording.answers.into_inner().unwrap_or_else(PoisonError::into_inner);
         Followed { root, files, stack_files, callable, scripts, answers, lookups, facts }
     });
     let facts = Rc::clone(&followed.facts);
@@ -168,13 +168,14 @@ mod tests {
     use std::collections::BTreeMap;
     use std::rc::Rc;
 
+    use swarm_plan_core::source::NoFiles;
+
     use super::once;
-    use crate::project::Tree;
-    use crate::project::kind::Kind;
-    use crate::project::script::{Script, find_deploys};
-    use crate::project::script_facts::ScriptFacts;
-    use crate::project::world::World;
-    use crate::source::NoFiles;
+    use crate::repository::project::Tree;
+    use crate::repository::project::kind::Kind;
+    use crate::repository::project::script::{Script, find_deploys};
+    use crate::repository::project::script_facts::ScriptFacts;
+    use crate::repository::project::world::World;
 
     fn follow(files: &[&str]) -> Rc<ScriptFacts> {
         let text = "[ -f local.yml ] && docker stack deploy -c local.yml local\n\

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use crate::project::Origin;
-use crate::project::facts::Discovered;
-use crate::project::world::World;
-use crate::stack::loader::{Loss, LostVariable};
+use swarm_plan_core::stack::loader::{Loss, LostVariable};
+
+use crate::repository::project::Origin;
+use crate::repository::project::facts::Discovered;
+use crate::repository::project::world::World;
 
 /// The most deploys of the same files that are compared with each other.
 const MAX_ENVIRONMENTS: usize = 32;

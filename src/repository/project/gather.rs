@@ -3,12 +3,12 @@
 use std::collections::BTreeSet;
 
 use crate::deployers::Method;
-use crate::project::deployment::{Deployment, Origin};
-use crate::project::path;
-use crate::project::script_facts::ScriptFacts;
-use crate::project::tree::Tree;
-use crate::project::world::World;
-use crate::project::writes;
+use crate::repository::project::deployment::{Deployment, Origin};
+use crate::repository::project::path;
+use crate::repository::project::script_facts::ScriptFacts;
+use crate::repository::project::tree::Tree;
+use crate::repository::project::world::World;
+use crate::repository::project::writes;
 
 /// Suffixes that mark an example of an env file.
 const EXAMPLES: [&str; 6] = ["example", "sample", "template", "dist", "tmpl", "tpl"];

@@ -4,16 +4,16 @@
 use rustc_hash::FxHashSet;
 use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
+use swarm_plan_core::source::SourceId;
+use swarm_plan_core::stack::loader::ComposeUse;
+use swarm_plan_core::yaml::{self, Node};
 
-use crate::disk::discover::{Kind, kind_of};
-use crate::project::deployment::{Deployment, LeftOut, Origin, Reason};
-use crate::project::kind::is_vendored;
-use crate::project::path;
-use crate::project::stack_file::StackFile;
-use crate::project::world::World;
-use crate::source::SourceId;
-use crate::stack::loader::ComposeUse;
-use crate::yaml::{self, Node};
+use crate::repository::disk::discover::{Kind, kind_of};
+use crate::repository::project::deployment::{Deployment, LeftOut, Origin, Reason};
+use crate::repository::project::kind::is_vendored;
+use crate::repository::project::path;
+use crate::repository::project::stack_file::StackFile;
+use crate::repository::project::world::World;
 
 /// The facts about the repository that the heuristics use.
 #[derive(Default)]

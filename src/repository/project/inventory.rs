@@ -5,12 +5,12 @@ use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 
 use rustc_hash::FxHashMap;
+use swarm_plan_core::cluster::{Kind, inventory};
+use swarm_plan_core::source::{Files, SourceId};
 
-use crate::cluster::{Kind, inventory};
-use crate::disk::decode::decode;
-use crate::project::settings::{SettingsFile, is_repository};
+use crate::repository::disk::decode::decode;
+use crate::repository::project::settings::{SettingsFile, is_repository};
 use crate::rules::near;
-use crate::source::{Files, SourceId};
 
 /// The file names of an inventory.
 const NAMES: [&str; 2] = ["nodes.yml", "nodes.yaml"];
@@ -91,7 +91,7 @@ mod tests {
     use std::fs;
 
     use super::{EXAMPLE, Inventories};
-    use crate::disk::Disk;
+    use crate::repository::disk::Disk;
 
     #[test]
     fn the_nearest_inventory_is_found() {

@@ -1,6 +1,6 @@
 //! Decides from a file's name whether and how discovery reads it.
 
-use crate::project::path;
+use crate::repository::project::path;
 
 /// The format in which a file is read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,10 +1,10 @@
 //! Finds the file that a deploy command names, without mistaking a file of the same name for it.
 
-use crate::project::path;
-use crate::project::placeholder;
-use crate::project::script_facts::DeployCommand;
-use crate::project::shell::Source;
-use crate::project::world::{Among, Match, World, has_glob};
+use crate::repository::project::path;
+use crate::repository::project::placeholder;
+use crate::repository::project::script_facts::DeployCommand;
+use crate::repository::project::shell::Source;
+use crate::repository::project::world::{Among, Match, World, has_glob};
 
 /// The extensions of templates from which a deploy generates a file.
 pub(super) const TEMPLATES: [&str; 10] =

@@ -7,7 +7,7 @@ use std::sync::LazyLock;
 use memchr::memmem;
 use regex::Regex;
 
-use crate::project::shell::{Substitution, substitutions};
+use crate::repository::project::shell::{Substitution, substitutions};
 
 /// The usual spellings of a mark.
 static MARK: LazyLock<Option<Regex>> = LazyLock::new(|| {

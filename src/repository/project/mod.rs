@@ -66,15 +66,15 @@ use rustc_hash::FxHashSet;
 
 use crate::analysis::not_checked::GivenUp;
 use crate::deployers::Tool;
-use crate::project::facts::Discovered;
-use crate::project::heuristics::RepositoryContext;
-use crate::project::kind::Kind;
-use crate::project::read::ClassifiedFiles;
-use crate::project::script::Script;
-use crate::project::script_facts::ScriptFacts;
-use crate::project::shell::ParsedScripts;
-use crate::project::stack_file::StackFile;
-use crate::project::world::{Among, World};
+use crate::repository::project::facts::Discovered;
+use crate::repository::project::heuristics::RepositoryContext;
+use crate::repository::project::kind::Kind;
+use crate::repository::project::read::ClassifiedFiles;
+use crate::repository::project::script::Script;
+use crate::repository::project::script_facts::ScriptFacts;
+use crate::repository::project::shell::ParsedScripts;
+use crate::repository::project::stack_file::StackFile;
+use crate::repository::project::world::{Among, World};
 
 /// Finds the stacks that a tree deploys, and the files that resemble stacks but were skipped.
 pub fn find(tree: &Tree) -> Found {

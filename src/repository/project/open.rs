@@ -6,22 +6,22 @@ use std::borrow::Cow;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
+use swarm_plan_core::source::Files;
+use swarm_plan_core::stack::environment::Environment;
+use swarm_plan_core::stack::unknown::Unknown;
 
 use globset::GlobSet;
 
 use crate::analysis::not_checked::GivenUp;
-use crate::disk::{base, below, clean, is_tidy, stack_name};
-use crate::project::facts::Discovered;
-use crate::project::settings::{
+use crate::analysis::settings::StackSetting;
+use crate::repository::disk::{base, below, clean, is_tidy, stack_name};
+use crate::repository::project::facts::Discovered;
+use crate::repository::project::settings::{
     Configuration, NAME, SettingsCache, SettingsFile, Unreadable, is_repository,
 };
-use crate::project::{
+use crate::repository::project::{
     DeployFacts, Deployment, Discovery, Evidence, LeftOut, Origin, Reason, Tree, discover,
 };
-use crate::settings::StackSetting;
-use crate::source::Files;
-use crate::stack::environment::Environment;
-use crate::stack::unknown::Unknown;
 
 /// The stacks of a repository, both discovered and listed in the settings.
 #[derive(Debug, Default)]
@@ -225,7 +225,7 @@ impl Project {
 
     /// Converts a `[[stacks]]` entry of the settings to a deployment.
     fn listed(&self, stack: &StackSetting, file: &SettingsFile) -> Deployment {
-        let paths = |all: &[crate::source::Spanned<String>]| {
+        let paths = |all: &[swarm_plan_core::source::Spanned<String>]| {
             all.iter().map(|it| self.relative(&file.path(&it.value))).collect()
         };
         let line = file.sources.get(stack.name.span().source).line_of(stack.name.span().start());

@@ -10,14 +10,14 @@ use memchr::memmem;
 use rustc_hash::FxHashMap;
 
 use crate::deployers::{DOKPLOY_NETWORK, Tool};
-use crate::disk::discover;
-use crate::project::deployment::{LeftOut, Reason};
-use crate::project::kind::{Kind, kind};
-use crate::project::path;
-use crate::project::script::budget::MAX_SCRIPT;
-use crate::project::script::{self, Script, read_script};
-use crate::project::stack_file::StackFile;
-use crate::project::tree::Tree;
+use crate::repository::disk::discover;
+use crate::repository::project::deployment::{LeftOut, Reason};
+use crate::repository::project::kind::{Kind, kind};
+use crate::repository::project::path;
+use crate::repository::project::script::budget::MAX_SCRIPT;
+use crate::repository::project::script::{self, Script, read_script};
+use crate::repository::project::stack_file::StackFile;
+use crate::repository::project::tree::Tree;
 
 const THREADS: usize = 4;
 

@@ -2,23 +2,23 @@
 
 use rustc_hash::FxHashSet;
 use std::collections::BTreeSet;
+use swarm_plan_core::stack::environment::Given;
+use swarm_plan_core::stack::loader::{Loss, LostVariable};
+use swarm_plan_core::stack::unknown::Partial;
 
-use crate::disk::discover::kind_of;
-use crate::project::deployment::{Deployment, Origin};
-use crate::project::evidence::Evidence;
-use crate::project::facts::{DeployFacts, Discovered};
-use crate::project::heuristics;
-use crate::project::locate::{self, TEMPLATES};
-use crate::project::path;
-use crate::project::placeholder::{self, Part};
-use crate::project::route::Route;
-use crate::project::script_facts::{DeployCommand, ScriptFacts, Wanted};
-use crate::project::shell::{Output, Processing, Source, is_name};
-use crate::project::stack_file::StackFile;
-use crate::project::world::{Among, Match, World, has_glob, is_specific};
-use crate::stack::environment::Given;
-use crate::stack::loader::{Loss, LostVariable};
-use crate::stack::unknown::Partial;
+use crate::repository::disk::discover::kind_of;
+use crate::repository::project::deployment::{Deployment, Origin};
+use crate::repository::project::evidence::Evidence;
+use crate::repository::project::facts::{DeployFacts, Discovered};
+use crate::repository::project::heuristics;
+use crate::repository::project::locate::{self, TEMPLATES};
+use crate::repository::project::path;
+use crate::repository::project::placeholder::{self, Part};
+use crate::repository::project::route::Route;
+use crate::repository::project::script_facts::{DeployCommand, ScriptFacts, Wanted};
+use crate::repository::project::shell::{Output, Processing, Source, is_name};
+use crate::repository::project::stack_file::StackFile;
+use crate::repository::project::world::{Among, Match, World, has_glob, is_specific};
 
 /// The maximum number of file combinations for one command.
 const MAX_COMBINATIONS: usize = 600;

@@ -3,7 +3,7 @@
 //! Discovery uses it to avoid parsing every file as YAML. It gives up on any syntax that needs the
 //! real parser.
 
-use crate::project::stack_file::{KEYS, SWARM, StackFile};
+use crate::repository::project::stack_file::{KEYS, SWARM, StackFile};
 
 /// The facts collected about one service.
 #[derive(Default)]
@@ -222,7 +222,7 @@ mod tests {
     use std::path::Path;
 
     use super::scan;
-    use crate::project::stack_file::StackFile;
+    use crate::repository::project::stack_file::StackFile;
 
     /// The scanner must agree with the YAML parser on every fixture that it accepts.
     #[test]

@@ -7,11 +7,11 @@ use rustc_hash::FxHashMap;
 
 use crate::analysis::not_checked::GivenUp;
 use crate::deployers::{Login, Method, Removal};
-use crate::project::Evidence;
-use crate::project::path;
-use crate::project::placeholder;
-use crate::project::script::budget::{Budget, SEARCH};
-use crate::project::shell::{FileEdit, Output, ParsedScripts, Source, State, Trail};
+use crate::repository::project::Evidence;
+use crate::repository::project::path;
+use crate::repository::project::placeholder;
+use crate::repository::project::script::budget::{Budget, SEARCH};
+use crate::repository::project::shell::{FileEdit, Output, ParsedScripts, Source, State, Trail};
 
 /// The deploys and related commands found so far, in the order in which they were read.
 #[derive(Debug, Default)]
@@ -19,7 +19,7 @@ pub(super) struct ScriptFacts {
     pub(super) deploys: Vec<DeployCommand>,
     /// The files that scripts generate, with their sources.
     pub(super) made: Vec<Made>,
-    /// The run that is being read. See [`crate::project::Route::run`].
+    /// The run that is being read. See [`crate::repository::project::Route::run`].
     pub(super) run: String,
     /// The number of deploys before the current run.
     first_of_run: usize,

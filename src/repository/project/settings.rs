@@ -6,12 +6,12 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use rustc_hash::FxHashMap;
+use swarm_plan_core::source::{Files, Sources, Spanned};
 
 use crate::analysis::policy;
-use crate::disk::clean;
-use crate::disk::decode::{Undecodable, decode};
-use crate::settings::{self, DeploySettings, Levels, Mistake, Settings};
-use crate::source::{Files, Sources, Spanned};
+use crate::analysis::settings::{self, DeploySettings, Levels, Mistake, Settings};
+use crate::repository::disk::clean;
+use crate::repository::disk::decode::{Undecodable, decode};
 
 /// The name of the settings file.
 pub const NAME: &str = "swarm-plan.toml";

@@ -2,8 +2,8 @@
 
 use memchr::memmem;
 
-use crate::project::world::World;
-use crate::project::{Deployment, Tree, path};
+use crate::repository::project::world::World;
+use crate::repository::project::{Deployment, Tree, path};
 
 /// The most files that are searched.
 const MAX_FILES: usize = 5_000;

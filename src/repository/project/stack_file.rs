@@ -3,15 +3,15 @@
 use std::collections::BTreeSet;
 
 use memchr::memmem;
+use swarm_plan_core::source::SourceId;
+use swarm_plan_core::stack::assumed_nodes::text_shows_second_node as shows_second_node;
+use swarm_plan_core::yaml::{self, Map, Node, Value};
 
-use crate::project::marks::marks;
-use crate::project::resolve::is_stack_name;
-use crate::project::scan::scan;
-use crate::project::script;
-use crate::project::shell::{options, positionals, used};
-use crate::source::SourceId;
-use crate::stack::assumed_nodes::text_shows_second_node as shows_second_node;
-use crate::yaml::{self, Map, Node, Value};
+use crate::repository::project::marks::marks;
+use crate::repository::project::resolve::is_stack_name;
+use crate::repository::project::scan::scan;
+use crate::repository::project::script;
+use crate::repository::project::shell::{options, positionals, used};
 
 /// A summary of a file with services, or of one that only adds networks, volumes, secrets or
 /// configs.

@@ -3,9 +3,10 @@
 use std::io;
 use std::path::Path;
 
-use crate::project::facts::Discovered;
-use crate::project::{Route, Tree, discover};
-use crate::source::Files;
+use swarm_plan_core::source::Files;
+
+use crate::repository::project::facts::Discovered;
+use crate::repository::project::{Route, Tree, discover};
 
 const STACK: &str = "services:\n  web:\n    image: example/web:${TAG}\n";
 const WORKFLOW: &str = ".github/workflows/deploy.yml";

@@ -3,8 +3,9 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-use crate::project::path;
-use crate::source::{self, Files};
+use swarm_plan_core::source::{self, Files};
+
+use crate::repository::project::path;
 
 /// The files of a directory on disk, in an editor or at a git revision.
 pub struct Tree<'a> {

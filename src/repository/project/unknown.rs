@@ -6,22 +6,22 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use rustc_hash::{FxHashMap, FxHashSet};
+use swarm_plan_core::stack::unknown::{Candidates, Elsewhere, Partial};
 
-use crate::project::deployment::{Deployment, LeftOut, Origin, Reason};
-use crate::project::facts::Discovered;
-use crate::project::gather::missing_files;
-use crate::project::kind::Kind;
-use crate::project::locate::{copied_paths, is_download};
-use crate::project::marks;
-use crate::project::path;
-use crate::project::resolve::is_template;
-use crate::project::script::Script;
-use crate::project::script_facts::ScriptFacts;
-use crate::project::shell::is_own_program;
-use crate::project::world::World;
-use crate::project::writes;
-use crate::project::writes::Rewrites;
-use crate::stack::unknown::{Candidates, Elsewhere, Partial};
+use crate::repository::project::deployment::{Deployment, LeftOut, Origin, Reason};
+use crate::repository::project::facts::Discovered;
+use crate::repository::project::gather::missing_files;
+use crate::repository::project::kind::Kind;
+use crate::repository::project::locate::{copied_paths, is_download};
+use crate::repository::project::marks;
+use crate::repository::project::path;
+use crate::repository::project::resolve::is_template;
+use crate::repository::project::script::Script;
+use crate::repository::project::script_facts::ScriptFacts;
+use crate::repository::project::shell::is_own_program;
+use crate::repository::project::world::World;
+use crate::repository::project::writes;
+use crate::repository::project::writes::Rewrites;
 
 /// The maximum number of commands whose marks are searched in one stack file.
 const MAX_COMMANDS: usize = 64;

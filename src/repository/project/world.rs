@@ -8,12 +8,12 @@ use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 use regex::Regex;
 
-use crate::project::path;
-use crate::project::pattern::compiled;
-use crate::project::placeholder::{self, Part};
-use crate::project::script::command_name;
-use crate::project::stack_file::StackFile;
-use crate::project::tree::Tree;
+use crate::repository::project::path;
+use crate::repository::project::pattern::compiled;
+use crate::repository::project::placeholder::{self, Part};
+use crate::repository::project::script::command_name;
+use crate::repository::project::stack_file::StackFile;
+use crate::repository::project::tree::Tree;
 
 pub(super) struct World<'t> {
     /// Scripts must not use its list of files directly, because [`World::lookups`] would miss that.

@@ -5,12 +5,12 @@ use std::collections::BTreeSet;
 use indexmap::IndexMap;
 use rustc_hash::FxHashMap;
 
-use crate::project::facts::Discovered;
-use crate::project::path;
-use crate::project::placeholder;
-use crate::project::script_facts::{Made, ScriptFacts};
-use crate::project::shell::{FileEdit, Source};
-use crate::project::world::{World, has_glob, is_match, is_specific};
+use crate::repository::project::facts::Discovered;
+use crate::repository::project::path;
+use crate::repository::project::placeholder;
+use crate::repository::project::script_facts::{Made, ScriptFacts};
+use crate::repository::project::shell::{FileEdit, Source};
+use crate::repository::project::world::{World, has_glob, is_match, is_specific};
 
 /// Returns whether a path is absolute, or in a directory that is not known.
 pub(super) fn is_outside(path: &str) -> bool {

@@ -2,12 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use crate::cluster::running::Running;
-use crate::plan::diff::Diff;
+use swarm_plan_core::cluster::running::Running;
+use swarm_plan_core::plan::diff::Diff;
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::swarm::spec::ServiceSpec;
+
 use crate::rules::calls::call::{Call, Resolution, Role};
 use crate::rules::calls::dns::{Dns, Joined, Member, Query};
-use crate::stack::Stack;
-use crate::swarm::spec::ServiceSpec;
 
 /// A name that a service has on a network before a deploy, but not in the new stack file.
 pub(crate) struct LostName<'a> {

@@ -2,12 +2,13 @@
 
 use std::ops::Range;
 
-use crate::diagnostic::Spot;
+use swarm_plan_core::source::{Named, Place, Span};
+use swarm_plan_core::stack::neighborhood::StackName;
+use swarm_plan_core::stack::{Service, Stack};
+
 use crate::rules::calls::address::Address;
 use crate::rules::calls::config::Program;
-use crate::source::{Named, Place, Span};
-use crate::stack::neighborhood::StackName;
-use crate::stack::{Service, Stack};
+use crate::rules::framework::diagnostic::Spot;
 
 /// A service of the swarm.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

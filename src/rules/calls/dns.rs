@@ -6,17 +6,17 @@ use std::cell::OnceCell;
 use std::net::Ipv4Addr;
 
 use rustc_hash::FxHashMap;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::{Field, could_start_with};
+use swarm_plan_core::stack::model::Text;
+use swarm_plan_core::stack::neighborhood::{Key, Resident, StackName};
+use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack};
+use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::calls::call::{Answer, Call, NameKind, Resolution, ServiceId, TASKS, Target};
 use crate::rules::calls::networks::{
     SwarmName, has_key, is_internal, is_isolated, networks, swarm_name,
 };
-use crate::source::Named;
-use crate::stack::field::{Field, could_start_with};
-use crate::stack::model::Text;
-use crate::stack::neighborhood::{Key, Resident, StackName};
-use crate::stack::neighbors::{NeighborService, NeighborStack};
-use crate::stack::{Service, Stack};
 
 /// The ends of domains that can follow `tasks.`, and are unlikely as the name of a service.
 const TOP_LEVEL_DOMAINS: &[&str] =

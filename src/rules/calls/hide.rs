@@ -2,12 +2,12 @@
 //! or a port that was cut from it would be printed.
 
 use rustc_hash::FxHashSet;
+use swarm_plan_core::secret::is_secret_name;
+use swarm_plan_core::source::{SourceId, Sources, Span};
+use swarm_plan_core::stack::Stack;
 
 use crate::rules::calls::call::{Call, Source};
 use crate::secrecy::confidential::{is_outside, is_outside_variable};
-use crate::secret::is_secret_name;
-use crate::source::{SourceId, Sources, Span};
-use crate::stack::Stack;
 
 /// The places of a stack that have hidden values.
 pub(super) struct HiddenPlaces<'a> {

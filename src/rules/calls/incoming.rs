@@ -1,11 +1,12 @@
 //! The calls that the services of other stacks make to a stack. Their places are not valid in its sources.
 
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::neighborhood::Key;
+use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack};
+use swarm_plan_core::stack::{Service, Stack};
+
 use crate::rules::calls::dns::{Dns, DnsName, Member, Query};
 use crate::rules::calls::{Call, hide, settings};
-use crate::source::Named;
-use crate::stack::neighborhood::Key;
-use crate::stack::neighbors::{NeighborService, NeighborStack};
-use crate::stack::{Service, Stack};
 
 /// A name that a service looks up.
 #[derive(PartialEq, Eq, Hash)]

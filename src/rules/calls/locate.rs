@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use crate::source::{Place, Sources, Span};
+use swarm_plan_core::source::{Place, Sources, Span};
 
 /// The size in bytes of the largest value in which a host is searched.
 const MAX_SEARCHED: usize = 16 << 10;

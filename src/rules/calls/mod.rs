@@ -27,11 +27,11 @@ pub(crate) use routes::routes;
 use std::ops::Range;
 
 use rustc_hash::FxHashMap;
+use swarm_plan_core::source::Sources;
+use swarm_plan_core::stack::Stack;
 
 use crate::rules::calls::dns::{Dns, Member};
 use crate::rules::calls::hide::HiddenPlaces;
-use crate::source::Sources;
-use crate::stack::Stack;
 
 /// The number of calls after which the remaining services of a stack are not read. YAML aliases can repeat
 /// a long list of hosts for each service.

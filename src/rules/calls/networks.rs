@@ -1,7 +1,7 @@
 //! The names that the networks of a stack have in the swarm.
 
-use crate::stack::field::Field;
-use crate::stack::{Network, Service, Stack};
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::{Network, Service, Stack};
 
 /// The network of services that have no `networks` key.
 pub(crate) const DEFAULT_NETWORK: &str = "default";

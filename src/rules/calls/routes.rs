@@ -1,9 +1,10 @@
 //! The Traefik labels of a service, and the public routes that they define.
 
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::Service;
+use swarm_plan_core::stack::model::{Labels, Text};
+
 use crate::rules::calls::traefik_rule::matchers;
-use crate::source::Named;
-use crate::stack::Service;
-use crate::stack::model::{Labels, Text};
 
 /// A host under which Traefik sends requests to a service.
 #[derive(Clone, Debug)]

@@ -1,18 +1,18 @@
 //! Finds the addresses in the variables, the command and the health check of a service.
 
 use rustc_hash::FxHashMap;
+use swarm_plan_core::secret;
+use swarm_plan_core::source::Sources;
+use swarm_plan_core::stack::field::known_items;
+use swarm_plan_core::stack::field::known_start;
+use swarm_plan_core::stack::model::Text;
+use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::calls::address::{Address, Expect, addresses};
 use crate::rules::calls::call::{Call, Role, Source};
 use crate::rules::calls::dns::Member;
 use crate::rules::calls::locate;
 use crate::rules::calls::script::Script;
-use crate::secret;
-use crate::source::Sources;
-use crate::stack::field::known_items;
-use crate::stack::field::known_start;
-use crate::stack::model::Text;
-use crate::stack::{Service, Stack};
 
 /// Suffixes of the names of settings whose value can be a host without a port.
 const HOST_ENDINGS: &[&str] = &["ADDR", "ADDRESS", "BIND", "HOST", "HOSTNAME", "HOSTS", "SERVER"];

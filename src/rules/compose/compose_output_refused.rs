@@ -34,10 +34,11 @@
 //!
 //! Compose 5.5.1, with its output given to `docker stack config` of Docker CLI 28.2.2.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::stack::Stack;
-use crate::stack::loader::{ComposeForm, Likelihood};
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::loader::{ComposeForm, Likelihood};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 
 pub(crate) const RULE: Rule = Rule {
     id: "compose-output-refused",

@@ -45,13 +45,14 @@
 //!
 //! SwarmKit, `manager/controlapi/config.go` and `secret.go`.
 
-use crate::diagnostic::Severity;
-use crate::edit::{New, Patch};
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::beside::DIGITS;
+use swarm_plan_core::stack::model::{Text, is_true, text};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::{New, Patch};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::words::{advice, code};
-use crate::stack::Stack;
-use crate::stack::beside::DIGITS;
-use crate::stack::model::{Text, is_true, text};
 
 pub(crate) const RULE: Rule = Rule {
     id: "config-not-versioned",

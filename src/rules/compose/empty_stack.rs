@@ -29,11 +29,12 @@
 //!
 //! Docker CLI 28.2.2 creates only networks that a service uses. Reported in moby/moby#37229.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::source::Span;
-use crate::stack::Stack;
-use crate::stack::model::is_true;
+use swarm_plan_core::source::Span;
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::model::is_true;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 
 pub(crate) const RULE: Rule = Rule {
     id: "empty-stack",

@@ -30,11 +30,12 @@
 //!
 //! Docker CLI 28.2.2, `cli/compose/loader/loader.go`.
 
-use crate::diagnostic::{Fix, Severity};
-use crate::edit::{New, Patch, Site};
-use crate::rule::{Check, Findings, Group, Mark, Preset, Rule};
-use crate::stack::fact::Fact;
-use crate::stack::problem::Problem;
+use swarm_plan_core::stack::fact::Fact;
+use swarm_plan_core::stack::problem::Problem;
+
+use crate::rules::framework::diagnostic::{Fix, Severity};
+use crate::rules::framework::edit::{New, Patch, Site};
+use crate::rules::framework::rule::{Check, Findings, Group, Mark, Preset, Rule};
 
 pub(crate) const RULE: Rule = Rule {
     id: "external-name-deprecated",

@@ -27,14 +27,15 @@
 //!
 //! Moby, `opts/hosts.go`: "invalid IP address in add-host".
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::known_items;
+use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::swarm::node::{HOST_GATEWAY, is_address};
+use swarm_plan_core::value::extra_host::from_item;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::field::known_items;
-use crate::stack::{Service, Stack};
-use crate::swarm::node::{HOST_GATEWAY, is_address};
-use crate::value::extra_host::from_item;
 
 pub(crate) const RULE: Rule = Rule {
     id: "extra-host-invalid",

@@ -33,11 +33,12 @@
 //!
 //! YAML 1.1, integers. `docker stack config` shows the number that Docker sends.
 
-use crate::diagnostic::Severity;
-use crate::edit::Patch;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::source::Named;
-use crate::stack::{Service, Stack};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 
 pub(crate) const RULE: Rule = Rule {
     id: "file-mode-decimal",

@@ -30,12 +30,13 @@
 //! Docker CLI 28.2.2 sends any string. Version 29 ignores all that is not an address. Reported in
 //! moby/moby#28887.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::known_items;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::field::known_items;
-use crate::stack::{Service, Stack};
 use std::net::IpAddr;
 
 pub(crate) const RULE: Rule = Rule {

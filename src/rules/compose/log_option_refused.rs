@@ -37,18 +37,19 @@
 //!
 //! moby/moby, `ValidateLogOpt` of each driver in `daemon/logger`, from Docker 20.10 to 29.7.
 
-use crate::diagnostic::Severity;
-use crate::edit::Patch;
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::model::{Text, text};
+use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::release::Version;
+
 use crate::rules::constraints::has_unknown_constraint;
 use crate::rules::engines::{described, running};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::placement::placing::eligible;
 use crate::rules::words::{change_to, code, guess, listed, nearest};
-use crate::source::Named;
-use crate::stack::field::Field;
-use crate::stack::model::{Text, text};
-use crate::stack::{Service, Stack};
-use crate::value::release::Version;
 
 pub(crate) const RULE: Rule = Rule {
     id: "log-option-refused",

@@ -32,16 +32,17 @@
 //!
 //! Docker Engine, the built-in logging drivers. Reported in moby/moby#35093.
 
-use crate::diagnostic::Severity;
-use crate::edit::Patch;
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::release::Version;
+
 use crate::rules::engines::{described, running};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::placement::placing::eligible;
 use crate::rules::words::{change_to, code, guess, nearest};
-use crate::source::Named;
-use crate::stack::field::Field;
-use crate::stack::{Service, Stack};
-use crate::value::release::Version;
 
 pub(crate) const RULE: Rule = Rule {
     id: "logging-driver-unknown",

@@ -29,12 +29,13 @@
 //!
 //! Docker CLI 28.2.2, `cli/compose/loader/merge.go`.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::yaml::Value;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::texts::{self, Item};
 use crate::rules::words::code;
-use crate::stack::Stack;
-use crate::yaml::Value;
 
 pub(crate) const RULE: Rule = Rule {
     id: "merge-tag-ignored",

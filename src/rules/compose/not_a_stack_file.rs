@@ -26,9 +26,10 @@
 //!
 //! The formats of the programs. Reported in docker/for-mac#2429.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::stack::Stack;
+use swarm_plan_core::stack::Stack;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 
 pub(crate) const RULE: Rule = Rule {
     id: "not-a-stack-file",

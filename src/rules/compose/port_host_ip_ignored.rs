@@ -32,11 +32,12 @@
 //!
 //! Docker CLI 28.2.2, `cli/compose/loader/loader.go`. Reported in moby/moby#32299.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Mark, Preset, Rule};
+use swarm_plan_core::stack::fact::Fact;
+use swarm_plan_core::stack::problem::Problem;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Mark, Preset, Rule};
 use crate::rules::words::code;
-use crate::stack::fact::Fact;
-use crate::stack::problem::Problem;
 
 pub(crate) const RULE: Rule = Rule {
     id: "port-host-ip-ignored",

@@ -36,14 +36,15 @@
 
 use std::ops::Range;
 
-use crate::diagnostic::Severity;
-use crate::edit::Patch;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::source::Place;
+use swarm_plan_core::stack::Stack;
+
 use crate::rules::compose::command_in_one_word::shell;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::texts::{self, Item};
 use crate::rules::words::code;
-use crate::source::Place;
-use crate::stack::Stack;
 
 pub(crate) const RULE: Rule = Rule {
     id: "quotes-in-value",

@@ -33,12 +33,13 @@
 //!
 //! Docker CLI 28.2.2, `cli/compose/convert/compose.go`.
 
-use crate::diagnostic::Severity;
-use crate::edit::Patch;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::swarm::convert::{IMAGE_LABEL, NAMESPACE_LABEL};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::words::code;
-use crate::stack::Stack;
-use crate::swarm::convert::{IMAGE_LABEL, NAMESPACE_LABEL};
 
 pub(crate) const RULE: Rule = Rule {
     id: "reserved-label",

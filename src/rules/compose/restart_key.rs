@@ -34,11 +34,12 @@
 //! Docker CLI 28.2.2, `cli/compose/types/types.go` lists `restart` as unsupported,
 //! `cli/compose/convert/service.go` uses it.
 
-use crate::diagnostic::{Fix, Severity};
-use crate::edit::{New, Patch, Site};
-use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::stack::fact::Fact;
-use crate::stack::problem::Problem;
+use swarm_plan_core::stack::fact::Fact;
+use swarm_plan_core::stack::problem::Problem;
+
+use crate::rules::framework::diagnostic::{Fix, Severity};
+use crate::rules::framework::edit::{New, Patch, Site};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 
 pub(crate) const RULE: Rule = Rule {
     id: "restart-key",

@@ -30,15 +30,16 @@
 //! capabilities(7); Moby, `oci/caps/utils.go`: `unknown capability`. Reported in
 //! bubuntux/nordvpn#331.
 
-use crate::diagnostic::Severity;
-use crate::edit::Patch;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::capability::{KNOWN, normalize};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::named;
 use crate::rules::words::{change_to, code, guess, nearest};
-use crate::source::Named;
-use crate::stack::field::Field;
-use crate::stack::{Service, Stack};
-use crate::value::capability::{KNOWN, normalize};
 
 pub(crate) const RULE: Rule = Rule {
     id: "unknown-capability",

@@ -29,15 +29,16 @@
 //!
 //! Moby, `daemon/container.go`: `validateContainerConfig`; moby/sys, `signal/signal_linux.go`.
 
-use crate::diagnostic::Severity;
-use crate::edit::Patch;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::signal::{KNOWN, is_known};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::named;
 use crate::rules::words::{change_to, code, guess, nearest};
-use crate::source::Named;
-use crate::stack::field::Field;
-use crate::stack::{Service, Stack};
-use crate::value::signal::{KNOWN, is_known};
 
 pub(crate) const RULE: Rule = Rule {
     id: "unknown-stop-signal",

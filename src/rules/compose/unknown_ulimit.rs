@@ -31,13 +31,14 @@
 //!
 //! moby/moby, `daemon/oci_linux.go`, and runc: `wrong rlimit value`. Reported in DocNow/docnow#85.
 
-use crate::diagnostic::Severity;
-use crate::edit::Patch;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::named;
 use crate::rules::words::{change_to, code, guess, listed, nearest};
-use crate::source::Named;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "unknown-ulimit",

@@ -28,11 +28,12 @@
 //!
 //! Docker CLI 28.2.2, `cli/compose/schema/schema.go`: the default version.
 
-use crate::diagnostic::Severity;
-use crate::edit::Patch;
-use crate::rule::{Check, Findings, Group, Mark, Preset, Rule};
-use crate::source::Place;
-use crate::stack::Stack;
+use swarm_plan_core::source::Place;
+use swarm_plan_core::stack::Stack;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::{Check, Findings, Group, Mark, Preset, Rule};
 
 pub(crate) const RULE: Rule = Rule {
     id: "version-obsolete",

@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 use std::fmt;
 
-use crate::plan::Cause;
-use crate::sentence::Sentence;
-use crate::source::{Place, Span, Spanned};
-use crate::stack::problem::Problem;
+use swarm_plan_core::plan::Cause;
+use swarm_plan_core::sentence::Sentence;
+use swarm_plan_core::source::{Place, Span, Spanned};
+use swarm_plan_core::stack::problem::Problem;
 
 #[expect(deprecated, reason = "part of the released API")]
 pub use crate::compat::shortened;

@@ -4,10 +4,10 @@ use std::collections::hash_map::Entry;
 use std::hash::Hasher;
 
 use rustc_hash::{FxHashMap, FxHasher};
+use swarm_plan_core::sentence::Sentence;
+use swarm_plan_core::source::Span;
 
-use crate::diagnostic::{ALSO_HERE, Diagnostic, Label, Severity};
-use crate::sentence::Sentence;
-use crate::source::Span;
+use crate::rules::framework::diagnostic::{ALSO_HERE, Diagnostic, Label, Severity};
 
 #[expect(deprecated, reason = "part of the released API")]
 pub use crate::compat::Untold;
@@ -208,8 +208,9 @@ pub fn place(diagnostic: &Diagnostic) -> (Span, &str, &str) {
 
 #[cfg(test)]
 mod tests {
+    use swarm_plan_core::source::SourceId;
+
     use super::*;
-    use crate::source::SourceId;
 
     fn diagnostic(rule: &'static str, at: usize, severity: Severity) -> Diagnostic {
         let span = Span::new(SourceId::default(), at, at + 1);

@@ -3,8 +3,9 @@
 
 use std::fmt;
 
-use crate::diagnostic::Diagnostic;
-use crate::source::{Sources, Span};
+use swarm_plan_core::source::{Sources, Span};
+
+use crate::rules::framework::diagnostic::Diagnostic;
 
 /// The maximum length in bytes of a line that is searched. Longer lines are machine-generated.
 const MAX_LINE_LENGTH: usize = 2_000;

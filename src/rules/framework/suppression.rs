@@ -6,11 +6,11 @@
 use rustc_hash::FxHashMap;
 use std::collections::BTreeMap;
 use std::ops::Range;
+use swarm_plan_core::source::{Source, SourceId, Span};
+use swarm_plan_core::yaml::Comment;
 
-use crate::diagnostic::Diagnostic;
-use crate::found::{self, Found};
-use crate::source::{Source, SourceId, Span};
-use crate::yaml::Comment;
+use crate::rules::framework::diagnostic::Diagnostic;
+use crate::rules::framework::found::{self, Found};
 
 /// A suppression comment.
 #[derive(Clone, Debug)]

@@ -27,13 +27,14 @@
 //!
 //! <https://endoflife.date>, as it was on 2026-08-22. Versions that came later are not known.
 
-use crate::diagnostic::Severity;
-use crate::image::ended_by;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::image::ended_by;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::services::image;
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "image-end-of-life",
@@ -58,7 +59,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 mod tests {
     #[test]
     fn the_page_has_the_day_of_the_table() {
-        let day = format!("as it was on {}.", crate::image::checked());
+        let day = format!("as it was on {}.", swarm_plan_core::image::checked());
         assert!(include_str!("image_end_of_life.rs").contains(&day), "write: {day}");
     }
 }

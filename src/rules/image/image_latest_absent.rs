@@ -27,13 +27,14 @@
 //!
 //! Docker Hub, the page of `elasticsearch`: a tag with a version is required; hashicorp/consul#17973.
 
-use crate::diagnostic::Severity;
-use crate::image::facts::Access;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::image::facts::Access;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::reference;
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "image-latest-absent",

@@ -47,15 +47,16 @@
 //! Docker's manual, `docker pull`: without a tag, Docker uses `latest`; `docker stack deploy`:
 //! Docker reads the digest during the deploy, unless the option is `--resolve-image never`.
 
-use crate::diagnostic::Severity;
-use crate::image::{Kind, keeping, repository};
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::image::{Kind, keeping, repository};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::known_items;
+use swarm_plan_core::stack::{Service, Stack};
+
 use crate::rules::built::is_built;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::services::{image, is_official, known, reference};
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::field::known_items;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "image-latest-tag",

@@ -29,15 +29,16 @@
 //! Docker's manual, "Deploy a stack to a swarm": build, push, deploy; docker-library/official-images,
 //! `library`.
 
-use crate::diagnostic::Severity;
-use crate::image::facts::ImageFacts;
-use crate::image::{is_official, repository};
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::image::facts::ImageFacts;
+use swarm_plan_core::image::{is_official, repository};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::nodes::Holds;
 use crate::rules::services::reference;
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "image-local-only",

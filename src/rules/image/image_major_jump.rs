@@ -46,10 +46,11 @@
 //! [Upgrading a PostgreSQL cluster](https://www.postgresql.org/docs/current/upgrading.html), the
 //! release notes of MongoDB and the upgrade guide of Elasticsearch.
 
-use crate::diagnostic::Severity;
-use crate::image;
-use crate::plan::diff::{Diff, Object};
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::image;
+use swarm_plan_core::plan::diff::{Diff, Object};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::data_mount;
 use crate::rules::services;
 

@@ -28,14 +28,15 @@
 //!
 //! bitnami/containers#83267; google/cadvisor#3806; the pages of the old names on Docker Hub.
 
-use crate::diagnostic::Severity;
-use crate::edit::Patch;
-use crate::image::repository;
-use crate::rule::{Check, Findings, Group, Mark, Preset, Rule};
+use swarm_plan_core::image::repository;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::{Check, Findings, Group, Mark, Preset, Rule};
 use crate::rules::services::reference;
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "image-moved",

@@ -28,12 +28,13 @@
 //!
 //! The tag lists of Docker's official images.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::services::reference;
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::{Service, Stack};
 
 /// Base distributions. In a tag, `alpine3.20` is the version of the distribution, not of the
 /// program.

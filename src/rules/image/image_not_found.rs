@@ -35,14 +35,15 @@
 //! Measured with Docker Engine 28.5.2 and 29.7.2. An image that a service of the stack builds is
 //! not reported, because it is usually checked before it is pushed.
 
-use crate::diagnostic::Severity;
-use crate::image::facts::Access;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::image::facts::Access;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::swarm::images::is_certainly_missing;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::reference;
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::{Service, Stack};
-use crate::swarm::images::is_certainly_missing;
 
 pub(crate) const RULE: Rule = Rule {
     id: "image-not-found",

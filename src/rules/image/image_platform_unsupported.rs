@@ -43,17 +43,18 @@
 
 use std::collections::BTreeSet;
 
-use crate::cluster::Node;
-use crate::diagnostic::Severity;
-use crate::image::facts::{ImageFacts, ImagePlatform};
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::cluster::Node;
+use swarm_plan_core::image::facts::{ImageFacts, ImagePlatform};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::Service;
+use swarm_plan_core::swarm::images;
+
 use crate::rules::constraints::has_unknown_constraint;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::placement::placing::eligible;
 use crate::rules::services::{head, named, replicas};
 use crate::rules::words::together;
-use crate::source::Named;
-use crate::stack::Service;
-use crate::swarm::images;
 
 pub(crate) const RULE: Rule = Rule {
     id: "image-platform-unsupported",

@@ -27,12 +27,13 @@
 //!
 //! Docker's manual, "Pull an image by digest".
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::services::reference;
 use crate::rules::words::{advice, code};
-use crate::source::Named;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "image-without-digest",

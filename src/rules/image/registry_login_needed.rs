@@ -28,13 +28,14 @@
 //!
 //! moby/moby#31169.
 
-use crate::diagnostic::Severity;
-use crate::image::facts::Access;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::image::facts::Access;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::services::reference;
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::{Service, Stack};
 
 /// Registries whose images are usually public.
 pub(super) const PUBLIC: &[&str] = &[

@@ -32,16 +32,17 @@
 //!
 //! Measured with Docker Engine 28.5.2 and 29.7.2. Reported in moby/moby#30184 and moby/moby#31534.
 
-use crate::diagnostic::Severity;
-use crate::image::facts::{Access, ScriptLogin};
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::image::facts::{Access, ScriptLogin};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::nodes::Holds;
+use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::image::Image;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::image::registry_login_needed::PUBLIC;
 use crate::rules::services::reference;
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::nodes::Holds;
-use crate::stack::{Service, Stack};
-use crate::value::image::Image;
 
 pub(crate) const RULE: Rule = Rule {
     id: "registry-login-not-forwarded",

@@ -33,13 +33,14 @@
 //! The settings. For `nginx`, swarm-plan compares the patterns with `docker.io/library/nginx` and
 //! with the name in the file.
 
-use crate::diagnostic::Severity;
-use crate::image::{full_name, repository};
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::image::{full_name, repository};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::services::image;
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "untrusted-registry",

@@ -34,9 +34,10 @@
 //!
 //! [Run Docker Engine in swarm mode](https://docs.docker.com/engine/swarm/swarm-mode/).
 
-use crate::cluster::subnet::{Subnet, overlaps};
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use swarm_plan_core::cluster::subnet::{Subnet, overlaps};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule};
 use crate::rules::inventory_facts::node_in;
 use crate::rules::words::code;
 

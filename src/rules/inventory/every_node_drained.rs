@@ -25,9 +25,10 @@
 //!
 //! SwarmKit, `manager/scheduler/filter.go`.
 
-use crate::cluster::Availability;
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::cluster::Availability;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {

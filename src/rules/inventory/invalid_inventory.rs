@@ -25,11 +25,12 @@
 //!
 //! `swarm-plan schema nodes`.
 
-use crate::cluster::{Kind, Problem};
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::cluster::{Kind, Problem};
+use swarm_plan_core::sentence::Sentence;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::{code, did_you_mean, listed};
-use crate::sentence::Sentence;
 
 pub(crate) const RULE: Rule = Rule {
     id: "invalid-inventory",

@@ -37,12 +37,13 @@
 //!
 //! `docker node inspect`, `docker secret ls` and similar commands, through the Engine API.
 
-use crate::cluster::drift::{Drift, Property};
-use crate::cluster::{Kind, Problem};
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::cluster::drift::{Drift, Property};
+use swarm_plan_core::cluster::{Kind, Problem};
+use swarm_plan_core::value::shell;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::words::code;
-use crate::value::shell;
 
 pub(crate) const RULE: Rule = Rule {
     id: "inventory-drift",

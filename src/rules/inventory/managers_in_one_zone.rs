@@ -34,9 +34,10 @@
 //! Raft's quorum; [Administer and maintain a
 //! swarm](https://docs.docker.com/engine/swarm/admin_guide/). Reported in moby/moby#41250.
 
-use crate::cluster::Node;
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use swarm_plan_core::cluster::Node;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule};
 use crate::rules::inventory_facts::managers;
 use crate::rules::words::code;
 

@@ -29,10 +29,11 @@
 //!
 //! SwarmKit, `manager/state/raft/raft.go`. Reported in moby/moby#25275.
 
-use crate::cluster::NodeStatus;
-use crate::diagnostic::Severity;
-use crate::plan::{Cause, Quorum};
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::cluster::NodeStatus;
+use swarm_plan_core::plan::{Cause, Quorum};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::inventory_facts::managers;
 
 pub(crate) const RULE: Rule = Rule {

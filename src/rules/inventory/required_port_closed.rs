@@ -41,19 +41,20 @@
 //! [Open protocols and ports between the
 //! hosts](https://docs.docker.com/engine/swarm/swarm-tutorial/).
 
-use crate::cluster::firewall::{Ports, Transport};
-use crate::cluster::{Cluster, Firewall, Node};
-use crate::diagnostic::Severity;
-use crate::ports::lets_in;
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use swarm_plan_core::cluster::firewall::{Ports, Transport};
+use swarm_plan_core::cluster::{Cluster, Firewall, Node};
+use swarm_plan_core::ports::lets_in;
+use swarm_plan_core::scheduler::Fate;
+use swarm_plan_core::source::{Named, Span};
+use swarm_plan_core::stack::Service;
+use swarm_plan_core::swarm::spec::{NetworkSpec, PortConfig};
+use swarm_plan_core::value::constraint::Role;
+
 use crate::rules::amounts::nodes_named;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule};
 use crate::rules::inventory_facts::{data_path_port, published_places};
 use crate::rules::words::code;
-use crate::scheduler::Fate;
-use crate::source::{Named, Span};
-use crate::stack::Service;
-use crate::swarm::spec::{NetworkSpec, PortConfig};
-use crate::value::constraint::Role;
 use rustc_hash::FxHashSet;
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -30,8 +30,8 @@
 //! Raft's quorum; [Administer and maintain a
 //! swarm](https://docs.docker.com/engine/swarm/admin_guide/).
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule};
 use crate::rules::inventory_facts::managers;
 
 pub(crate) const RULE: Rule = Rule {

@@ -36,12 +36,13 @@
 //! [Open protocols and ports between the
 //! hosts](https://docs.docker.com/engine/swarm/swarm-tutorial/).
 
-use crate::cluster::firewall::{Peer, Policy, Ports, Transport};
-use crate::cluster::{Cluster, Node};
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use swarm_plan_core::cluster::firewall::{Peer, Policy, Ports, Transport};
+use swarm_plan_core::cluster::{Cluster, Node};
+use swarm_plan_core::value::constraint::{Address, Role};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule};
 use crate::rules::inventory_facts::data_path_port;
-use crate::value::constraint::{Address, Role};
 
 pub(crate) const RULE: Rule = Rule {
     id: "swarm-port-open-to-all",

@@ -50,17 +50,17 @@ use std::collections::BTreeSet;
 
 use indexmap::IndexMap;
 use rustc_hash::FxHashMap;
+use swarm_plan_core::source::{Named, Span};
+use swarm_plan_core::stack::neighborhood::Key;
+use swarm_plan_core::stack::neighbors::names;
+use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack};
+use swarm_plan_core::stack::{Service, Stack};
 
-use crate::diagnostic::{ALSO_HERE, Severity, Spot};
-use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::calls::{Call, ServiceId, TASKS, Target, incoming};
+use crate::rules::framework::diagnostic::{ALSO_HERE, Severity, Spot};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::services::networks;
 use crate::rules::words::{code, together};
-use crate::source::{Named, Span};
-use crate::stack::neighborhood::Key;
-use crate::stack::neighbors::names;
-use crate::stack::neighbors::{NeighborService, NeighborStack};
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "alias-conflict",

@@ -32,14 +32,15 @@
 //!
 //! Caddy's `admin.go`.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::{Service, Stack};
+
 use crate::rules::calls::Program;
 use crate::rules::calls::config::config_files;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::services::{published_at, variable};
-use crate::source::Named;
-use crate::stack::field::Field;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "caddy-admin-published",

@@ -47,14 +47,15 @@
 //!
 //! Reported in lucaslorentz/caddy-docker-proxy#228.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+
 use crate::rules::caddy::{is_label, proxies};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::reach::{Peer, is_called};
 use crate::rules::services::{command_line, named, networks, variable};
 use crate::rules::words::listed;
-use crate::source::Named;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "caddy-network-unshared",

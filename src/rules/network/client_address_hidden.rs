@@ -30,14 +30,15 @@
 //!
 //! moby/moby#25526, open since 2016.
 
-use crate::diagnostic::Severity;
-use crate::image::Kind;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::image::Kind;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::services::known;
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::field::Field;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "client-address-hidden",

@@ -36,14 +36,15 @@
 //! docker/for-linux#690: an attacker deleted the data of a published Elasticsearch, although `ufw`
 //! was closed.
 
-use crate::diagnostic::Severity;
-use crate::image::{self, Kind};
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::image::{self, Kind};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::source::Place;
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::services::{command_line, host_port, known, published_at};
-use crate::source::Named;
-use crate::source::Place;
-use crate::stack::field::Field;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "database-port-published",

@@ -40,10 +40,11 @@
 //!
 //! Docker's manual, "Networking in Compose".
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::stack::Stack;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::code;
-use crate::stack::Stack;
 
 pub(crate) const RULE: Rule = Rule {
     id: "default-network-used",

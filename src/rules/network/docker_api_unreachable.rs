@@ -37,14 +37,15 @@
 //! Docker manual, "Getting started with Swarm mode": port 2377 is for communication with and between
 //! manager nodes.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::text;
+use swarm_plan_core::stack::{Service, Stack};
+
 use crate::rules::calls::{Call, Resolution, Role};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::{command_line, named, program};
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::model::text;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "docker-api-unreachable",

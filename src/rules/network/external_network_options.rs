@@ -33,13 +33,14 @@
 //!
 //! Docker CLI 28.2.2, `cli/compose/convert/compose.go`: only the networks of the stack are created.
 
-use crate::diagnostic::Severity;
-use crate::edit::{Patch, Site};
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::source::Place;
+use swarm_plan_core::stack::model::is_true;
+use swarm_plan_core::stack::{Network, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::{Patch, Site};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::words::code;
-use crate::source::Place;
-use crate::stack::model::is_true;
-use crate::stack::{Network, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "external-network-options",
@@ -81,7 +82,7 @@ fn entry<'a>(key: &str, place: Place, found: &Findings<'a>) -> Option<Site<'a>> 
 
 /// Returns the name and location of each option that is set.
 fn options(network: &Network) -> Vec<(&'static str, Place)> {
-    let flag = |key, it: &crate::stack::model::Flag| {
+    let flag = |key, it: &swarm_plan_core::stack::model::Flag| {
         it.as_ref().filter(|it| it.value).map(|it| (key, it.place))
     };
     let subnet = network.subnets.iter().flatten().next().map(|it| ("ipam", it.place));

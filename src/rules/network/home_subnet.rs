@@ -33,12 +33,13 @@
 //!
 //! RFC 1918; Docker's manual, `docker network create`: subnets must not overlap.
 
-use crate::cluster::subnet::Subnet;
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::cluster::subnet::Subnet;
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::field::Field;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::words::code;
-use crate::stack::Stack;
-use crate::stack::field::Field;
 
 pub(crate) const RULE: Rule = Rule {
     id: "home-subnet",

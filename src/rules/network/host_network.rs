@@ -33,13 +33,14 @@
 //!
 //! Docker's manual, "Host network driver". Reported in moby/moby#25873.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::is_true;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::services::network;
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::model::is_true;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "host-network",

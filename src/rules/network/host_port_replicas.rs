@@ -38,14 +38,15 @@
 //! SwarmKit's `HostPortFilter` (`manager/scheduler/filter.go`): a node does not accept a second
 //! task with the same port. Reported in docker/compose#3088.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::nodes::ONE_NODE;
 use crate::rules::services::{has_one_node, host_port, replicas};
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::field::Field;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "host-port-replicas",

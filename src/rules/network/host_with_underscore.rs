@@ -36,13 +36,16 @@
 //!
 //! Reported in docker/cli#3364, minio/minio#5759, minio/sidekick#69 and dgraph-io/dgraph#3748.
 
-use crate::diagnostic::Severity;
-use crate::image::quirks::{refuses_underscore_in_address, refuses_underscore_in_request};
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::image::quirks::{
+    refuses_underscore_in_address, refuses_underscore_in_request,
+};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::services::{image, named};
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "host-with-underscore",

@@ -29,13 +29,14 @@
 //!
 //! moby/moby#31208, docker-library/postgres#1110.
 
-use crate::diagnostic::Severity;
-use crate::image::Kind;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::image::Kind;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::services::{head, known, may_skip_virtual_ip};
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "idle-connections-cut",

@@ -33,14 +33,15 @@
 //!
 //! Reported in 31z4/zookeeper-docker#27, moby/moby#30874 and moby/moby#30963.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::{Text, text};
+use swarm_plan_core::stack::{Service, Stack};
+
 use crate::rules::calls::{Answer, Role};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::services::{named, variable};
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::model::{Text, text};
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "listens-on-virtual-address",

@@ -1,8 +1,8 @@
 //! The ports of a service in the routing mesh.
 
-use crate::stack::Service;
-use crate::stack::field::Field;
-use crate::stack::model::Port;
+use swarm_plan_core::stack::Service;
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::model::Port;
 
 /// Returns the TCP ports that are certainly in the routing mesh, each with its number in the container.
 pub(super) fn mesh_ports(service: &Service) -> impl Iterator<Item = (&Port, u32)> {

@@ -33,11 +33,12 @@
 //!
 //! Docker's manual, "Overlay network driver".
 
-use crate::diagnostic::Severity;
-use crate::edit::Patch;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::stack::Stack;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::words::code;
-use crate::stack::Stack;
 
 pub(crate) const RULE: Rule = Rule {
     id: "network-attachable",

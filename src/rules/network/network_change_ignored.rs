@@ -41,9 +41,10 @@
 //!
 //! docker/cli, `cli/command/stack`, which creates the networks. Reported in moby/moby#37901.
 
-use crate::diagnostic::Severity;
-use crate::plan::diff::{Diff, Object, Outcome};
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::plan::diff::{Diff, Object, Outcome};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::{code, together};
 
 pub(crate) const RULE: Rule = Rule {

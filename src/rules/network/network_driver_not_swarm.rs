@@ -34,13 +34,14 @@
 //!
 //! The Engine's `populateNetworkID` (`daemon/cluster/services.go` of moby/moby).
 
-use crate::diagnostic::Severity;
-use crate::edit::Patch;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::model::is_true;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::users;
 use crate::rules::words::code;
-use crate::stack::Stack;
-use crate::stack::model::is_true;
 
 /// The Engine's built-in drivers that work only within one node.
 const LOCAL: &[&str] = &["bridge", "host", "ipvlan", "macvlan", "none", "null"];

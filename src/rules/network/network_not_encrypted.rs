@@ -35,13 +35,14 @@
 //!
 //! Docker's manual, "Encrypt traffic on an overlay network".
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::model::{is_true, text};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::nodes::Holds;
 use crate::rules::services::users;
 use crate::rules::words::code;
-use crate::stack::Stack;
-use crate::stack::model::{is_true, text};
 
 pub(crate) const RULE: Rule = Rule {
     id: "network-not-encrypted",

@@ -32,16 +32,17 @@
 //!
 //! Docker manual, "Use Swarm mode routing mesh".
 
-use crate::diagnostic::Severity;
-use crate::image::quirks::relays_to_other_nodes;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::image::quirks::relays_to_other_nodes;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::network::mesh::mesh_ports;
 use crate::rules::node_agent::speaks_for_node;
 use crate::rules::nodes::Holds;
 use crate::rules::services::{named, published_at};
-use crate::source::Named;
-use crate::stack::field::Field;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "node-agent-in-mesh",

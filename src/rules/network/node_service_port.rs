@@ -30,10 +30,11 @@
 //!
 //! The usual ports of OpenSSH, systemd-resolved and rpcbind.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::source::Named;
-use crate::stack::{Service, Stack};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 
 /// Ports that nodes commonly use, each with the program that listens on it.
 const NODE_PORTS: &[(u32, &str)] =

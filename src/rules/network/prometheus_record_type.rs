@@ -38,12 +38,13 @@
 
 use std::collections::BTreeMap;
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::stack::Stack;
+
 use crate::rules::calls::config::record_types;
 use crate::rules::calls::{Program, Resolution, Source, TASKS};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::words::code;
-use crate::stack::Stack;
 
 pub(crate) const RULE: Rule = Rule {
     id: "prometheus-record-type",

@@ -29,12 +29,13 @@
 //!
 //! SwarmKit's port allocator (`manager/allocator/portallocator.go`).
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::field::Field;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "random-published-port",

@@ -39,14 +39,15 @@
 //!
 //! Moby, `daemon/logger` and `volume/local/local_unix.go`: the daemon resolves the addresses. grafana/loki#6112.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::known_items;
+use swarm_plan_core::stack::model::{Labels, Text};
+use swarm_plan_core::stack::{Service, Stack};
+
 use crate::rules::calls::first_host;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::field::known_items;
-use crate::stack::model::{Labels, Text};
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "service-name-unresolvable",
@@ -85,7 +86,7 @@ fn report<'a>(
     what: &str,
     written: &Text,
     found: &'a mut Findings,
-) -> &'a mut crate::diagnostic::Diagnostic {
+) -> &'a mut crate::rules::framework::diagnostic::Diagnostic {
     found
         .report(written, format!("the node cannot resolve the service {} to {what}", code(name)))
         .note("Only containers on the same network know the names of services.")

@@ -49,14 +49,15 @@
 
 use std::collections::BTreeSet;
 
-use crate::diagnostic::Severity;
-use crate::edit::Patch;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::source::Place;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::texts;
 use crate::rules::traefik::{of_service, only_reader_around, options, readers, router};
 use crate::rules::words::{change_to, code, listed, nearest};
-use crate::source::Place;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-entrypoint-unknown",

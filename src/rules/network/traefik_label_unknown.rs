@@ -39,15 +39,16 @@
 //!
 //! Traefik's manual, FAQ: "What does the 'field not found' error mean?"
 
-use crate::diagnostic::Severity;
-use crate::edit::Patch;
-use crate::image::{NEWEST_TRAEFIK, Unknown, option_since, unknown_option};
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::image::{NEWEST_TRAEFIK, Unknown, option_since, unknown_option};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::Text;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::traefik::{of_service, only_reader_around, release, version};
 use crate::rules::words::{code, guess, listed, nearest};
-use crate::source::Named;
-use crate::stack::model::Text;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-label-unknown",

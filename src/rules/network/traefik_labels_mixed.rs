@@ -43,12 +43,13 @@
 //!
 //! Traefik 3.7.9, `pkg/provider/docker/shared_labels.go`. Traefik 2 does not know `traefik.swarm`.
 
-use crate::diagnostic::Severity;
-use crate::edit::Patch;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::traefik::{of_service, only_reader_around, version};
-use crate::source::Named;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-labels-mixed",

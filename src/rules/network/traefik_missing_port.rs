@@ -35,16 +35,17 @@
 //!
 //! Traefik's manual, "Docker Swarm" provider, "Port Detection"; traefik/traefik#5732.
 
-use crate::diagnostic::Severity;
-use crate::image::facts::ImageConfig;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::image::facts::ImageConfig;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::Text;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::traefik::{
     could_have_option, has_open_label, of_service, only_reader_around, router, wants_label,
 };
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::model::Text;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-missing-port",

@@ -52,13 +52,14 @@
 //!
 //! Traefik's manual, "Docker Swarm" provider, option `network`.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::stack::Stack;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::reach::Proxy;
 use crate::rules::services::networks;
 use crate::rules::traefik::{could_have_option, has_open_label, of_service, options, router};
 use crate::rules::words::code;
-use crate::stack::Stack;
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-network-ambiguous",

@@ -42,15 +42,16 @@
 //! Traefik's manual, "Docker Swarm" provider: "Maybe you're missing the project's prefix in the
 //! label?" is what it logs.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::reach::is_called;
 use crate::rules::services::networks;
 use crate::rules::texts;
 use crate::rules::traefik::{of_service, options};
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-network-unknown",

@@ -58,17 +58,18 @@
 //! Docker's manual, "Manage swarm service networks"; Traefik's manual, "Docker Swarm" provider, option
 //! `network`.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::source::{Named, Place};
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::reach::{Peer, is_called};
 use crate::rules::services::{named, networks, replicas};
 use crate::rules::traefik::{
     first_router, has_open_label, of_service, provider_option, skipped, swarm_proxies,
 };
 use crate::rules::words::{code, listed};
-use crate::source::{Named, Place};
-use crate::stack::field::Field;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-network-unshared",

@@ -35,14 +35,15 @@
 //! Traefik's manual, "Configuration Introduction": the 3 ways to define static configuration "are mutually
 //! exclusive".
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+
 use crate::rules::files::config_path;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::texts;
 use crate::rules::traefik::{arguments, is_traefik, options, readers, variables, version};
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-options-ignored",

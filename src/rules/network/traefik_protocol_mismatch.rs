@@ -36,14 +36,15 @@
 //!
 //! [TCP routers](https://doc.traefik.io/traefik/reference/routing-configuration/tcp/routing/router/).
 
-use crate::diagnostic::Severity;
-use crate::image::serving;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::image::serving;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::routing::definitions;
 use crate::rules::services::{known, named};
 use crate::rules::traefik::first_router;
-use crate::source::Named;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-protocol-mismatch",

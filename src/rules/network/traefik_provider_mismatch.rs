@@ -32,16 +32,19 @@
 //!
 //! Traefik's "v2 to v3 migration" guide, and its reference of install configuration.
 
-use crate::diagnostic::Severity;
-use crate::image::{MissingOption, NEWEST_TRAEFIK, missing_install_option, unknown_install_option};
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::image::{
+    MissingOption, NEWEST_TRAEFIK, missing_install_option, unknown_install_option,
+};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::Text;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::command_line;
 use crate::rules::texts;
 use crate::rules::traefik::{has_settings_elsewhere, options, release, version};
 use crate::rules::words::{code, guess, listed, nearest};
-use crate::source::Named;
-use crate::stack::model::Text;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-provider-mismatch",

@@ -40,20 +40,21 @@
 
 use std::collections::BTreeSet;
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::source::Place;
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::model::Text;
+use swarm_plan_core::stack::neighborhood::{Key, Resident};
+use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack};
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::routing::{Definition, definitions, names, of_stack};
 use crate::rules::services::command_line;
 use crate::rules::traefik::{
     could_have_label, hides, only_reader_around, options, version, wants_label,
 };
 use crate::rules::words::{code, guess, listed, nearest};
-use crate::source::Place;
-use crate::stack::field::Field;
-use crate::stack::model::Text;
-use crate::stack::neighborhood::{Key, Resident};
-use crate::stack::neighbors::{NeighborService, NeighborStack};
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-reference-unknown",

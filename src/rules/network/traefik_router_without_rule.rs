@@ -36,12 +36,13 @@
 //!
 //! Traefik's manual, "Docker Swarm" provider, option `defaultRule`, and TCP routers, `rule`.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::stack::Stack;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::routing::of_stack;
 use crate::rules::traefik::{options, readers_around};
 use crate::rules::words::code;
-use crate::stack::Stack;
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-router-without-rule",

@@ -65,14 +65,15 @@
 //!
 //! Traefik's manual, "v2 to v3 migration", router rule matchers, and TCP routers, `HostSNI`.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::sentence::Sentence;
+use swarm_plan_core::stack::Stack;
+
 use crate::rules::calls::traefik_rule::{Matcher, Unquoted, matchers};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::routing::{Definition, of_stack};
 use crate::rules::traefik::{only_reader_around, options, version};
 use crate::rules::words::{code, did_you_mean, listed};
-use crate::sentence::Sentence;
-use crate::stack::Stack;
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-rule-invalid",

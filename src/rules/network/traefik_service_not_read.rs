@@ -47,13 +47,14 @@
 //!
 //! [Traefik and Docker Swarm](https://doc.traefik.io/traefik/reference/install-configuration/providers/swarm/).
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::stack::Stack;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::reach::Peer;
 use crate::rules::services::named;
 use crate::rules::traefik::{Skipped, first_router, skipped, swarm_proxies};
 use crate::rules::words::advice;
-use crate::stack::Stack;
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-service-not-read",

@@ -39,12 +39,13 @@
 //! Traefik's manual, "Docker Swarm" provider: `endpoint` is `unix:///var/run/docker.sock` by
 //! default. Reported in traefik/traefik#1545.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::stack::model::Mount;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::{could_mount, holds};
 use crate::rules::traefik::{could_have_option, options, readers};
-use crate::stack::model::Mount;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-without-docker",

@@ -43,10 +43,11 @@
 //!
 //! Traefik's manual, "Docker" and "Docker Swarm" providers.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::stack::Stack;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::traefik::{could_have_option, labels, of_service, readers, version};
-use crate::stack::Stack;
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-without-swarm-mode",

@@ -52,18 +52,19 @@
 //!
 //! Docker manual, "Manage swarm service networks". Reported in vegasbrianc/prometheus#79.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::model::Text;
+use swarm_plan_core::stack::{Service, Stack};
+
 use crate::rules::calls::{Answer, Balancing, Call, Program, Source, TASKS};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::node_agent::speaks_for_node;
 use crate::rules::nodes::Holds;
 use crate::rules::services::{may_skip_virtual_ip, mode, named, replicas};
 use crate::rules::traefik::{is_true, of_service};
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::field::Field;
-use crate::stack::model::Text;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "virtual-address-hides-tasks",

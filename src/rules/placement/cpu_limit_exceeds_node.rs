@@ -38,15 +38,16 @@
 //!
 //! Docker Engine, `daemon/daemon_unix.go`: the limit is checked when the container is created.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::Service;
+use swarm_plan_core::stack::field::Field;
+
 use crate::rules::amounts::{cpus, nodes_named};
 use crate::rules::constraints::has_unknown_constraint;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::placement::placing::{eligible, first_obstacle};
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::Service;
-use crate::stack::field::Field;
 
 pub(crate) const RULE: Rule = Rule {
     id: "cpu-limit-exceeds-node",

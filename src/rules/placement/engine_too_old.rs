@@ -42,18 +42,19 @@
 //! Docker's `docs/api/version-history.md`; SwarmKit, `manager/scheduler/scheduler.go`. Reported in
 //! moby/swarmkit#3200.
 
-use crate::cluster::Node;
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use swarm_plan_core::cluster::Node;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::Service;
+use swarm_plan_core::swarm::newer;
+use swarm_plan_core::value::constraint::Role;
+use swarm_plan_core::value::release::Version;
+
 use crate::rules::constraints::has_unknown_constraint;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule};
 use crate::rules::placement::placing::eligible;
 use crate::rules::services::head;
 use crate::rules::words::{code, listed};
-use crate::source::Named;
-use crate::stack::Service;
-use crate::swarm::newer;
-use crate::value::constraint::Role;
-use crate::value::release::Version;
 
 pub(crate) const RULE: Rule = Rule {
     id: "engine-too-old",

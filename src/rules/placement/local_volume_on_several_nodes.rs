@@ -42,17 +42,18 @@
 //!
 //! Docker's manual, "Volumes": a volume of the driver `local` is on one node.
 
-use crate::diagnostic::Severity;
-use crate::image::Kind;
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use swarm_plan_core::image::Kind;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::Service;
+
 use crate::rules::amounts::nodes_named;
 use crate::rules::constraints::has_unknown_constraint;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule};
 use crate::rules::mounts::{data_mount, is_writable, local_volume};
 use crate::rules::placement::placing::eligible;
 use crate::rules::services::{known, replicas};
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::Service;
 
 pub(crate) const RULE: Rule = Rule {
     id: "local-volume-on-several-nodes",

@@ -39,17 +39,18 @@
 //!
 //! SwarmKit, `manager/scheduler/filter.go`; moby/moby#40797.
 
-use crate::diagnostic::Severity;
-use crate::plan::Cause;
-use crate::rollout::DeadEndKind;
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::plan::Cause;
+use swarm_plan_core::rollout::DeadEndKind;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::Service;
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::field::Field;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::nodes::ONE_NODE;
 use crate::rules::placement::updating::report_blocked;
 use crate::rules::services::{named, replicas, start_first};
-use crate::source::Named;
-use crate::stack::Service;
-use crate::stack::Stack;
-use crate::stack::field::Field;
 
 pub(crate) const RULE: Rule = Rule {
     id: "max-replicas-start-first",

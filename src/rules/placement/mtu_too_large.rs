@@ -44,11 +44,12 @@
 //! [docker network create](https://docs.docker.com/reference/cli/docker/network/create/), and moby
 //! issue 36689.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use swarm_plan_core::source::Spanned;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule};
 use crate::rules::inventory_facts::real_name;
 use crate::rules::words::code;
-use crate::source::Spanned;
 
 pub(crate) const RULE: Rule = Rule {
     id: "mtu-too-large",
@@ -113,7 +114,7 @@ fn check(deployment: &Deployment, found: &mut Findings) {
     }
 }
 
-fn add_advice(finding: &mut crate::diagnostic::Diagnostic, least: &Spanned<u32>) {
+fn add_advice(finding: &mut crate::rules::framework::diagnostic::Diagnostic, least: &Spanned<u32>) {
     let overlay = least.value.saturating_sub(50);
     let encrypted = overlay.saturating_sub(26) / 4 * 4;
     finding

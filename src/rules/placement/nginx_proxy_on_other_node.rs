@@ -43,16 +43,17 @@
 //!
 //! Reported in nginx-proxy/nginx-proxy#927 and nginx-proxy/nginx-proxy#1374.
 
-use crate::diagnostic::Severity;
-use crate::rule::Deployment;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::Service;
+
 use crate::rules::constraints::parsed_constraints;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::Deployment;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::placement::placing::eligible;
 use crate::rules::reach::{Peer, Proxy};
 use crate::rules::services::named;
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::Service;
 
 pub(crate) const RULE: Rule = Rule {
     id: "nginx-proxy-on-other-node",

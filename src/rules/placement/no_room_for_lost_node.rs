@@ -43,10 +43,11 @@
 //! SwarmKit, `manager/orchestrator/restart` and `manager/scheduler`. To check only certain
 //! failures, use the setting `survive`: see survive-policy.
 
-use crate::diagnostic::Severity;
-use crate::plan::{Lost, Plan};
-use crate::rule::Simulated;
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use swarm_plan_core::plan::{Lost, Plan};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::Simulated;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule};
 use crate::rules::placement::unknown::has_unknown_placement;
 use crate::rules::services::{has_one_node, head};
 use crate::rules::words::code;

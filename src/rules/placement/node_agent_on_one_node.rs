@@ -28,16 +28,17 @@
 //!
 //! The manuals of the programs; Docker's manual, "Deploy services to a swarm", global services.
 
-use crate::diagnostic::Severity;
-use crate::image::is_node_agent;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::image::is_node_agent;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::mounts::{bind_source, holds};
 use crate::rules::node_agent::node_mounts;
 use crate::rules::nodes::Holds;
 use crate::rules::services::{image, may_be_global};
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "node-agent-on-one-node",

@@ -59,11 +59,12 @@
 //!
 //! Docker CLI, `cli/command/stack/deploy_composefile.go`; moby/moby#38322.
 
-use crate::diagnostic::Severity;
-use crate::plan::Cause;
-use crate::rule::Simulated;
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use swarm_plan_core::plan::Cause;
+
 use crate::rules::amounts::count;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::Simulated;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule};
 use crate::rules::placement::unknown::disturbs_others;
 use crate::rules::words::code;
 

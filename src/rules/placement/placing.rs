@@ -4,21 +4,22 @@
 //! also leaves no room for any replica. The placement rules therefore share [`first_obstacle`],
 //! and a rule that asks for one obstacle is silent if an earlier one applies.
 
-use crate::cluster::{Amount, Cluster, Node};
-use crate::rule::Deployment;
+use swarm_plan_core::cluster::{Amount, Cluster, Node};
+use swarm_plan_core::scheduler::{Fate, Scheduled};
+use swarm_plan_core::source::{Named, Place};
+use swarm_plan_core::stack::Service;
+use swarm_plan_core::stack::field::{Field, known_start};
+use swarm_plan_core::stack::model::{GenericResource, Resource};
+use swarm_plan_core::swarm::spec::Mode;
+use swarm_plan_core::value::constraint::{Key, Operator};
+
 use crate::rules::amounts::{bytes, cpus};
 use crate::rules::constraints::{ParsedConstraint, parsed_constraints};
+use crate::rules::framework::rule::Deployment;
 use crate::rules::image::image_platform_unsupported::excludes_all_nodes;
 use crate::rules::placement::constraint_unsatisfiable::has_static_error;
 use crate::rules::placement::unknown::has_unknown_count;
 use crate::rules::words::code;
-use crate::scheduler::{Fate, Scheduled};
-use crate::source::{Named, Place};
-use crate::stack::Service;
-use crate::stack::field::{Field, known_start};
-use crate::stack::model::{GenericResource, Resource};
-use crate::swarm::spec::Mode;
-use crate::value::constraint::{Key, Operator};
 
 /// A reason why tasks of a service cannot be placed, or why their placement cannot be checked.
 ///

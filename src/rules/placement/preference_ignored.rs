@@ -33,13 +33,14 @@
 //!
 //! SwarmKit, `manager/scheduler/scheduler.go`: `decisionTree`.
 
-use crate::diagnostic::Severity;
-use crate::edit::Patch;
-use crate::rule::{Check, Findings, Group, Mark, Preset, Rule};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::known_items;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::{Check, Findings, Group, Mark, Preset, Rule};
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::field::known_items;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "preference-ignored",

@@ -39,16 +39,17 @@
 //!
 //! SwarmKit, `manager/scheduler/nodeset.go`.
 
-use crate::cluster::Node;
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::cluster::Node;
+use swarm_plan_core::scheduler::Preference;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::Service;
+use swarm_plan_core::stack::field::known_items;
+use swarm_plan_core::value::shell;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::placement::placing::label_in_other_case;
 use crate::rules::words::{code, did_you_mean};
-use crate::scheduler::Preference;
-use crate::source::Named;
-use crate::stack::Service;
-use crate::stack::field::known_items;
-use crate::value::shell;
 
 pub(crate) const RULE: Rule = Rule {
     id: "preference-label-missing",

@@ -38,12 +38,13 @@
 //!
 //! SwarmKit, `manager/scheduler/filter.go`. Reported in moby/moby#25069.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::Service;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::placement::placing::{Obstacle, eligible, is_blocked_by, oversized_reservation};
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::Service;
 
 pub(crate) const RULE: Rule = Rule {
     id: "reservation-exceeds-node",

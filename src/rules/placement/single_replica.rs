@@ -32,13 +32,14 @@
 //!
 //! SwarmKit, `manager/orchestrator/restart`; the default of `replicas` is 1.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::is_true;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::{head, host_port, known, replicas};
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::model::is_true;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "single-replica",

@@ -46,16 +46,17 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::cluster::subnet::{Subnet, overlaps};
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::cluster::subnet::{Subnet, overlaps};
+use swarm_plan_core::source::{Place, Span};
+use swarm_plan_core::stack::field::known_items;
+use swarm_plan_core::stack::neighborhood::Key;
+use swarm_plan_core::stack::neighbors::NeighborStack;
+use swarm_plan_core::stack::neighbors::Tie;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::inventory_facts::{node_in, real_name};
 use crate::rules::words::code;
-use crate::source::{Place, Span};
-use crate::stack::field::known_items;
-use crate::stack::neighborhood::Key;
-use crate::stack::neighbors::NeighborStack;
-use crate::stack::neighbors::Tie;
 
 pub(crate) const RULE: Rule = Rule {
     id: "subnet-overlap",

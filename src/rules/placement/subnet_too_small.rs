@@ -48,14 +48,15 @@
 //!
 //! SwarmKit, `manager/allocator/network.go`; moby/moby#37338.
 
-use crate::diagnostic::Severity;
-use crate::plan::Cause;
-use crate::rule::Simulated;
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::plan::Cause;
+use swarm_plan_core::source::Place;
+
 use crate::rules::amounts::count;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::Simulated;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::inventory_facts::real_name;
 use crate::rules::words::code;
-use crate::source::Place;
 
 pub(crate) const RULE: Rule = Rule {
     id: "subnet-too-small",

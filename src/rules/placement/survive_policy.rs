@@ -48,11 +48,12 @@
 //!
 //! SwarmKit, `manager/orchestrator/replicated` and `manager/scheduler`.
 
-use crate::diagnostic::Severity;
-use crate::plan::reserves;
-use crate::plan::{Breach, Cause, Failure, Lost, Outcome, Plan};
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
-use crate::rule::{Simulated, Traits};
+use swarm_plan_core::plan::reserves;
+use swarm_plan_core::plan::{Breach, Cause, Failure, Lost, Outcome, Plan};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Simulated, Traits};
 use crate::rules::placement::unknown::has_unknown_count;
 use crate::rules::words::code;
 use rustc_hash::FxHashSet;
@@ -67,7 +68,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { is_of_room: true, ..Traits::USUAL };
+pub(crate) const TRAITS: Traits = Traits { depends_on_capacity: true, ..Traits::USUAL };
 
 fn check(deployment: &Deployment, found: &mut Findings) {
     if let Some(plan) =

@@ -30,18 +30,19 @@
 //!
 //! The manuals of the programs; Docker Engine: `This node is not a swarm manager`.
 
-use crate::diagnostic::Severity;
-use crate::edit::{New, Patch};
-use crate::image::repository;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::image::repository;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::text;
+use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::constraint::{Constraint, Key, Operator};
+
 use crate::rules::constraints::parsed_constraints;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::{New, Patch};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::nodes::Holds;
 use crate::rules::services::{has_unknown_option, head, image};
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::model::text;
-use crate::stack::{Service, Stack};
-use crate::value::constraint::{Constraint, Key, Operator};
 
 pub(crate) const RULE: Rule = Rule {
     id: "swarm-api-not-on-manager",

@@ -36,18 +36,19 @@
 //!
 //! Reported in traefik/traefik#12253.
 
-use crate::diagnostic::Severity;
-use crate::rule::Deployment;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::Service;
+use swarm_plan_core::stack::model::text;
+use swarm_plan_core::value::release::Version;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::Deployment;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::inventory_facts::managers;
 use crate::rules::placement::placing::eligible;
 use crate::rules::services::head;
 use crate::rules::traefik::{is_traefik, options, tag_version};
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::Service;
-use crate::stack::model::text;
-use crate::value::release::Version;
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-too-old",

@@ -3,10 +3,11 @@
 //! The specs leave out unknown constraints, reservations and ports. That favors the service itself, but
 //! its tasks can then take room from other services on a node that they would never use.
 
+use swarm_plan_core::stack::Service;
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::model::Port;
+
 use crate::rules::constraints::has_unknown_constraint;
-use crate::stack::Service;
-use crate::stack::field::Field;
-use crate::stack::model::Port;
 
 /// Whether the number of a service's tasks is unknown.
 pub(super) fn has_unknown_count(service: &Service) -> bool {

@@ -41,20 +41,21 @@
 //!
 //! SwarmKit, `manager/scheduler/filter.go`.
 
-use crate::diagnostic::Severity;
-use crate::plan::{Cause, Reason, grouped};
-use crate::rule::Simulated;
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::plan::{Cause, Reason, grouped};
+use swarm_plan_core::scheduler::{Fate, Lack, Refusal, Schedule, Scheduled};
+use swarm_plan_core::source::{Named, Place};
+use swarm_plan_core::stack::Service;
+use swarm_plan_core::stack::field::known_items;
+
 use crate::rules::amounts::{bytes, count, cpus, nodes_named};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::Simulated;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::placement::placing::first_obstacle;
 use crate::rules::placement::unknown::{
     disturbs_others, has_unknown_count, has_unknown_generic_resource,
 };
 use crate::rules::words::{code, listed};
-use crate::scheduler::{Fate, Lack, Refusal, Schedule, Scheduled};
-use crate::source::{Named, Place};
-use crate::stack::Service;
-use crate::stack::field::known_items;
 use std::collections::{BTreeMap, BTreeSet};
 
 pub(crate) const RULE: Rule = Rule {
@@ -69,7 +70,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits =
-    Traits { is_of_pending: true, is_of_room: true, ..Traits::STOPS_TASKS };
+    Traits { is_of_pending: true, depends_on_capacity: true, ..Traits::STOPS_TASKS };
 
 /// The maximum number of distinct reasons that a finding lists.
 const MOST_REASONS: usize = 8;
@@ -183,7 +184,7 @@ fn blame(service: &Named<Service>, verdicts: &[Reason]) -> Blame {
     let deploy = service.deploy.as_ref();
     match only {
         Some("host-ports") => {
-            let is_host = |it: &&crate::stack::model::Port| {
+            let is_host = |it: &&swarm_plan_core::stack::model::Port| {
                 it.mode.as_ref().is_some_and(|it| it.value.eq_ignore_ascii_case("host"))
             };
             let port = service.ports.iter().find(is_host).map(|it| it.place);
@@ -201,7 +202,7 @@ fn blame(service: &Named<Service>, verdicts: &[Reason]) -> Blame {
     }
 }
 
-fn first_reservation(it: &crate::stack::model::Resource) -> Place {
+fn first_reservation(it: &swarm_plan_core::stack::model::Resource) -> Place {
     let memory = known_items(&it.memory).map(|it| it.place);
     known_items(&it.cpus).map(|it| it.place).chain(memory).next().unwrap_or(it.place)
 }

@@ -41,14 +41,15 @@
 //!
 //! SwarmKit, `manager/orchestrator/update/updater.go`.
 
-use crate::diagnostic::Severity;
-use crate::plan::Cause;
-use crate::rollout::DeadEndKind;
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::plan::Cause;
+use swarm_plan_core::rollout::DeadEndKind;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::Service;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::placement::updating::report_blocked;
 use crate::rules::rollout::host_port_start_first;
-use crate::source::Named;
-use crate::stack::Service;
 
 pub(crate) const RULE: Rule = Rule {
     id: "update-start-first-blocked",
@@ -60,7 +61,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { is_of_room: true, ..Traits::STOPS_TASKS };
+pub(crate) const TRAITS: Traits = Traits { depends_on_capacity: true, ..Traits::STOPS_TASKS };
 
 fn check(deployment: &Deployment, found: &mut Findings) {
     // `host-port-start-first` already reports the cases that need no inventory.

@@ -2,17 +2,18 @@
 
 use std::cell::OnceCell;
 
-use crate::edit::Patch;
-use crate::rollout::{Containers, DeadEnd, DeadEndKind, Settled, dead_ends};
-use crate::rule::{Deployment, Findings};
+use swarm_plan_core::rollout::{Containers, DeadEnd, DeadEndKind, Settled, dead_ends};
+use swarm_plan_core::scheduler::{Choice, Fate, Schedule, Scheduled};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::Service;
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::swarm::spec::Mode;
+
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::{Deployment, Findings};
 use crate::rules::placement::placing::first_obstacle;
 use crate::rules::placement::unknown::{disturbs_others, has_unknown_placement};
 use crate::rules::words::code;
-use crate::scheduler::{Choice, Fate, Schedule, Scheduled};
-use crate::source::Named;
-use crate::stack::Service;
-use crate::stack::field::Field;
-use crate::swarm::spec::Mode;
 
 /// The maximum total number of tasks for which updates are simulated, to bound the running time.
 const MOST_TASKS: usize = 20_000;

@@ -31,13 +31,14 @@
 //!
 //! Docker manual, "Administer and maintain a swarm of Docker Engines".
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::constraint::{Key, Operator};
+
 use crate::rules::constraints::parsed_constraints;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::{Service, Stack};
-use crate::value::constraint::{Key, Operator};
 
 pub(crate) const RULE: Rule = Rule {
     id: "workload-on-manager",

@@ -56,16 +56,16 @@
 use std::collections::BTreeSet;
 
 use rustc_hash::FxHashSet;
+use swarm_plan_core::plan::diff::{Diff, Object, Outcome, Remark};
+use swarm_plan_core::source::Span;
+use swarm_plan_core::stack::Stack;
 
-use crate::diagnostic::Severity;
-use crate::plan::diff::{Diff, Object, Outcome, Remark};
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::calls::broken::{LostName, lost_names};
 use crate::rules::calls::{Call, incoming};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::services_key;
 use crate::rules::words::code;
-use crate::source::Span;
-use crate::stack::Stack;
 
 pub(crate) const RULE: Rule = Rule {
     id: "called-service-removed",

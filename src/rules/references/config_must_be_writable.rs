@@ -35,14 +35,15 @@
 //!
 //! The manual of Redis, "High availability with Redis Sentinel": it refuses to start if the file "is not writable".
 
-use crate::diagnostic::Severity;
-use crate::image::writes_settings;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::image::writes_settings;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+
 use crate::rules::files::{config_path, secret_path};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::image;
 use crate::rules::words::path;
-use crate::source::Named;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "config-must-be-writable",

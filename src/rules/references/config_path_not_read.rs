@@ -33,18 +33,19 @@
 //!
 //! The pages of the images on Docker Hub, and their Dockerfiles.
 
-use crate::diagnostic::{Diagnostic, Severity};
-use crate::edit::{New, Patch, quoted};
-use crate::image::{Unread, config_location, unread};
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::image::{Unread, config_location, unread};
+use swarm_plan_core::source::{Named, Place};
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::model::{FileReference, Text, text};
+use swarm_plan_core::stack::{Service, Stack};
+
 use crate::rules::files::{config_path, secret_path};
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::edit::{New, Patch, quoted};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::mounts::{data_mount, ending, has_unknown_target, holds};
 use crate::rules::services::{command_line, image, known};
 use crate::rules::words::path;
-use crate::source::{Named, Place};
-use crate::stack::field::Field;
-use crate::stack::model::{FileReference, Text, text};
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "config-path-not-read",

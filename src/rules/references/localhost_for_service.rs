@@ -35,14 +35,15 @@
 //!
 //! [Networking overview](https://docs.docker.com/engine/network/).
 
-use crate::diagnostic::Severity;
-use crate::image::{Kind, Known};
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::image::{Kind, Known};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+
 use crate::rules::calls::{Call, Resolution, Role, Source};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::services::{known, named, program};
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "localhost-for-service",

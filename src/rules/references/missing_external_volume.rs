@@ -44,11 +44,12 @@
 //! Docker CLI 28.2.2, `cli/compose/convert/volume.go`: Docker does not check the volume. A node
 //! creates it when a task starts.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::stack::fact::Fact;
+use swarm_plan_core::stack::problem::{Object, Problem};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::{code, did_you_mean};
-use crate::stack::fact::Fact;
-use crate::stack::problem::{Object, Problem};
 
 pub(crate) const RULE: Rule = Rule {
     id: "missing-external-volume",

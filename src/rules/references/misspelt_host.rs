@@ -36,13 +36,14 @@
 //!
 //! Docker's manual, "Networking with overlay networks".
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+
 use crate::rules::calls::{Call, Resolution, Role};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::{known, program};
 use crate::rules::words::{code, guess};
-use crate::source::Named;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "misspelt-host",

@@ -54,16 +54,17 @@
 //!
 //! Reported in moby/moby#37623 and StackStorm/st2-dockerfiles#28.
 
-use crate::diagnostic::Severity;
-use crate::image::repository;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::image::repository;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::{Text, text};
+use swarm_plan_core::stack::{Service, Stack};
+
 use crate::rules::calls::Resolution;
 use crate::rules::files::config_path;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::services::{image, named, replicas};
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::model::{Text, text};
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "nginx-upstream-unresolved",

@@ -34,16 +34,17 @@
 //! Docker's manual, Compose file, `configs`, long syntax; the start script of the image `nginx`: "Ignoring, not
 //! executable".
 
-use crate::diagnostic::Severity;
-use crate::edit::{New, Patch};
-use crate::image::wants_executable;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::image::wants_executable;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::{Service, Stack};
+
 use crate::rules::files::{config_path, secret_path};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::{New, Patch};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::image;
 use crate::rules::words::path;
-use crate::source::Named;
-use crate::stack::field::Field;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "script-not-executable",

@@ -37,15 +37,16 @@
 //!
 //! execve(2); nodejs/docker-node#94.
 
-use crate::diagnostic::Severity;
-use crate::image::wants_executable;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::image::wants_executable;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+
 use crate::rules::files::config_path;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::ending;
 use crate::rules::services::image;
 use crate::rules::words::path;
-use crate::source::Named;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "script-with-windows-lines",

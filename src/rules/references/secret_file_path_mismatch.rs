@@ -36,17 +36,18 @@
 //!
 //! Docker manual, "Manage sensitive data with Docker secrets". Reported in docker/docs#18651.
 
-use crate::diagnostic::Severity;
-use crate::edit::Patch;
-use crate::image::{known, reads_file};
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::image::{known, reads_file};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::{Field, has_unknown};
+use swarm_plan_core::stack::model::text;
+use swarm_plan_core::stack::{Service, Stack};
+
 use crate::rules::files::{is_same_secret, may_exist, secret_path};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::{command_line, image, named};
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::field::{Field, has_unknown};
-use crate::stack::model::text;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "secret-file-path-mismatch",

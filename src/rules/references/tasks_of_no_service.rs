@@ -33,11 +33,12 @@
 //!
 //! Docker manual, "Manage swarm service networks". Reported in portainer/portainer#1891.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::stack::Stack;
+
 use crate::rules::calls::{Resolution, Role, TASKS};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::{code, guess, nearest};
-use crate::stack::Stack;
 
 pub(crate) const RULE: Rule = Rule {
     id: "tasks-of-no-service",

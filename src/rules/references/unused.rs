@@ -1,16 +1,17 @@
 //! Objects at the top level of a stack file that no service uses.
 
-use crate::diagnostic::Severity;
-use crate::edit::Patch;
-use crate::rule::Findings;
+use swarm_plan_core::source::Spanned;
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::field::has_unknown;
+use swarm_plan_core::stack::model::Text;
+use swarm_plan_core::stack::problem::Object;
+use swarm_plan_core::value::name::is_in;
+use swarm_plan_core::yaml::Node;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::Findings;
 use crate::rules::words::code;
-use crate::source::Spanned;
-use crate::stack::Stack;
-use crate::stack::field::has_unknown;
-use crate::stack::model::Text;
-use crate::stack::problem::Object;
-use crate::value::name::is_in;
-use crate::yaml::Node;
 
 /// The name of a declared object, and whether it is external.
 pub(super) type Declared<'a> = (&'a Text, bool);

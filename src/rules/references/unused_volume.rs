@@ -35,13 +35,14 @@
 //!
 //! Docker CLI 28.2.2, `cli/command/stack/swarm/deploy_composefile.go`.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Mark, Preset, Rule};
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::model::{Text, is_true};
+use swarm_plan_core::stack::problem::Object;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Mark, Preset, Rule};
 use crate::rules::mounts::drive;
 use crate::rules::references::unused;
-use crate::stack::Stack;
-use crate::stack::model::{Text, is_true};
-use crate::stack::problem::Object;
 
 pub(crate) const RULE: Rule = Rule {
     id: "unused-volume",

@@ -1,10 +1,11 @@
 //! Corrections for amounts of memory and numbers of CPUs, such as those in the notation of Kubernetes.
 
-use crate::diagnostic::Fix;
-use crate::edit::Patch;
-use crate::rule::Findings;
+use swarm_plan_core::source::Span;
+
+use crate::rules::framework::diagnostic::Fix;
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::Findings;
 use crate::rules::words::change_to;
-use crate::source::Span;
 
 /// Returns the fix that replaces the value `written` with `meant`.
 pub(super) fn fix(
@@ -44,7 +45,7 @@ pub(super) fn cpus(text: &str) -> Option<String> {
         "%" => 100.0,
         _ => return None,
     };
-    Some((number / divisor).to_string()).filter(|it| crate::value::cpus::read(it).is_ok())
+    Some((number / divisor).to_string()).filter(|it| swarm_plan_core::value::cpus::read(it).is_ok())
 }
 
 /// Splits a value into its number and its unit in lower case.

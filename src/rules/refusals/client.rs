@@ -1,9 +1,16 @@
 //! Messages for errors from the Docker client, from reading the file to converting its services.
 
-use crate::diagnostic::{Edit, Fix};
-use crate::edit::Patch;
-use crate::rule::Findings;
+use swarm_plan_core::source::Span;
+use swarm_plan_core::stack::fact::Fact;
+use swarm_plan_core::stack::fault::{Misread, MountFault};
+use swarm_plan_core::stack::problem::Object;
+use swarm_plan_core::value::{cpus, env_file, mount, shlex};
+use swarm_plan_core::yaml::Correction;
+
 use crate::rules::fixes::drop_version;
+use crate::rules::framework::diagnostic::{Edit, Fix};
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::Findings;
 use crate::rules::refusals::schema::choice;
 use crate::rules::refusals::table;
 use crate::rules::refusals::{
@@ -11,12 +18,6 @@ use crate::rules::refusals::{
     merge_keys, schema, types, words,
 };
 use crate::rules::words::{advice, change_to, code, did_you_mean, nearest};
-use crate::source::Span;
-use crate::stack::fact::Fact;
-use crate::stack::fault::{Misread, MountFault};
-use crate::stack::problem::Object;
-use crate::value::{cpus, env_file, mount, shlex};
-use crate::yaml::Correction;
 
 /// Reports a problem under the rule for its kind. Problems that Docker tolerates have their own
 /// rules.

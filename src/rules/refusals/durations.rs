@@ -1,10 +1,11 @@
 //! Messages and fixes for invalid durations.
 
-use crate::edit::Patch;
-use crate::rule::Findings;
+use swarm_plan_core::source::Span;
+
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::Findings;
 use crate::rules::refusals::{Words, words};
 use crate::rules::words::code;
-use crate::source::Span;
 
 pub(super) fn duration(span: Span, found: &Findings) -> Words {
     let text = found.text(span).trim_matches(['"', '\'']);

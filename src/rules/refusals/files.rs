@@ -1,19 +1,20 @@
 //! Messages for unreadable files, and for objects that are missing from the stack or the swarm.
 
-use crate::edit::Patch;
-use crate::rule::Findings;
+use swarm_plan_core::source::{Span, Unreadable};
+use swarm_plan_core::stack::problem::Object;
+use swarm_plan_core::value::shell;
+use swarm_plan_core::yaml::{Node, Value};
+
 use crate::rules::amounts::bytes;
 use crate::rules::files::is_same_secret;
 use crate::rules::fixes::declare;
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::Findings;
 use crate::rules::refusals::{Words, words};
 use crate::rules::words::{
     self as word, change_to, code, correct, did_you_mean_of_swarm, guess, nearest_object,
     unreadable,
 };
-use crate::source::{Span, Unreadable};
-use crate::stack::problem::Object;
-use crate::value::shell;
-use crate::yaml::{Node, Value};
 
 /// Describes an unreadable env file. If Git ignores it, the finding is milder, because the
 /// deploying machine can have it.

@@ -1,11 +1,12 @@
 //! References of images that Docker cannot read.
 
-use crate::edit::Patch;
-use crate::rule::Findings;
+use swarm_plan_core::stack::problem::Problem;
+use swarm_plan_core::value::image::Reason;
+
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::Findings;
 use crate::rules::refusals::{Words, words};
 use crate::rules::words::code;
-use crate::stack::problem::Problem;
-use crate::value::image::Reason;
 
 pub(super) fn reference(problem: &Problem, reason: &Reason, found: &Findings) -> Words {
     let span = problem.span;

@@ -1,11 +1,12 @@
 //! Messages and fixes for dollar signs that do not start a valid expression.
 
-use crate::edit::Patch;
-use crate::rule::Findings;
+use swarm_plan_core::source::Span;
+
 use crate::rules::dollars::{Hash, doubled};
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::Findings;
 use crate::rules::refusals::{Words, words};
 use crate::rules::words::{advice, code};
-use crate::source::Span;
 
 pub(super) fn expression(span: Span, expression: &str, found: &Findings) -> Words {
     if let Some(hash) = Hash::around(span, found) {

@@ -1,19 +1,20 @@
 //! Keys that Docker refuses, and what to write instead.
 
+use swarm_plan_core::sentence::Sentence;
+use swarm_plan_core::source::Span;
+use swarm_plan_core::stack::check::{Segment, Violation};
+use swarm_plan_core::stack::keys::{self, Record, SERVICE};
+use swarm_plan_core::stack::problem::Problem;
+
 use crate::deployers::convert::{CPU_PERIOD, MOVED_KEYS};
-use crate::diagnostic::Fix;
-use crate::edit::{New, Patch, Site};
-use crate::rule::Findings;
+use crate::rules::framework::diagnostic::Fix;
+use crate::rules::framework::edit::{New, Patch, Site};
+use crate::rules::framework::rule::Findings;
 use crate::rules::near;
 use crate::rules::part::is_part;
 use crate::rules::refusals::specification::Instead;
 use crate::rules::refusals::{Words, specification, words};
 use crate::rules::words::{change_to, code, guess, listed};
-use crate::sentence::Sentence;
-use crate::source::Span;
-use crate::stack::check::{Segment, Violation};
-use crate::stack::keys::{self, Record, SERVICE};
-use crate::stack::problem::Problem;
 
 /// Describes a key of the Compose Specification that `docker stack deploy` does not support.
 pub(super) fn of_compose(span: Span, key: &str, instead: Instead, found: &Findings) -> Words {

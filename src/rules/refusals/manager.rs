@@ -1,16 +1,17 @@
 //! Messages for errors from the swarm manager and from the Engine's API in front of it.
 
-use crate::edit::Patch;
+use swarm_plan_core::stack::fact::Other;
+use swarm_plan_core::stack::problem::Problem;
+use swarm_plan_core::stack::refused::{NameFault, Refused, TemplateFault, TemplateFaultKind};
+use swarm_plan_core::value::constraint::{self, Reason};
+use swarm_plan_core::value::image;
+
+use crate::rules::framework::edit::Patch;
 use crate::rules::refusals::client::credentials;
 use crate::rules::refusals::schema::choice;
 use crate::rules::refusals::table;
 use crate::rules::refusals::{ProblemReporter, Words, images, words};
 use crate::rules::words::code;
-use crate::stack::fact::Other;
-use crate::stack::problem::Problem;
-use crate::stack::refused::{NameFault, Refused, TemplateFault, TemplateFaultKind};
-use crate::value::constraint::{self, Reason};
-use crate::value::image;
 
 #[expect(clippy::too_many_lines, reason = "a table")]
 pub(super) fn word(reporter: &mut ProblemReporter, reason: &Refused, other: Option<&Other>) {

@@ -2,8 +2,9 @@
 
 use std::ops::Range;
 
-use crate::edit::Patch;
-use crate::source::Span;
+use swarm_plan_core::source::Span;
+
+use crate::rules::framework::edit::Patch;
 
 /// Returns a patch that moves the aliases of the second merge key into a list at the first.
 pub(super) fn join(text: &str, first: Span, again: Span) -> Option<Patch> {

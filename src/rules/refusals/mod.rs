@@ -21,17 +21,18 @@ mod types;
 pub(crate) use specification::is_compose_key;
 pub(crate) use table::*;
 
-use crate::diagnostic::{Fix, Severity};
-use crate::rule::Group::{Compose, References, Swarm, Variables, Yaml};
-use crate::rule::{Findings, Group};
+use swarm_plan_core::sentence::Sentence;
+use swarm_plan_core::source::Span;
+use swarm_plan_core::stack::check::ViolationKind;
+use swarm_plan_core::stack::fact::{Fact, Other};
+use swarm_plan_core::stack::problem::Problem;
+
 use crate::rules::entry::Page;
+use crate::rules::framework::diagnostic::{Fix, Severity};
+use crate::rules::framework::rule::Group::{Compose, References, Swarm, Variables, Yaml};
+use crate::rules::framework::rule::{Findings, Group};
 use crate::rules::words::code;
 use crate::rules::{self, Entry};
-use crate::sentence::Sentence;
-use crate::source::Span;
-use crate::stack::check::ViolationKind;
-use crate::stack::fact::{Fact, Other};
-use crate::stack::problem::Problem;
 
 /// Returns whether a finding means that Docker refuses the deploy. No comment, setting or baseline
 /// can silence such a finding. A warning from the same rule means only that Docker might refuse it.
@@ -166,7 +167,7 @@ impl Words {
 #[cfg(test)]
 mod tests {
     use super::{UNKNOWN_KEY, is_refusal};
-    use crate::diagnostic::Severity;
+    use crate::rules::framework::diagnostic::Severity;
 
     #[test]
     fn only_errors_of_the_table_are_refusals() {

@@ -1,6 +1,7 @@
 //! Ports in short form that Docker cannot read.
 
-use crate::plural;
+use swarm_plan_core::plural;
+
 use crate::rules::refusals::{Words, words};
 use crate::rules::words::code;
 

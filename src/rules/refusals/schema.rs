@@ -1,17 +1,18 @@
 //! Messages for violations of the stack file schema.
 
-use crate::edit::{Patch, Site};
-use crate::rule::Findings;
+use swarm_plan_core::source::Span;
+use swarm_plan_core::stack::check::{Segment, Violation, ViolationKind};
+use swarm_plan_core::stack::keys::{Names, Type};
+
 use crate::rules::fixes::drop_version;
+use crate::rules::framework::edit::{Patch, Site};
+use crate::rules::framework::rule::Findings;
 use crate::rules::near;
 use crate::rules::refusals::table;
 use crate::rules::refusals::{
     ProblemReporter, Words, durations, keys, ports, specification, types, words,
 };
 use crate::rules::words::{change_to, code, did_you_mean, listed};
-use crate::source::Span;
-use crate::stack::check::{Segment, Violation, ViolationKind};
-use crate::stack::keys::{Names, Type};
 
 pub(super) fn word(reporter: &mut ProblemReporter, violation: &Violation) {
     let span = reporter.problem.span;

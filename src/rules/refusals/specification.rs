@@ -1,7 +1,8 @@
 //! Keys of the Compose Specification that `docker stack` refuses, and what to do instead.
 
+use swarm_plan_core::stack::check::Segment;
+
 use self::Instead::{Lose, Remove, Write};
-use crate::stack::check::Segment;
 
 /// The kind of mapping that contains a key.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -1,8 +1,8 @@
 //! The rules for refusals, sorted by ID.
 
-use crate::diagnostic::Severity;
-use crate::rule::Group::{Compose, References, Swarm, Variables, Yaml};
-use crate::rule::{Check, Group, Mark, Preset, Rule, Traits};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::Group::{Compose, References, Swarm, Variables, Yaml};
+use crate::rules::framework::rule::{Check, Group, Mark, Preset, Rule, Traits};
 use crate::rules::refusals::check;
 
 pub(crate) const COMMAND_SYNTAX: Refusal =

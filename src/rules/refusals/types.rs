@@ -1,10 +1,11 @@
 //! How types are named, and which wrong types have a clear cause.
 
-use crate::diagnostic::Fix;
-use crate::edit::Patch;
-use crate::source::Span;
-use crate::stack::check::{Segment, Violation, ViolationKind};
-use crate::stack::keys::Type;
+use swarm_plan_core::source::Span;
+use swarm_plan_core::stack::check::{Segment, Violation, ViolationKind};
+use swarm_plan_core::stack::keys::Type;
+
+use crate::rules::framework::diagnostic::Fix;
+use crate::rules::framework::edit::Patch;
 
 /// Returns the name of a type for use in a sentence, such as "a number".
 pub(super) fn article(it: Type) -> &'static str {

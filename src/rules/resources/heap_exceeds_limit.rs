@@ -37,14 +37,15 @@
 //! The manuals of the options: `java -Xmx`, `node --max-old-space-size`, `GOMEMLIMIT`, `maxmemory`,
 //! `innodb-buffer-pool-size`, `shared_buffers`.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::source::Spanned;
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::model::Text;
+use swarm_plan_core::stack::{Service, Stack};
+
 use crate::rules::amounts::bytes;
-use crate::source::Named;
-use crate::source::Spanned;
-use crate::stack::field::Field;
-use crate::stack::model::Text;
-use crate::stack::{Service, Stack};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 
 /// Options that set the size of a heap or cache, each with its default unit in bytes.
 const OPTIONS: &[(&str, i64)] = &[

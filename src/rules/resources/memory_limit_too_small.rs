@@ -27,13 +27,14 @@
 //!
 //! Moby, `daemon/daemon_unix.go`: "Minimum memory limit allowed is 6MB".
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::swarm::node::LEAST_MEMORY;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::may_be_on_windows;
-use crate::source::Named;
-use crate::stack::field::Field;
-use crate::stack::{Service, Stack};
-use crate::swarm::node::LEAST_MEMORY;
 
 pub(crate) const RULE: Rule = Rule {
     id: "memory-limit-too-small",

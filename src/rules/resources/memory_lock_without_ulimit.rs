@@ -36,12 +36,13 @@
 //!
 //! Reported in jakubhajek/elasticsearch-docker-swarm#9 and docker/for-linux#88.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::text;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::services::{command_line, named, variable};
-use crate::source::Named;
-use crate::stack::model::text;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "memory-lock-without-ulimit",

@@ -31,12 +31,13 @@
 //! Docker's manual, "Resource constraints". Swarm ignores limits when it chooses a node, and uses
 //! only reservations.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::head;
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "no-cpu-limit",

@@ -51,13 +51,14 @@
 //! Docker's manual, "Resource constraints". Swarm ignores limits when it chooses a node, and uses
 //! only reservations.
 
-use crate::diagnostic::{Diagnostic, Severity};
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::Service;
+use swarm_plan_core::stack::Stack;
+
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::services::{head, may_be_job};
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::Service;
-use crate::stack::Stack;
 
 pub(crate) const RULE: Rule = Rule {
     id: "no-memory-limit",

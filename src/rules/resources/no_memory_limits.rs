@@ -31,10 +31,11 @@
 //! Docker's manual, "Resource constraints". Swarm ignores limits when it chooses a node, and uses
 //! only reservations.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::stack::Stack;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::resources::no_memory_limit::{has_limit, most_have_limits, report};
-use crate::stack::Stack;
 
 pub(crate) const RULE: Rule = Rule {
     id: "no-memory-limits",

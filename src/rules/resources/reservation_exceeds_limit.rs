@@ -36,15 +36,16 @@
 //! The Engine sends only the limits to the container
 //! (`daemon/cluster/executor/container/container.go`).
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::model::Text;
+use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::cpus;
+
 use crate::rules::amounts::{self, bytes};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::field::Field;
-use crate::stack::model::Text;
-use crate::stack::{Service, Stack};
-use crate::value::cpus;
 
 pub(crate) const RULE: Rule = Rule {
     id: "reservation-exceeds-limit",

@@ -36,13 +36,14 @@
 //!
 //! Docker Engine, `monitor` in `daemon/health.go`. Reported in moby/moby#33410 and moby/moby#35126.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::duration;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::services::{head, may_be_job, named};
-use crate::source::Named;
-use crate::stack::field::Field;
-use crate::stack::{Service, Stack};
-use crate::value::duration;
 
 pub(crate) const RULE: Rule = Rule {
     id: "first-health-check-late",

@@ -37,13 +37,14 @@
 //! Reported in wallabag/docker#407 and dsgnr/portchecker.io#362. Programs in Go and Java also accept
 //! IPv6 when they listen on `0.0.0.0`.
 
-use crate::diagnostic::Severity;
-use crate::image;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::image;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::health::{HealthCommand, health_calls};
 use crate::rules::services;
-use crate::source::Named;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "healthcheck-localhost",

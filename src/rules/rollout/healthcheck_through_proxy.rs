@@ -40,15 +40,16 @@
 //!
 //! moby/moby#35451. Reported in AUBGTheHUB/monolith#946.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::known_items;
+use swarm_plan_core::stack::{Service, Stack};
+
 use crate::rules::calls::Resolution;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::health::{HealthCommand, health_calls};
 use crate::rules::traefik;
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::field::known_items;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "healthcheck-through-proxy",

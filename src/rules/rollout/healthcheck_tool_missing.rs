@@ -31,16 +31,17 @@
 //!
 //! The images' Dockerfiles. Reported in graphite-project/docker-graphite-statsd#242.
 
-use crate::diagnostic::Severity;
-use crate::image::absent_programs;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::image::absent_programs;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::model::{Healthcheck, Text};
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::health::HealthCommand;
 use crate::rules::services::{command_line, head, image};
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::field::Field;
-use crate::stack::model::{Healthcheck, Text};
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "healthcheck-tool-missing",

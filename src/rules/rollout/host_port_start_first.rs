@@ -37,15 +37,16 @@
 //! SwarmKit's updater has no time limit for a pending task
 //! (`manager/orchestrator/update/updater.go`); moby/moby#36934.
 
-use crate::diagnostic::Severity;
-use crate::edit::Patch;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::Text;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::nodes::ONE_NODE;
 use crate::rules::services::{has_one_node, host_port, mode, replicas, start_first};
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::model::Text;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "host-port-start-first",

@@ -36,9 +36,10 @@
 //!
 //! SwarmKit, `manager/orchestrator/jobs`.
 
-use crate::diagnostic::Severity;
-use crate::plan::diff::{Diff, Remark};
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::plan::diff::{Diff, Remark};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {

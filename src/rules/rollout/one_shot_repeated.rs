@@ -36,16 +36,17 @@
 
 use std::collections::BTreeSet;
 
-use crate::diagnostic::Severity;
-use crate::edit::{New, Patch};
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::model::{RestartPolicy, Text};
+use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::yaml::{Entry, Node};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::{New, Patch};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::services::may_be_job;
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::field::Field;
-use crate::stack::model::{RestartPolicy, Text};
-use crate::stack::{Service, Stack};
-use crate::yaml::{Entry, Node};
 
 pub(crate) const RULE: Rule = Rule {
     id: "one-shot-repeated",

@@ -38,12 +38,13 @@
 //!
 //! docker/cli, `cli/command/stack`, `--prune`. Reported in moby/moby#29898.
 
-use crate::diagnostic::Severity;
-use crate::plan::diff::{Diff, Object, Remark};
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::plan::diff::{Diff, Object, Remark};
+use swarm_plan_core::value::shell;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::services_key;
 use crate::rules::words::code;
-use crate::value::shell;
 
 pub(crate) const RULE: Rule = Rule {
     id: "orphaned-service",

@@ -64,13 +64,14 @@
 //!
 //! docker/cli, `cli/command/stack/swarm/deploy_composefile.go`. Seen with Docker Engine 28.5.2.
 
-use crate::diagnostic::Severity;
-use crate::plan::diff::Diff;
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use swarm_plan_core::plan::diff::Diff;
+use swarm_plan_core::swarm::convert::IMAGE_LABEL;
+use swarm_plan_core::value::constraint;
+
 use crate::rules::constraints::has_unknown_constraint;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule};
 use crate::rules::words::{code, together};
-use crate::swarm::convert::IMAGE_LABEL;
-use crate::value::constraint;
 
 pub(crate) const RULE: Rule = Rule {
     id: "platform-filter-removed",

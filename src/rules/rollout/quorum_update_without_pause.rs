@@ -37,14 +37,15 @@
 //! SwarmKit's updater (`manager/orchestrator/update/updater.go`); the manuals of etcd, Consul and
 //! ZooKeeper on rolling upgrades.
 
-use crate::diagnostic::Severity;
-use crate::image::Kind;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::image::Kind;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::services::{head, is_checked, known, mode, replicas, update};
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::field::Field;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "quorum-update-without-pause",

@@ -35,17 +35,18 @@
 //!
 //! SwarmKit's restart supervisor (`manager/orchestrator/restart/restart.go`).
 
-use crate::diagnostic::{Diagnostic, Severity};
-use crate::edit::{New, Patch};
-use crate::image::Kind;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::image::Kind;
+use swarm_plan_core::source::{Named, Spanned};
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::{Service, Stack};
+
 use crate::rules::calls::{Call, ServiceId, Target, incoming};
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::edit::{New, Patch};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::services::{known, may_be_job, mode};
 use crate::rules::words::code;
 use crate::rules::{caddy, traefik};
-use crate::source::{Named, Spanned};
-use crate::stack::field::Field;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "restart-max-attempts",

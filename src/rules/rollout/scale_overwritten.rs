@@ -46,9 +46,10 @@
 //!
 //! moby, `daemon/cluster/convert/service.go`; docker/cli, `cli/compose/convert`.
 
-use crate::diagnostic::Severity;
-use crate::plan::diff::{Diff, FieldNote};
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::plan::diff::{Diff, FieldNote};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {

@@ -30,12 +30,13 @@
 //!
 //! Docker's manual, `ENTRYPOINT`: the shell form does not pass signals.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::is_true;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::services::may_be_job;
-use crate::source::Named;
-use crate::stack::model::is_true;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "shell-as-first-process",

@@ -40,14 +40,15 @@
 //! SwarmKit's updater (`manager/orchestrator/update/updater.go`): Swarm stops the old task when the
 //! new one runs. Reported in docker-library/postgres#171.
 
-use crate::diagnostic::Severity;
-use crate::edit::Patch;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::{data_mount, has_one_writer};
 use crate::rules::services::{known, start_first};
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "single-writer-start-first",

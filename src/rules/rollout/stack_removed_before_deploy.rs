@@ -41,12 +41,13 @@
 //!
 //! [moby/moby#29293](https://github.com/moby/moby/issues/29293).
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::model::is_true;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::services::{network, networks};
 use crate::rules::words::code;
-use crate::stack::Stack;
-use crate::stack::model::is_true;
 
 pub(crate) const RULE: Rule = Rule {
     id: "stack-removed-before-deploy",

@@ -37,14 +37,15 @@
 //!
 //! The manuals of the databases, about shutdown; SwarmKit's `defaultOldTaskTimeout`.
 
-use crate::diagnostic::Severity;
-use crate::image::Known;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::image::Known;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::mounts::data_mount;
 use crate::rules::services::{head, known};
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "stateful-short-grace",

@@ -31,13 +31,14 @@
 //!
 //! SwarmKit's updater (`manager/orchestrator/update/updater.go`); moby/moby#30321.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::is_true;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::{head, host_port, known, may_start_first, replicas};
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::model::is_true;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "stop-first-gap",

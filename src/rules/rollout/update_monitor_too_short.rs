@@ -31,13 +31,14 @@
 //!
 //! SwarmKit's updater (`manager/orchestrator/update/updater.go`) ignores a crash after `monitor`.
 
-use crate::diagnostic::Severity;
-use crate::edit::{New, Patch};
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::{New, Patch};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::services::{image, is_checked, is_official, may_start_first, rolls_back, update};
-use crate::source::Named;
-use crate::stack::field::Field;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "update-monitor-too-short",

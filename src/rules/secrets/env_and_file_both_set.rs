@@ -33,15 +33,16 @@
 //! The entrypoints of the official images: `both … are set (but are exclusive)`. The message is
 //! quoted in tuxgasy/docker-dolibarr#46.
 
-use crate::diagnostic::Severity;
-use crate::edit::Patch;
-use crate::image::{Both, file_variable};
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::image::{Both, file_variable};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+
 use crate::rules::fixes;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::image;
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "env-and-file-both-set",

@@ -32,16 +32,17 @@
 //!
 //! The entrypoints of the images.
 
-use crate::diagnostic::Severity;
-use crate::edit::Patch;
-use crate::image::{Both, file_variable, file_variables};
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::image::{Both, file_variable, file_variables};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::placeholder;
+use swarm_plan_core::stack::{Service, Stack};
+
 use crate::rules::fixes::rename_variable;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::image;
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::placeholder;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "file-variable-unsupported",

@@ -1,13 +1,14 @@
 //! How findings describe a secret in plain text: by name, kind and length, never by its value.
 
-use crate::diagnostic::{Diagnostic, Severity};
-use crate::image::file_variable;
-use crate::rule::Findings;
+use swarm_plan_core::image::file_variable;
+use swarm_plan_core::secret::{Confidence, Gravity, LeakKind};
+use swarm_plan_core::stack::exposure::{Exposure, Section};
+use swarm_plan_core::stack::model::text;
+use swarm_plan_core::stack::{Stack, VariableUse};
+
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::rule::Findings;
 use crate::rules::words::{advice, code};
-use crate::secret::{Confidence, Gravity, LeakKind};
-use crate::stack::exposure::{Exposure, Section};
-use crate::stack::model::text;
-use crate::stack::{Stack, VariableUse};
 
 /// The help message for images whose support for secrets is unknown.
 pub(super) const GENERAL: &str = "create a Docker secret, and read it from `/run/secrets/NAME`";

@@ -45,15 +45,16 @@
 //!
 //! Reported in crazy-max/diun#1038, getwud/wud#333 and linuxserver/docker-bookstack#122.
 
-use crate::diagnostic::Severity;
-use crate::image::quirks::keeps_newline;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::image::quirks::keeps_newline;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::text;
+use swarm_plan_core::stack::{Service, Stack};
+
 use crate::rules::files::secret_path;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::services::{image, named};
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::model::text;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "secret-ends-with-newline",

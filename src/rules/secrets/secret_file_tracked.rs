@@ -43,12 +43,13 @@
 //! Git's manual, "index format". Files that are encrypted with SOPS, Ansible Vault, age, git-crypt, PGP,
 //! OpenSSL or a filter of `.gitattributes` are not reported.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::model::is_true;
+use swarm_plan_core::value::shell::argument;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::words::{advice, code};
-use crate::stack::Stack;
-use crate::stack::model::is_true;
-use crate::value::shell::argument;
 
 pub(crate) const RULE: Rule = Rule {
     id: "secret-file-tracked",

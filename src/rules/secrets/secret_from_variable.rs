@@ -35,15 +35,16 @@
 //!
 //! Docker manual, "Manage sensitive data with Docker secrets".
 
-use crate::diagnostic::Severity;
-use crate::image::file_variable;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::image::file_variable;
+use swarm_plan_core::secret::in_variable;
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::model::text;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::secrets::leak::GENERAL;
 use crate::rules::texts::{self, Item};
 use crate::rules::words::{advice, code};
-use crate::secret::in_variable;
-use crate::stack::Stack;
-use crate::stack::model::text;
 
 pub(crate) const RULE: Rule = Rule {
     id: "secret-from-variable",

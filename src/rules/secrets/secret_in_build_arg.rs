@@ -33,11 +33,12 @@
 //!
 //! [Build secrets](https://docs.docker.com/build/building/secrets/). Reported in docker/docs#5219.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::exposure::{Exposure, Section};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::secrets::leak::report;
-use crate::stack::Stack;
-use crate::stack::exposure::{Exposure, Section};
 
 pub(crate) const RULE: Rule = Rule {
     id: "secret-in-build-arg",

@@ -40,15 +40,16 @@
 //!
 //! [Manage sensitive data with Docker secrets](https://docs.docker.com/engine/swarm/secrets/).
 
-use crate::diagnostic::Severity;
-use crate::edit::{New, Patch};
-use crate::image::file_variable;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::image::file_variable;
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::exposure::{Exposure, Section};
+
 use crate::rules::fixes::declare;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::{New, Patch};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::secrets::leak::{report, variable_help};
 use crate::rules::services::image;
-use crate::stack::Stack;
-use crate::stack::exposure::{Exposure, Section};
 
 pub(crate) const RULE: Rule = Rule {
     id: "secret-in-environment",

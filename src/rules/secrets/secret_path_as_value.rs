@@ -45,19 +45,20 @@
 //!
 //! The entrypoints of the images: `file_env` in those of Docker's own images.
 
-use crate::diagnostic::Severity;
-use crate::edit::Patch;
-use crate::image::file_variable;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::image::file_variable;
+use swarm_plan_core::secret::takes_value;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::Text;
+use swarm_plan_core::stack::{Service, Stack};
+
 use crate::rules::built::is_built;
 use crate::rules::files::secret_path;
 use crate::rules::fixes::rename_variable;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::services::{image, known};
 use crate::rules::words::code;
-use crate::secret::takes_value;
-use crate::source::Named;
-use crate::stack::model::Text;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "secret-path-as-value",

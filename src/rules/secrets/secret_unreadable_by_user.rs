@@ -35,13 +35,14 @@
 //!
 //! Docker CLI 28.2.2, `cli/compose/convert/service.go`: `uid` and `gid` are `0` by default.
 
-use crate::diagnostic::Severity;
-use crate::edit::{New, Patch};
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::text;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::{New, Patch};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::model::text;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "secret-unreadable-by-user",

@@ -35,14 +35,15 @@
 //!
 //! OpenSSH, `sshkey_perm_ok` in `authfile.c`. Reported in docker/compose#9648.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::{FileReference, text};
+use swarm_plan_core::stack::{Service, Stack};
+
 use crate::rules::files::{config_path, secret_path};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::services::command_line;
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::model::{FileReference, text};
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "ssh-key-readable",

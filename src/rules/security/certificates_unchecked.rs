@@ -36,15 +36,16 @@
 //!
 //! Traefik's manual, `serversTransport.insecureSkipVerify`; the manuals of Node.js, Git and Grafana.
 
-use crate::diagnostic::Severity;
-use crate::image::accepts_any_certificate;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::image::accepts_any_certificate;
+use swarm_plan_core::source::{Named, Place};
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::texts;
 use crate::rules::traefik::options;
 use crate::rules::words::code;
-use crate::source::{Named, Place};
-use crate::stack::field::Field;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "certificates-unchecked",

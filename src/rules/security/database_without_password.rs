@@ -36,14 +36,15 @@
 //! The images' pages on Docker Hub. Redis: "if you expose the port outside of your host, it will be
 //! open without a password to anyone".
 
-use crate::diagnostic::Severity;
-use crate::image::is_open;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::image::is_open;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::services::{
     has_unknown_option, has_unknown_variable, image, known, published_at,
 };
-use crate::source::Named;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "database-without-password",

@@ -33,12 +33,13 @@
 //!
 //! Docker's manual, "Protect the Docker daemon socket".
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::source::Spanned;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::services::named;
-use crate::source::Named;
-use crate::source::Spanned;
-use crate::stack::{Service, Stack};
 
 /// The port of the Docker API without TLS.
 const API: u32 = 2375;

@@ -34,17 +34,18 @@
 //!
 //! The manuals of the programs.
 
-use crate::diagnostic::{Diagnostic, Severity};
-use crate::image::{is_node_agent, page_port, repository, tag, version};
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::image::{is_node_agent, page_port, repository, tag, version};
+use swarm_plan_core::source::{Named, Place};
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::security::routed_without_login::has_no_login;
 use crate::rules::services::{has_unknown_option, image, named, published_at};
 use crate::rules::texts;
 use crate::rules::traefik::{of_service, options};
 use crate::rules::words::code;
-use crate::source::{Named, Place};
-use crate::stack::field::Field;
-use crate::stack::{Service, Stack};
 
 const ON: &[&str] = &["1", "on", "true", "yes"];
 

@@ -29,14 +29,15 @@
 //!
 //! CIS Docker Benchmark 5.3.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::has_unknown;
+use swarm_plan_core::stack::model::Text;
+use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::capability::normalize;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::{head, named};
-use crate::source::Named;
-use crate::stack::field::has_unknown;
-use crate::stack::model::Text;
-use crate::stack::{Service, Stack};
-use crate::value::capability::normalize;
 
 pub(crate) const RULE: Rule = Rule {
     id: "no-cap-drop",

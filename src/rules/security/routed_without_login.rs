@@ -49,17 +49,18 @@
 //! Traefik's manual, "API & Dashboard", security; Prometheus' "Security model"; the manuals of the other
 //! programs.
 
-use crate::diagnostic::Severity;
-use crate::image::is_open_page;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::image::is_open_page;
+use swarm_plan_core::stack::{Service, Stack};
+
 use crate::rules::calls::routes;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::has_unknown_target;
 use crate::rules::reach::{Peer, Proxy};
 use crate::rules::routing::{Definition, names, of_stack};
 use crate::rules::services::{has_unknown_option, has_unknown_variable, image};
 use crate::rules::traefik::{has_settings_elsewhere, options, readers_around};
 use crate::rules::words::code;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "routed-without-login",

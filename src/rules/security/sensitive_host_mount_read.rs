@@ -30,14 +30,15 @@
 //!
 //! CIS Docker Benchmark 5.5.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::mounts::{host_path, is_read_only};
 use crate::rules::security::sensitive_host_mount::is_system;
 use crate::rules::services::named;
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "sensitive-host-mount-read",

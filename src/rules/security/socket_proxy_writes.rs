@@ -31,12 +31,13 @@
 //!
 //! The README of Tecnativa/docker-socket-proxy: `POST`.
 
-use crate::diagnostic::Severity;
-use crate::image::is_socket_proxy;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::image::is_socket_proxy;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::services::image;
-use crate::source::Named;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "socket-proxy-writes",

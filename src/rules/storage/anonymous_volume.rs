@@ -33,16 +33,17 @@
 //!
 //! Docker's manual, "Volumes": named and anonymous volumes.
 
-use crate::diagnostic::Severity;
-use crate::image::Known;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::image::Known;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::model::text;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::mounts::{could_mount, holds, volume};
 use crate::rules::services::{head, known};
 use crate::rules::words::{advice, code};
-use crate::source::Named;
-use crate::stack::field::Field;
-use crate::stack::model::text;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "anonymous-volume",

@@ -34,16 +34,17 @@
 //!
 //! The Engine says "bind source path does not exist"; moby/moby#29219.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::model::{Mount, Text, text};
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::mounts::{holds, host_path};
 use crate::rules::nodes::Holds;
 use crate::rules::services::{may_be_global, named};
 use crate::rules::words::path;
-use crate::source::Named;
-use crate::stack::field::Field;
-use crate::stack::model::{Mount, Text, text};
-use crate::stack::{Service, Stack};
 
 /// Paths that every node has.
 const SYSTEM: &[&str] = &[

@@ -33,13 +33,14 @@
 //!
 //! Docker's manual, "Swarm cluster volumes"; moby/swarmkit#3207; moby/moby#49257.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::{Mount, is_true, text};
+use swarm_plan_core::stack::{Service, Stack, Volume};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::volume;
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::model::{Mount, is_true, text};
-use crate::stack::{Service, Stack, Volume};
 
 pub(crate) const RULE: Rule = Rule {
     id: "cluster-volume-not-created",

@@ -32,15 +32,16 @@
 //!
 //! Docker's manual, "Store configuration data using Docker Configs".
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::is_true;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::mounts::{bind_source, ending};
 use crate::rules::nodes::Holds;
 use crate::rules::services::named;
 use crate::rules::words::path;
-use crate::source::Named;
-use crate::stack::model::is_true;
-use crate::stack::{Service, Stack};
 
 /// The extensions of configuration files.
 const FILES: &[&str] = &["cfg", "conf", "ini", "json", "properties", "toml", "xml", "yaml", "yml"];

@@ -37,15 +37,16 @@
 //! The `VOLUME` lines of the images. A volume at a parent directory does not contain the data,
 //! because Docker creates a separate volume for the path in the image.
 
-use crate::diagnostic::Severity;
-use crate::image::{Kind, Known};
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::image::{Kind, Known};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::Text;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::mounts::could_mount;
 use crate::rules::services::{has_unknown_option, has_unknown_variable, head, known, named};
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::model::Text;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "data-outside-volume",

@@ -39,15 +39,16 @@
 //!
 //! Docker's manual, "tmpfs mounts".
 
-use crate::diagnostic::Severity;
-use crate::image::Known;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::image::Known;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::{Mount, text};
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::mounts::{holds, volume};
 use crate::rules::services::known;
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::model::{Mount, text};
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "database-in-memory",

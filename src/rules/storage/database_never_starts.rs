@@ -33,13 +33,14 @@
 //!
 //! The images' pages on Docker Hub, "Environment Variables".
 
-use crate::diagnostic::Severity;
-use crate::image::{repository, tag, version};
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::image::{repository, tag, version};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::services::{has_unknown_variable, head, image};
 use crate::rules::words::advice;
-use crate::source::Named;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "database-never-starts",

@@ -33,13 +33,14 @@
 //!
 //! moby/swarmkit#1244.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::mounts::{bind_source, holds};
 use crate::rules::services::named;
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::{Service, Stack};
 
 /// Entries of `/dev` that every container may use, or that are not devices.
 const ALLOWED: &[&str] = &[

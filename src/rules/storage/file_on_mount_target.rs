@@ -39,14 +39,15 @@
 
 use std::path::Path;
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::source::{Named, clean};
+use swarm_plan_core::stack::model::{Text, text};
+use swarm_plan_core::stack::{Service, Stack};
+
 use crate::rules::files::{config_path, secret_path};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::may_be_on_windows;
 use crate::rules::words::path;
-use crate::source::{Named, clean};
-use crate::stack::model::{Text, text};
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "file-on-mount-target",

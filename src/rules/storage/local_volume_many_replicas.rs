@@ -37,16 +37,17 @@
 //! Docker's manual, "Volumes". The `local` driver keeps a volume on one node, and Swarm creates an
 //! empty one on each other node.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::{Mount, text};
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::mounts::{is_writable, local_volume};
 use crate::rules::nodes::Holds;
 use crate::rules::services::{may_have_one_per_node, named, replicas};
 use crate::rules::storage::single_writer_many_replicas::second_writer;
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::model::{Mount, text};
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "local-volume-many-replicas",

@@ -37,16 +37,17 @@
 //! Docker's manual, "Volumes". The `local` driver keeps a volume on one node, and Swarm creates an
 //! empty one on each other node.
 
-use crate::diagnostic::Severity;
-use crate::image::Kind;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::image::Kind;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::nodes::Nodes;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::mounts::{data_mount, is_writable, local_volume};
 use crate::rules::nodes::Holds;
 use crate::rules::services::{known, named, replicas};
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::nodes::Nodes;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "local-volume-unpinned",

@@ -35,16 +35,17 @@
 //! Moby, `volume/mounts/linux_parser.go`: `mount path must be absolute`. Reported in
 //! docker/compose#6811.
 
-use crate::diagnostic::Severity;
-use crate::edit::Patch;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::model::{Mount, text};
+use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::path::is_windows_absolute;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::named;
 use crate::rules::words::{advice, code};
-use crate::source::Named;
-use crate::stack::field::Field;
-use crate::stack::model::{Mount, text};
-use crate::stack::{Service, Stack};
-use crate::value::path::is_windows_absolute;
 
 pub(crate) const RULE: Rule = Rule {
     id: "mount-target-relative",

@@ -33,12 +33,13 @@
 //!
 //! Moby, `volume/mounts`: "destination can't be '/'".
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::source::Named;
-use crate::stack::field::Field;
-use crate::stack::{Service, Stack};
-use crate::swarm::node::is_root;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::swarm::node::is_root;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 
 pub(crate) const RULE: Rule = Rule {
     id: "mount-target-root",

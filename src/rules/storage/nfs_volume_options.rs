@@ -39,14 +39,15 @@
 //!
 //! The Engine's `local` driver (`volume/local/local_unix.go`); the manual page nfs(5).
 
-use crate::diagnostic::Severity;
-use crate::edit::Patch;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::Volume;
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::model::{is_true, text};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::code;
-use crate::stack::Stack;
-use crate::stack::Volume;
-use crate::stack::field::Field;
-use crate::stack::model::{is_true, text};
 
 pub(crate) const RULE: Rule = Rule {
     id: "nfs-volume-options",

@@ -37,14 +37,15 @@
 //!
 //! The image's page on Docker Hub, "Running the daemon". Reported in docker-library/rabbitmq#392.
 
-use crate::diagnostic::Severity;
-use crate::edit::{New, Patch};
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::{New, Patch};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::mounts::data_mount;
 use crate::rules::services::{known, named};
 use crate::rules::words::advice;
-use crate::source::Named;
-use crate::stack::{Service, Stack};
 
 /// Variables that set the name of RabbitMQ's data directory.
 const NAMES: &[&str] = &["RABBITMQ_MNESIA_DIR", "RABBITMQ_NODENAME"];

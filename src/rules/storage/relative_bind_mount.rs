@@ -37,15 +37,16 @@
 //!
 //! `absPath` in the CLI's loader; moby/moby#29219.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::model::{Mount, Text, is_true, text};
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::mounts::{bound_directory, ending, holds};
 use crate::rules::nodes::Holds;
 use crate::rules::words::path;
-use crate::source::Named;
-use crate::stack::field::Field;
-use crate::stack::model::{Mount, Text, is_true, text};
-use crate::stack::{Service, Stack};
 
 /// The extensions of files that services rarely write.
 const READ: &[&str] = &["cfg", "conf", "ini", "properties", "sh", "sql", "toml", "yaml", "yml"];

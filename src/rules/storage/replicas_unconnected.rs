@@ -31,19 +31,20 @@
 //! Docker's manual, "Use Swarm mode routing mesh" and "Networking with overlay networks". Swarm
 //! spreads the connections to a service over its tasks.
 
-use crate::diagnostic::Severity;
-use crate::image::{Kind, Product};
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::image::{Kind, Product};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::{Field, could_be_anything};
+use swarm_plan_core::stack::model::Port;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::mounts::has_unknown_target;
 use crate::rules::services::{
     has_unknown_option, has_unknown_variable, head, known, may_skip_virtual_ip, mode, named,
     replicas,
 };
 use crate::rules::storage::single_writer_many_replicas::second_writer;
-use crate::source::Named;
-use crate::stack::field::{Field, could_be_anything};
-use crate::stack::model::Port;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "replicas-unconnected",

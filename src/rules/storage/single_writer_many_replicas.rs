@@ -40,19 +40,20 @@
 //! The databases' manuals: the lock files `postmaster.pid`, `ibdata1`, `mongod.lock`. Reported in
 //! docker-library/postgres#171.
 
-use crate::diagnostic::Severity;
-use crate::edit::{New, Patch};
-use crate::image::{Kind, Known, Product, keeping};
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::image::{Kind, Known, Product, keeping};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::could_be_anything;
+use swarm_plan_core::stack::model::Mount;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::{New, Patch};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::{
     data_mount, has_one_writer, is_writable, local_volume, may_be_per_task, volume,
 };
 use crate::rules::services::{known, may_have_one_per_node, named, replicas};
 use crate::rules::storage::replicas_unconnected::has_links;
-use crate::source::Named;
-use crate::stack::field::could_be_anything;
-use crate::stack::model::Mount;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "single-writer-many-replicas",

@@ -36,15 +36,16 @@
 //!
 //! [SQLite over a network](https://www.sqlite.org/useovernet.html). Reported in Sonarr/Sonarr#1886.
 
-use crate::diagnostic::Severity;
-use crate::image::quirks::sqlite_directory;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::image::quirks::sqlite_directory;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::{Mount, text};
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::mounts::host_path;
 use crate::rules::mounts::{holds, is_writable, volume_option};
 use crate::rules::services::{image, named};
-use crate::source::Named;
-use crate::stack::model::{Mount, text};
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "sqlite-on-network-volume",

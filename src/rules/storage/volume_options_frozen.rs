@@ -46,10 +46,10 @@
 //! Moby, `volume/service/store.go`. Docker returns an existing volume without changes.
 
 use rustc_hash::FxHashSet;
+use swarm_plan_core::plan::diff::{Diff, FieldNote};
 
-use crate::diagnostic::Severity;
-use crate::plan::diff::{Diff, FieldNote};
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::{volume, volume_source};
 use crate::rules::words::code;
 
@@ -68,7 +68,8 @@ pub(crate) const TRAITS: Traits = Traits { is_in_diff: true, ..Traits::USUAL };
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     let mut reported = FxHashSet::default();
     for change in diff.changes() {
-        let kept = |it: &&crate::plan::diff::Field| it.note == Some(FieldNote::VolumeKept);
+        let kept =
+            |it: &&swarm_plan_core::plan::diff::Field| it.note == Some(FieldNote::VolumeKept);
         let paths: Vec<&str> =
             change.fields.iter().filter(kept).map(|it| it.path.as_str()).collect();
         let service = change.key.as_ref().and_then(|it| deployment.stack.service(it));

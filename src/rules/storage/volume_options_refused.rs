@@ -36,12 +36,13 @@
 //! Moby, `volume/local/local_unix.go`: "missing required option" and "invalid option"; "port not allowed in CIFS
 //! device URL".
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::{Text, is_true, text};
+use swarm_plan_core::stack::{Stack, Volume};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::{code, did_you_mean};
-use crate::source::Named;
-use crate::stack::model::{Text, is_true, text};
-use crate::stack::{Stack, Volume};
 
 pub(crate) const RULE: Rule = Rule {
     id: "volume-options-refused",

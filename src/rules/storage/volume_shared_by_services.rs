@@ -42,16 +42,17 @@
 //! Docker's manual, "Volumes". The `local` driver keeps a volume on one node, and Swarm creates an
 //! empty one on each other node.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::Service;
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::model::{Mount, is_true};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::mounts::{is_writable, local_volume};
 use crate::rules::nodes::Holds;
 use crate::rules::services::may_be_global;
 use crate::rules::words::{code, together};
-use crate::source::Named;
-use crate::stack::Service;
-use crate::stack::Stack;
-use crate::stack::model::{Mount, is_true};
 use std::collections::BTreeMap;
 
 pub(crate) const RULE: Rule = Rule {

@@ -32,10 +32,11 @@
 //!
 //! Docker's own examples.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::stack::Stack;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::words::code;
-use crate::stack::Stack;
 
 /// The conventional order of the top-level keys.
 const ORDER: &[&str] = &["version", "services", "networks", "volumes", "configs", "secrets"];

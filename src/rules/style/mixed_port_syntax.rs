@@ -34,9 +34,10 @@
 //!
 //! A matter of taste.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::stack::Stack;
+use swarm_plan_core::stack::Stack;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 
 pub(crate) const RULE: Rule = Rule {
     id: "mixed-port-syntax",

@@ -30,11 +30,12 @@
 //!
 //! A matter of taste.
 
-use crate::diagnostic::{Fix, Severity};
-use crate::edit::Patch;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::stack::Stack;
+
+use crate::rules::framework::diagnostic::{Fix, Severity};
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::words::code;
-use crate::stack::Stack;
 
 pub(crate) const RULE: Rule = Rule {
     id: "services-not-sorted",

@@ -29,12 +29,13 @@
 //!
 //! A matter of taste.
 
-use crate::diagnostic::{Fix, Severity};
-use crate::edit::{Patch, quoted};
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::stack::Stack;
+
+use crate::rules::framework::diagnostic::{Fix, Severity};
+use crate::rules::framework::edit::{Patch, quoted};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::texts::{self, Item};
 use crate::rules::words::code;
-use crate::stack::Stack;
 
 pub(crate) const RULE: Rule = Rule {
     id: "volume-in-quotes",

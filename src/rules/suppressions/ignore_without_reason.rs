@@ -27,9 +27,9 @@
 //!
 //! The comments that swarm-plan reads; see README.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::suppression::Directive;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::suppression::Directive;
 
 pub(crate) const RULE: Rule = Rule {
     id: "ignore-without-reason",

@@ -26,11 +26,11 @@
 //!
 //! The comments that swarm-plan reads; see README.
 
-use crate::diagnostic::Severity;
-use crate::edit::Patch;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::suppression::{Directive, Malformed};
 use crate::rules::words::nearest;
-use crate::suppression::{Directive, Malformed};
 
 pub(crate) const RULE: Rule = Rule {
     id: "malformed-ignore",

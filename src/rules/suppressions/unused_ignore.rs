@@ -27,12 +27,13 @@
 //!
 //! The comments that swarm-plan reads; see README.
 
-use crate::diagnostic::{Fix, Severity};
-use crate::edit::Patch;
-use crate::rule::{Check, Findings, Group, Mark, Preset, Rule};
+use swarm_plan_core::source::Span;
+
+use crate::rules::framework::diagnostic::{Fix, Severity};
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::{Check, Findings, Group, Mark, Preset, Rule};
+use crate::rules::framework::suppression::{Directive, Name, Standing};
 use crate::rules::words::code;
-use crate::source::Span;
-use crate::suppression::{Directive, Name, Standing};
 
 pub(crate) const RULE: Rule = Rule {
     id: "unused-ignore",

@@ -1,7 +1,8 @@
 //! The content of a config or secret changed, and its name did not: the manager refuses the deploy.
 
-use crate::plan::diff::{Diff, Field, Object, Outcome};
-use crate::rule::{Deployment, Findings};
+use swarm_plan_core::plan::diff::{Diff, Field, Object, Outcome};
+
+use crate::rules::framework::rule::{Deployment, Findings};
 use crate::rules::words::code;
 
 /// Reports each config or secret whose content differs from that of the existing object with the

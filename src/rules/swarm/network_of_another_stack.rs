@@ -42,13 +42,14 @@
 //!
 //! Docker CLI 28.2.2, `cli/command/stack/swarm/deploy_composefile.go`.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::neighborhood::Key;
+use swarm_plan_core::stack::neighbors::{NeighborStack, Tie, created};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::{code, second_is_refused};
-use crate::stack::Stack;
-use crate::stack::field::Field;
-use crate::stack::neighborhood::Key;
-use crate::stack::neighbors::{NeighborStack, Tie, created};
 use std::collections::BTreeSet;
 
 pub(crate) const RULE: Rule = Rule {

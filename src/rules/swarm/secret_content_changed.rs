@@ -52,9 +52,10 @@
 //!
 //! SwarmKit, `manager/controlapi/secret.go`. Reported in moby/moby#35048.
 
-use crate::diagnostic::Severity;
-use crate::plan::diff::{Diff, Object};
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::plan::diff::{Diff, Object};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::swarm::content;
 
 pub(crate) const RULE: Rule = Rule {

@@ -36,12 +36,13 @@
 //!
 //! SwarmKit, `manager/controlapi/service.go`.
 
-use crate::diagnostic::Severity;
-use crate::plan::diff::Diff;
-use crate::plan::{self, Cause};
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::plan::diff::Diff;
+use swarm_plan_core::plan::{self, Cause};
+use swarm_plan_core::value::shell;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::code;
-use crate::value::shell;
 
 pub(crate) const RULE: Rule = Rule {
     id: "service-mode-changed",

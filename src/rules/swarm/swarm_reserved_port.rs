@@ -31,10 +31,11 @@
 //! [Open protocols and ports between the
 //! hosts](https://docs.docker.com/engine/swarm/swarm-tutorial/).
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::source::Named;
-use crate::stack::{Service, Stack};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 
 /// The ports of a swarm with the default data path port.
 const RESERVED: &[(u32, &str, &str)] = &[

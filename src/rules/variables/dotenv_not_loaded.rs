@@ -33,11 +33,12 @@
 //!
 //! Docker CLI 28.2.2: `docker stack config` next to a `.env` file. Reported in moby/moby#29133.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::source::Place;
+use swarm_plan_core::stack::{Stack, VariableUse};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::words::code;
-use crate::source::Place;
-use crate::stack::{Stack, VariableUse};
 
 pub(crate) const RULE: Rule = Rule {
     id: "dotenv-not-loaded",

@@ -32,12 +32,13 @@
 //!
 //! Docker CLI 28.2.2, `cli/compose/template/template.go`.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::value::interpolation::{ErrorKind, substitute};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::texts::{self, Item};
 use crate::rules::words::code;
-use crate::stack::Stack;
-use crate::value::interpolation::{ErrorKind, substitute};
 
 pub(crate) const RULE: Rule = Rule {
     id: "expression-garbled",
@@ -56,7 +57,7 @@ fn check(stack: &Stack, found: &mut Findings) {
     texts::each(stack, &mut |_, item| {
         let Item::Text(text, node) = item else { return };
         let substitution = substitute(text, &|_| Some("VALUE".to_owned()));
-        let is_garbled = |it: &&crate::value::interpolation::Error| {
+        let is_garbled = |it: &&swarm_plan_core::value::interpolation::Error| {
             matches!(it.kind, ErrorKind::Format { .. }) && text[it.range.start..].starts_with("${")
         };
         let Some(lost) =

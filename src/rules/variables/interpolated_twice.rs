@@ -30,11 +30,12 @@
 //!
 //! Docker CLI 28.2.2, `cli/command/stack/config.go`.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::stack::Stack;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::texts::{self, Item};
 use crate::rules::words::code;
-use crate::stack::Stack;
 
 pub(crate) const RULE: Rule = Rule {
     id: "interpolated-twice",

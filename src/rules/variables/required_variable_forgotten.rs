@@ -36,12 +36,13 @@
 //! Docker CLI 28.2.2, `cli/compose/template/template.go`. The error of each variable replaces the
 //! error of the one before.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::value::interpolation::{ErrorKind, substitute};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::texts::{self, Item};
 use crate::rules::words::code;
-use crate::stack::Stack;
-use crate::value::interpolation::{ErrorKind, substitute};
 
 pub(crate) const RULE: Rule = Rule {
     id: "required-variable-forgotten",

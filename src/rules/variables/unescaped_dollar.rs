@@ -34,15 +34,15 @@
 //! moby/moby#30629.
 
 use rustc_hash::FxHashSet;
+use swarm_plan_core::source::Span;
+use swarm_plan_core::stack::{Fact, Stack};
+use swarm_plan_core::value::interpolation::substitute;
 
-use crate::diagnostic::Severity;
-use crate::edit::Patch;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::dollars::{Hash, doubled, is_meant_for_container};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::words::code;
-use crate::source::Span;
-use crate::stack::{Fact, Stack};
-use crate::value::interpolation::substitute;
 
 pub(crate) const RULE: Rule = Rule {
     id: "unescaped-dollar",

@@ -40,15 +40,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use strsim::damerau_levenshtein;
+use swarm_plan_core::sentence::Sentence;
+use swarm_plan_core::source::{Place, Span};
+use swarm_plan_core::stack::{Fact, Stack, VariableUse};
 
-use crate::diagnostic::{ALSO_HERE, Severity};
-use crate::edit::Patch;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::dollars::is_meant_for_container;
+use crate::rules::framework::diagnostic::{ALSO_HERE, Severity};
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::{change_to, code, guess};
-use crate::sentence::Sentence;
-use crate::source::{Place, Span};
-use crate::stack::{Fact, Stack, VariableUse};
 
 pub(crate) const RULE: Rule = Rule {
     id: "unset-variable",

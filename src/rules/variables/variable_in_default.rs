@@ -31,13 +31,14 @@
 //!
 //! Docker CLI 28.2.2, `cli/compose/template/template.go`.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::source::Place;
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::value::interpolation::{Operator, VariableUse};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::texts;
 use crate::rules::words::code;
-use crate::source::Place;
-use crate::stack::Stack;
-use crate::value::interpolation::{Operator, VariableUse};
 
 pub(crate) const RULE: Rule = Rule {
     id: "variable-in-default",

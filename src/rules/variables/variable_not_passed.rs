@@ -35,12 +35,13 @@
 //!
 //! Docker CLI 28.2.2, `cli/command/stack/loader/loader.go`, and `env_reset` in sudoers(5).
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::source::Place;
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::loader::Loss;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::words::code;
-use crate::source::Place;
-use crate::stack::Stack;
-use crate::stack::loader::Loss;
 
 pub(crate) const RULE: Rule = Rule {
     id: "variable-not-passed",

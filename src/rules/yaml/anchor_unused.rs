@@ -27,12 +27,13 @@
 //!
 //! YAML 1.2, section 6.9.2.
 
-use crate::diagnostic::Severity;
-use crate::edit::Patch;
-use crate::rule::{Check, Findings, Group, Mark, Preset, Rule};
+use swarm_plan_core::source::Span;
+use swarm_plan_core::stack::Stack;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::{Check, Findings, Group, Mark, Preset, Rule};
 use crate::rules::words::code;
-use crate::source::Span;
-use crate::stack::Stack;
 
 pub(crate) const RULE: Rule = Rule {
     id: "anchor-unused",

@@ -40,12 +40,13 @@
 //!
 //! The merge key of YAML 1.1 (`tag:yaml.org,2002:merge`).
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::source::Span;
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::yaml::{Map, Node, Value};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::words::{code, together};
-use crate::source::Span;
-use crate::stack::Stack;
-use crate::yaml::{Map, Node, Value};
 
 pub(crate) const RULE: Rule = Rule {
     id: "merged-mapping-replaced",

@@ -33,10 +33,11 @@
 //!
 //! `gopkg.in/yaml.v3` 3.0.1, which Docker CLI 28.2.2 reads files with.
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
-use crate::stack::fact::Fact;
-use crate::stack::problem::Problem;
+use swarm_plan_core::stack::fact::Fact;
+use swarm_plan_core::stack::problem::Problem;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 
 pub(crate) const RULE: Rule = Rule {
     id: "multi-document",

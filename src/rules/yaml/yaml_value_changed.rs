@@ -32,14 +32,15 @@
 //!
 //! Docker CLI 28.2.2: `docker stack config` prints what is sent. Reported in greenbone/docs#549.
 
-use crate::diagnostic::Severity;
-use crate::edit::Patch;
-use crate::rule::{Check, Findings, Group, Preset, Rule};
+use swarm_plan_core::secret::in_variable;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::{Labels, Text, Variable};
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
 use crate::rules::words::code;
-use crate::secret::in_variable;
-use crate::source::Named;
-use crate::stack::model::{Labels, Text, Variable};
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "yaml-value-changed",

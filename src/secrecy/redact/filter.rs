@@ -11,8 +11,8 @@ use std::ops::Range;
 
 use aho_corasick::AhoCorasick;
 use rustc_hash::{FxBuildHasher, FxHashSet};
+use swarm_plan_core::hidden::is_odd;
 
-use crate::hidden::is_odd;
 use crate::secrecy::redact::words::{self, Words};
 
 /// Shorter words occur by chance, in bytes.

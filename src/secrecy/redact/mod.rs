@@ -16,12 +16,12 @@ use std::path::{Path, PathBuf};
 use std::sync::{Mutex, OnceLock, PoisonError};
 
 use rustc_hash::{FxHashMap, FxHashSet};
+use swarm_plan_core::secret;
+use swarm_plan_core::source::Sources;
+use swarm_plan_core::stack::environment::Environment;
 
 use crate::secrecy::confidential;
 use crate::secrecy::redact::filter::Filter;
-use crate::secret;
-use crate::source::Sources;
-use crate::stack::environment::Environment;
 
 /// Output is filtered when it is flushed, or at the end of a line after this many bytes.
 const BUFFER: usize = 1 << 18;

@@ -1,10 +1,11 @@
 //! Translates `command`, `entrypoint` and `healthcheck`.
 
+use swarm_plan_core::yaml::Node;
+
 use crate::deployers::compose::convert::converter::{Converter, Topic};
 use crate::deployers::compose::convert::nodes;
 use crate::deployers::compose::variables::closing_brace;
 use crate::deployers::tree;
-use crate::yaml::Node;
 
 const NO_SHELL: Topic = (
     "no shell runs this command, and Compose drops all from `&`, `|`, `;`, `<` or `>` on, so that is left out",

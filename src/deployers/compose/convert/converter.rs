@@ -3,13 +3,14 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
+use swarm_plan_core::source::{self, SourceId, Sources, Span, clean, go_error};
+use swarm_plan_core::value::shell;
+use swarm_plan_core::yaml::Node;
+
 use crate::deployers::compose::convert::{
     Conversion, Invalid, Kind, NewFile, Note, Request, nodes, template,
 };
 use crate::deployers::tree;
-use crate::source::{self, SourceId, Sources, Span, clean, go_error};
-use crate::value::shell;
-use crate::yaml::Node;
 
 /// What differs in a swarm, and what a person can do about it.
 pub(super) type Topic = (&'static str, &'static str);

@@ -1,7 +1,8 @@
 //! Env files, as Compose reads them.
 
+use swarm_plan_core::source::{SourceId, Span};
+
 use crate::deployers::compose::convert::{Invalid, template};
-use crate::source::{SourceId, Span};
 
 /// The maximum size in bytes of a value after interpolation. Linux passes no longer one to a program.
 pub(super) const MAX_VALUE: usize = 1 << 17;

@@ -2,16 +2,17 @@
 
 use std::path::Path;
 
+use swarm_plan_core::secret::is_secret_name;
+use swarm_plan_core::source::SourceId;
+use swarm_plan_core::value::env_file;
+use swarm_plan_core::yaml::Node;
+
 use crate::deployers::compose::convert::converter::{Converter, Topic};
 use crate::deployers::compose::convert::dotenv::{self, Line};
 use crate::deployers::compose::convert::template::{self, Variables};
 use crate::deployers::compose::convert::variables::without_templates;
 use crate::deployers::compose::convert::{Invalid, nodes};
 use crate::deployers::tree;
-use crate::secret::is_secret_name;
-use crate::source::SourceId;
-use crate::value::env_file;
-use crate::yaml::Node;
 
 const ABSENT: Topic = (
     "Docker has no optional env files, so one that is absent is left out",
@@ -176,7 +177,7 @@ impl Converter<'_, '_> {
 
     /// Turns a mapping back into a list if a merge has made keys of items with variables, since keys have none.
     fn keep_variables_in_names(&self, pairs: &mut Node) {
-        let was_item = |key: &crate::yaml::Key| {
+        let was_item = |key: &swarm_plan_core::yaml::Key| {
             let written = self.sources.get(key.span.source).text.get(key.span.range());
             key.text.contains('$') && written.is_some_and(|it| it.contains('='))
         };
@@ -192,6 +193,6 @@ impl Converter<'_, '_> {
             let value = tree::scalar_text(&it.node).map(|it| format!("={it}"));
             nodes::text(name + &value.unwrap_or_default(), it.key.span)
         });
-        pairs.value = crate::yaml::Value::List(items.collect());
+        pairs.value = swarm_plan_core::yaml::Value::List(items.collect());
     }
 }

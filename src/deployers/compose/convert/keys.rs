@@ -1,13 +1,14 @@
 //! Removes the keys that Swarm has no use for, and gives each value the type that Docker wants.
 
+use swarm_plan_core::stack::keys::{self, NEWEST, Shape, Type};
+use swarm_plan_core::value::cast::Cast;
+use swarm_plan_core::value::duration;
+use swarm_plan_core::yaml::{Entry, Node, Value};
+
 use crate::deployers::compose::convert::converter::Converter;
 use crate::deployers::compose::convert::{Invalid, Kind, nodes, template};
 use crate::deployers::compose::scalars::read_long_duration;
 use crate::deployers::tree;
-use crate::stack::keys::{self, NEWEST, Shape, Type};
-use crate::value::cast::Cast;
-use crate::value::duration;
-use crate::yaml::{Entry, Node, Value};
 
 const DO_WITHOUT: &str = "do without it, or keep this service outside the swarm";
 

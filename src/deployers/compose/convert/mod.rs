@@ -28,10 +28,11 @@ use std::path::{Path, PathBuf};
 
 pub(crate) use services::{CPU_PERIOD, MOVED_KEYS};
 
+use swarm_plan_core::source::{Files, Sources, Span};
+use swarm_plan_core::yaml::Node;
+
 use crate::deployers::compose::convert::converter::Converter;
 use crate::deployers::tree;
-use crate::source::{Files, Sources, Span};
-use crate::yaml::Node;
 
 /// A project to convert. All paths are absolute.
 pub(crate) struct Request<'a> {

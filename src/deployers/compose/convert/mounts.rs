@@ -1,12 +1,13 @@
 //! Translates `volumes`, `tmpfs` and `shm_size`.
 
+use swarm_plan_core::source::Span;
+use swarm_plan_core::value::{path, size};
+use swarm_plan_core::yaml::{Node, Value};
+
 use crate::deployers::compose::convert::converter::{Converter, Topic};
 use crate::deployers::compose::convert::{Invalid, nodes};
 use crate::deployers::compose::variables::fields;
 use crate::deployers::tree;
-use crate::source::Span;
-use crate::value::{path, size};
-use crate::yaml::{Node, Value};
 
 /// The size in bytes from which older managers refuse a config or a secret.
 const MAX_CONFIG: u64 = 500 * 1024;

@@ -1,11 +1,12 @@
 //! Translates networks, and the names under which services reach each other.
 
+use swarm_plan_core::source::Span;
+use swarm_plan_core::yaml::{Node, Value};
+
 use crate::deployers::compose::convert::converter::{Converter, Topic};
 use crate::deployers::compose::convert::{Invalid, nodes};
 use crate::deployers::compose::variables::fields;
 use crate::deployers::tree;
-use crate::source::Span;
-use crate::yaml::{Node, Value};
 
 const NEIGHBORS: Topic = (
     "the service joins the default network instead of Docker's bridge, so it sees the others",

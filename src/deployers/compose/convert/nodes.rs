@@ -1,8 +1,9 @@
 //! Builds and changes the nodes of a tree that is not interpolated.
 
+use swarm_plan_core::source::{Place, Span};
+use swarm_plan_core::yaml::{Entry, Map, Node, Value};
+
 use crate::deployers::tree;
-use crate::source::{Place, Span};
-use crate::yaml::{Entry, Map, Node, Value};
 
 /// Returns a new value that reports locate at `span`.
 pub(super) fn new(value: Value, span: Span) -> Node {

@@ -1,11 +1,12 @@
 //! Translates the top-level `configs` and `secrets`, and removes objects that lose their services.
 
+use swarm_plan_core::source::Span;
+use swarm_plan_core::value::shell;
+use swarm_plan_core::yaml::{Entry, Node, Value};
+
 use crate::deployers::compose::convert::converter::{Converter, Topic};
 use crate::deployers::compose::convert::{Invalid, nodes, template};
 use crate::deployers::tree;
-use crate::source::Span;
-use crate::value::shell;
-use crate::yaml::{Entry, Node, Value};
 
 const FROM_VARIABLE: Topic = (
     "a stack file cannot take the content from a variable, so the object is external",

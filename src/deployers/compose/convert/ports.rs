@@ -2,11 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use swarm_plan_core::yaml::{Node, Value};
+
 use crate::deployers::compose::convert::converter::{Converter, Topic};
 use crate::deployers::compose::convert::{Invalid, nodes, template};
 use crate::deployers::compose::variables::fields;
 use crate::deployers::tree;
-use crate::yaml::{Node, Value};
 
 const PRIVATE: Topic = (
     "Swarm cannot publish a port on one address, so the port is left out",

@@ -4,6 +4,9 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
+use swarm_plan_core::source::{SourceId, Span, clean};
+use swarm_plan_core::yaml::{self, Entry, Node, Value};
+
 use crate::deployers::compose::convert::converter::{Converter, Topic, relative};
 use crate::deployers::compose::convert::{Invalid, dotenv, nodes, template};
 use crate::deployers::compose::files::{MAX_EXTENDS, MAX_FILES};
@@ -11,8 +14,6 @@ use crate::deployers::compose::merge::Merger;
 use crate::deployers::compose::project_name;
 use crate::deployers::compose::variables::fields;
 use crate::deployers::tree;
-use crate::source::{SourceId, Span, clean};
-use crate::yaml::{self, Entry, Node, Value};
 
 /// The files that Compose looks for, in its order.
 const DEFAULTS: [&str; 4] =
@@ -345,7 +346,7 @@ impl Converter<'_, '_> {
     /// Makes a path that starts at `directory` start at the stack file.
     fn rebase(&self, node: &mut Node, directory: &Path) {
         let (way, value) = (relative(directory, self.base()), self.value(Some(node)));
-        let is_relative = !value.is_empty() && !crate::value::path::is_absolute(&value);
+        let is_relative = !value.is_empty() && !swarm_plan_core::value::path::is_absolute(&value);
         if let Some(path) = node.as_text().filter(|_| is_relative && !value.starts_with('~'))
             && !way.is_empty()
         {

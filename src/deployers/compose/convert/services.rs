@@ -2,11 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use swarm_plan_core::source::Span;
+use swarm_plan_core::yaml::{Entry, Node};
+
 use crate::deployers::compose::convert::converter::{Converter, Topic};
 use crate::deployers::compose::convert::{Invalid, nodes};
 use crate::deployers::tree;
-use crate::source::Span;
-use crate::yaml::{Entry, Node};
 
 /// The keys of a service whose values mean the same at another path.
 pub(crate) const MOVED_KEYS: &[(&str, &[&str])] = &[

@@ -1,11 +1,12 @@
 //! Rewrites the expressions that Docker reads differently than Compose.
 
+use swarm_plan_core::source::Span;
+use swarm_plan_core::yaml::{Node, Value};
+
 use crate::deployers::compose::convert::converter::{Converter, Topic};
 use crate::deployers::compose::convert::template::{self, PROJECT, Part, Variable, Variables};
 use crate::deployers::compose::convert::{Invalid, dotenv};
 use crate::deployers::tree;
-use crate::source::Span;
-use crate::yaml::{Node, Value};
 
 const NO_EFFECT: Topic = (
     "Docker has no such expression, so a variable no longer has its effect here",

@@ -3,12 +3,13 @@
 use std::io;
 use std::path::Path;
 
+use swarm_plan_core::source::{Files, SourceId, clean};
+use swarm_plan_core::stack::environment::Environment;
+use swarm_plan_core::stack::{self, Input, config_verdict};
+use swarm_plan_core::yaml::{Document, Node};
+
 use crate::deployers::compose::convert::converter::{Converter, Topic};
 use crate::deployers::compose::convert::{Invalid, NewFile};
-use crate::source::{Files, SourceId, clean};
-use crate::stack::environment::Environment;
-use crate::stack::{self, Input, config_verdict};
-use crate::yaml::{Document, Node};
 
 const REFUSED: Topic =
     ("Docker would refuse to deploy this as it is", "run `swarm-plan check`, which says why");

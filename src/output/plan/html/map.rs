@@ -4,10 +4,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Serialize;
+use swarm_plan_core::plan::Plan;
+use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::output::plan::{PlanExtras, words};
-use crate::plan::Plan;
-use crate::swarm::spec::ServiceSpec;
 
 /// A plan with more services than this has no map.
 const MAX_SERVICES: usize = 1_000;

@@ -6,6 +6,8 @@ mod map;
 use std::io::{self, Write};
 
 use serde_json::{Value, json};
+use swarm_plan_core::plan::Plan;
+use swarm_plan_core::plural::count;
 use termcolor::{NoColor, WriteColor};
 
 use crate::output::concern::{ShownConcern, verdict_word};
@@ -14,8 +16,6 @@ use crate::output::plan::html::map::Map;
 use crate::output::plan::words::{self, Advice, ProblemText};
 use crate::output::plan::{Cell, PlanExtras, PlanView, human, json};
 use crate::output::signs::Sign;
-use crate::plan::Plan;
-use crate::plural::count;
 
 const PAGE: &str = include_str!("page.html");
 pub(in crate::output) const STYLE: &str = include_str!("page.css");

@@ -3,15 +3,16 @@
 use std::collections::BTreeSet;
 use std::io;
 
+use swarm_plan_core::plan::{Failure, Hit, Lost, Outcome, Plan};
+use swarm_plan_core::plural::count;
+use swarm_plan_core::value::shell;
+
 use crate::output::connections::Dependents;
 use crate::output::plan::amount::time;
 use crate::output::plan::page::{Cell, Page, Table};
 use crate::output::plan::words::{self, Line};
 use crate::output::signs::Sign;
 use crate::output::text::either;
-use crate::plan::{Failure, Hit, Lost, Outcome, Plan};
-use crate::plural::count;
-use crate::value::shell;
 
 /// The maximum number of failures and of services that are listed.
 const MOST: usize = 40;

@@ -2,10 +2,11 @@
 
 use std::io;
 
+use swarm_plan_core::plan::Plan;
+
 use crate::output::plan::page::{Cell, Page, Table};
 use crate::output::plan::words;
 use crate::output::signs::Sign;
-use crate::plan::Plan;
 
 /// The percentage of used addresses above which a network is marked as nearly full.
 const NEARLY: u64 = 75;

@@ -15,6 +15,7 @@ pub(super) use service::services;
 
 use std::io;
 
+use swarm_plan_core::plan::Plan;
 use termcolor::WriteColor;
 
 use crate::output::WIDTH;
@@ -23,7 +24,6 @@ use crate::output::plan::page::Page;
 use crate::output::plan::view::{PlanSection, PlanView};
 use crate::output::plan::words;
 use crate::output::signs::Sign;
-use crate::plan::Plan;
 
 pub(super) fn write(
     plan: &Plan,

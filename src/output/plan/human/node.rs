@@ -3,15 +3,16 @@
 
 use std::io;
 
-use crate::cluster::{Availability, Node, NodeStatus};
+use swarm_plan_core::cluster::{Availability, Node, NodeStatus};
+use swarm_plan_core::plan::{Load, Plan, Share};
+use swarm_plan_core::plural::count;
+use swarm_plan_core::value::constraint::Role;
+
 use crate::output::plan::amount::{cpus, memory};
 use crate::output::plan::page::{Cell, Page, Table};
 use crate::output::plan::words;
 use crate::output::signs::Sign;
 use crate::output::text::{column, few};
-use crate::plan::{Load, Plan, Share};
-use crate::plural::count;
-use crate::value::constraint::Role;
 
 /// The maximum number of rows.
 const SHOWN: usize = 60;

@@ -2,9 +2,10 @@
 
 use std::io;
 
+use swarm_plan_core::plan::Plan;
+
 use crate::output::plan::page::Page;
 use crate::output::plan::words::{self, Advice, ProblemText};
-use crate::plan::Plan;
 
 pub(super) fn write(plan: &Plan, page: &mut Page) -> io::Result<()> {
     words::problems(plan).iter().try_for_each(|it| one(it, page))

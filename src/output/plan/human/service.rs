@@ -2,12 +2,13 @@
 
 use std::io;
 
+use swarm_plan_core::plan::Plan;
+use swarm_plan_core::plural::count;
+
 use crate::output::WIDTH;
 use crate::output::plan::PlanExtras;
 use crate::output::plan::page::{Cell, Page, Table};
 use crate::output::plan::words::{self, Row, RowAfter};
-use crate::plan::Plan;
-use crate::plural::count;
 
 /// With more services than this, only those with a problem get a row.
 const MANY: usize = 30;

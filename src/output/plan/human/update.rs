@@ -2,6 +2,8 @@
 
 use std::io;
 
+use swarm_plan_core::plan::{Plan, Track, Update};
+
 use crate::output::escaped;
 use crate::output::plan::PlanExtras;
 use crate::output::plan::amount::time;
@@ -9,7 +11,6 @@ use crate::output::plan::page::Page;
 use crate::output::plan::words;
 use crate::output::signs::Sign;
 use crate::output::text::padded;
-use crate::plan::{Plan, Track, Update};
 
 /// The maximum width of a timeline.
 const DRAWN: usize = 50;

@@ -1,9 +1,9 @@
 //! Simulated node failures in the JSON output of `plan`.
 
 use serde::Serialize;
+use swarm_plan_core::plan::{self, Lost, Outcome, Plan};
 
 use crate::output::plan::words;
-use crate::plan::{self, Lost, Outcome, Plan};
 
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]

@@ -1,9 +1,9 @@
 //! The quorum, network addresses and spare capacity in the JSON output of `plan`.
 
 use serde::Serialize;
+use swarm_plan_core::plan::{self, Plan};
 
 use crate::output::plan::words;
-use crate::plan::{self, Plan};
 
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]

@@ -24,8 +24,9 @@ use crate::output::plan::json::update::Update;
 use crate::output::plan::{PlanExtras, words};
 #[cfg(test)]
 use crate::output::schema;
+use swarm_plan_core::plan::{self, Plan};
+
 use crate::output::signs::Sign;
-use crate::plan::{self, Plan};
 use crate::secrecy::escape::write_json;
 
 const SCHEMA: &str = "swarm-plan/plan/1";

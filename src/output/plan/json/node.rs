@@ -3,9 +3,8 @@
 use std::collections::BTreeMap;
 
 use serde::Serialize;
-
-use crate::plan::{Load, Plan, Share};
-use crate::value::constraint::Role;
+use swarm_plan_core::plan::{Load, Plan, Share};
+use swarm_plan_core::value::constraint::Role;
 
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
@@ -14,9 +13,9 @@ pub(super) struct Node<'a> {
     name: &'a str,
     #[cfg_attr(test, schemars(extend("enum" = [Role::Manager, Role::Worker].map(role))))]
     role: &'static str,
-    #[cfg_attr(test, schemars(extend("enum" = crate::cluster::Availability::WORDS)))]
+    #[cfg_attr(test, schemars(extend("enum" = swarm_plan_core::cluster::Availability::WORDS)))]
     availability: &'static str,
-    #[cfg_attr(test, schemars(extend("enum" = crate::cluster::NodeStatus::WORDS)))]
+    #[cfg_attr(test, schemars(extend("enum" = swarm_plan_core::cluster::NodeStatus::WORDS)))]
     state: &'static str,
     zone: Option<&'a str>,
     tasks: u32,
@@ -42,7 +41,10 @@ impl From<Share> for Amount {
 }
 
 pub(super) fn nodes<'p>(plan: &'p Plan) -> Vec<Node<'p>> {
-    let node = |(own, load): (&'p crate::source::Named<crate::cluster::Node>, &'p Load)| Node {
+    let node = |(own, load): (
+        &'p swarm_plan_core::source::Named<swarm_plan_core::cluster::Node>,
+        &'p Load,
+    )| Node {
         name: &own.name.value,
         role: role(own.role.value),
         availability: own.availability.value.as_str(),

@@ -1,10 +1,10 @@
 //! Pending tasks and their reasons in the JSON output of `plan`.
 
 use serde::Serialize;
+use swarm_plan_core::plan::{self, Plan};
+use swarm_plan_core::sentence::Sentence;
 
 use crate::output::plan::words;
-use crate::plan::{self, Plan};
-use crate::sentence::Sentence;
 
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
@@ -50,7 +50,7 @@ struct RejectedNodes<'a> {
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 struct FailedFilter {
-    #[cfg_attr(test, schemars(extend("enum" = crate::scheduler::FILTERS.each_ref().map(|it| it.name))))]
+    #[cfg_attr(test, schemars(extend("enum" = swarm_plan_core::scheduler::FILTERS.each_ref().map(|it| it.name))))]
     filter: &'static str,
     lacks: Vec<String>,
 }

@@ -7,10 +7,10 @@ use serde::Serialize;
 use crate::output::plan::words;
 #[cfg(test)]
 use crate::output::schema;
-use crate::plan::{self, Plan, is_pending, is_running};
-use crate::scheduler::Fate;
-use crate::sentence::Sentence;
-use crate::swarm::spec::ServiceSpec;
+use swarm_plan_core::plan::{self, Plan, is_pending, is_running};
+use swarm_plan_core::scheduler::Fate;
+use swarm_plan_core::sentence::Sentence;
+use swarm_plan_core::swarm::spec::ServiceSpec;
 
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
@@ -201,7 +201,7 @@ pub(super) fn leaving<'p>(plan: &'p Plan) -> Vec<Leaving<'p>> {
 }
 
 pub(super) fn services<'p>(plan: &'p Plan) -> Vec<Service<'p>> {
-    let service = |planned: &'p crate::plan::Service| Service {
+    let service = |planned: &'p swarm_plan_core::plan::Service| Service {
         name: planned.name,
         key: planned.key,
         mode: planned.mode(),

@@ -1,11 +1,11 @@
 //! Simulated rolling updates in the JSON output of `plan`.
 
 use serde::Serialize;
+use swarm_plan_core::plan::{self, Happens, Plan};
+use swarm_plan_core::rollout::{DeadEndKind, UpdateState};
+use swarm_plan_core::sentence::Sentence;
 
 use crate::output::plan::words;
-use crate::plan::{self, Happens, Plan};
-use crate::rollout::{DeadEndKind, UpdateState};
-use crate::sentence::Sentence;
 
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]

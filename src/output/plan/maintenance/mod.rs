@@ -9,6 +9,10 @@ use std::collections::BTreeMap;
 use std::io;
 
 use serde::Serialize;
+use swarm_plan_core::plan::Plan;
+use swarm_plan_core::plan::maintenance::{Maintenance, Placement};
+use swarm_plan_core::plural::{count, plural};
+use swarm_plan_core::value::shell;
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
@@ -18,10 +22,6 @@ use crate::output::plan::maintenance::step::Step;
 use crate::output::plan::page::{Page, Table};
 use crate::output::plan::{PlanExtras, PlanFormat, words};
 use crate::output::text::{column, few};
-use crate::plan::Plan;
-use crate::plan::maintenance::{Maintenance, Placement};
-use crate::plural::{count, plural};
-use crate::value::shell;
 
 const SCHEMA: &str = "swarm-plan/maintenance/1";
 

@@ -3,17 +3,17 @@
 use std::collections::BTreeMap;
 
 use serde::Serialize;
+use swarm_plan_core::cluster::Availability;
+use swarm_plan_core::plan::maintenance::{self, Placement};
+use swarm_plan_core::plan::{Hit, Move, Outcome, Plan};
+use swarm_plan_core::plural::count;
+use swarm_plan_core::value::shell;
 
 use crate::analysis::outcome::DeploySign;
-use crate::cluster::Availability;
 use crate::output::connections::Dependents;
 use crate::output::plan::amount::time;
 use crate::output::plan::words;
 use crate::output::text::{few, listed};
-use crate::plan::maintenance::{self, Placement};
-use crate::plan::{Hit, Move, Outcome, Plan};
-use crate::plural::count;
-use crate::value::shell;
 
 /// The maintenance of one node.
 #[derive(Serialize)]

@@ -1,9 +1,10 @@
 //! The wording of the fixes that a plan suggests.
 
+use swarm_plan_core::plan::{Fix, Plan, Remedy};
+use swarm_plan_core::plural::count;
+use swarm_plan_core::value::shell;
+
 use crate::output::plan::amount::{cpus, cpus_named, memory, memory_written};
-use crate::plan::{Fix, Plan, Remedy};
-use crate::plural::count;
-use crate::value::shell;
 
 /// A fix, as a description, as commands that can be pasted, or both.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -2,11 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use swarm_plan_core::plan::{Plan, Reason, Service, is_running};
+use swarm_plan_core::scheduler::{HostPort, Lack};
+use swarm_plan_core::swarm::spec::{PortConfig, Reservations};
+
 use crate::output::plan::amount::{cpus_named, memory};
 use crate::output::text::shortened;
-use crate::plan::{Plan, Reason, Service, is_running};
-use crate::scheduler::{HostPort, Lack};
-use crate::swarm::spec::{PortConfig, Reservations};
 
 /// Returns a suffix such as ` (3 GiB each)` if a service's tasks hold a resource, otherwise `None`.
 type Held<'h> = Box<dyn Fn(&Service) -> Option<String> + 'h>;

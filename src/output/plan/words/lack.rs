@@ -1,12 +1,13 @@
 //! The wording of the reasons why nodes cannot run a task.
 
+use swarm_plan_core::plan::{Plan, Reason};
+use swarm_plan_core::plural::count;
+use swarm_plan_core::scheduler::{HostPort, Lack};
+use swarm_plan_core::swarm::spec::ServiceSpec;
+
 use crate::output::plan::amount::{cpus_named, memory};
 use crate::output::plan::words::holder::port_users;
 use crate::output::text::{listed, shortened};
-use crate::plan::{Plan, Reason};
-use crate::plural::count;
-use crate::scheduler::{HostPort, Lack};
-use crate::swarm::spec::ServiceSpec;
 
 /// Describes one reason for a single node, such as `has only 1 CPU free (2 CPUs needed)`.
 pub(in crate::output::plan) fn lack(lack: &Lack) -> String {
@@ -116,9 +117,10 @@ pub(in crate::output::plan) fn needs(spec: &ServiceSpec) -> Option<String> {
 
 #[cfg(test)]
 mod tests {
+    use swarm_plan_core::plan::Reason;
+    use swarm_plan_core::scheduler::{Lack, Refusal};
+
     use super::{constraint, joined, lack};
-    use crate::plan::Reason;
-    use crate::scheduler::{Lack, Refusal};
 
     #[test]
     fn several_reasons_form_one_sentence() {

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use swarm_plan_core::plan::{Failure, Lost, Move, Outcome, Plan};
+
 use crate::output::plan::words::{constraint, needs};
 use crate::output::text::listed;
-use crate::plan::{Failure, Lost, Move, Outcome, Plan};
 
 /// Returns whether a failure is worth listing. A worker without tasks is not.
 pub(in crate::output::plan) fn is_worth_listing(plan: &Plan, failure: &Failure) -> bool {

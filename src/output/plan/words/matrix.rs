@@ -3,10 +3,11 @@
 
 use std::collections::BTreeSet;
 
+use swarm_plan_core::plan::{Failure, Plan};
+
 use crate::output::plan::words::is_harmless;
 use crate::output::plan::words::row::loses_data;
 use crate::output::signs::Sign;
-use crate::plan::{Failure, Plan};
 
 /// A table of failures and services.
 pub(in crate::output::plan) struct Matrix {

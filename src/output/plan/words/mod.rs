@@ -39,8 +39,9 @@ pub(super) use verdict::{
 pub(in crate::output) use verdict::{left_out, resumes};
 pub(super) use why::{RULE, why};
 
+use swarm_plan_core::plan::Plan;
+
 use crate::output::text::column;
-use crate::plan::Plan;
 
 /// Lists nodes by name, such as `w1, w2, w3 and 4 more`.
 pub(super) fn nodes(plan: &Plan, nodes: &[u32]) -> String {

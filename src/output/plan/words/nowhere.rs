@@ -1,11 +1,12 @@
 //! Short reasons for pending tasks, such as `no node has disk=ssd`.
 
+use swarm_plan_core::plan::{Pending, Plan, Reason};
+use swarm_plan_core::scheduler::Lack;
+use swarm_plan_core::swarm::spec::Mode;
+use swarm_plan_core::value::constraint::{Key, Operator, read};
+
 use crate::output::plan::amount::{cpus_named, memory};
 use crate::output::plan::words::{constraint, lacks, nodes};
-use crate::plan::{Pending, Plan, Reason};
-use crate::scheduler::Lack;
-use crate::swarm::spec::Mode;
-use crate::value::constraint::{Key, Operator, read};
 
 /// Returns the reason that all nodes have in common. For a global service, describes its first
 /// group of nodes.
@@ -74,8 +75,9 @@ fn none_has(lack: &Lack) -> String {
 
 #[cfg(test)]
 mod tests {
+    use swarm_plan_core::scheduler::Lack;
+
     use super::none_has;
-    use crate::scheduler::Lack;
 
     #[test]
     fn labels_use_the_syntax_of_docker_node_update() {

@@ -1,9 +1,10 @@
 //! The wording of plans whose result depends on the order in which services are deployed.
 
+use swarm_plan_core::plan::{Plan, Waits};
+use swarm_plan_core::scheduler::OrderMatters;
+
 use crate::output::plan::words::{lacks, nodes};
 use crate::output::text::few;
-use crate::plan::{Plan, Waits};
-use crate::scheduler::OrderMatters;
 
 /// Describes how many simulated orders leave tasks pending, and of which services.
 pub(in crate::output::plan) fn order(plan: &Plan, order: &OrderMatters) -> String {

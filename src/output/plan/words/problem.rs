@@ -1,15 +1,16 @@
 //! The wording of a plan's problems, with their reasons and fixes.
 
+use swarm_plan_core::plan::{
+    Addresses, Cause, Fix, Pending, Plan, Problem, Reason, Service, Update, is_pending,
+};
+use swarm_plan_core::plural::count;
+use swarm_plan_core::rollout::DeadEndKind;
+use swarm_plan_core::scheduler::Lack;
+use swarm_plan_core::value::shell;
+
 use crate::output::plan::amount::{cpus_named, memory};
 use crate::output::plan::words::{Advice, advice, breaches, example, lacks, near, nodes, order};
 use crate::output::text::{few, listed};
-use crate::plan::{
-    Addresses, Cause, Fix, Pending, Plan, Problem, Reason, Service, Update, is_pending,
-};
-use crate::plural::count;
-use crate::rollout::DeadEndKind;
-use crate::scheduler::Lack;
-use crate::value::shell;
 
 /// The text of one problem.
 #[derive(Default)]

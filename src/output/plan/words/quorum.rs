@@ -1,9 +1,10 @@
 //! The wording of the managers' quorum.
 
+use swarm_plan_core::plan::{Plan, Quorum};
+use swarm_plan_core::plural::{count, plural};
+
 use crate::output::plan::PlanExtras;
 use crate::output::text::{few, listed};
-use crate::plan::{Plan, Quorum};
-use crate::plural::{count, plural};
 
 /// Returns a line such as `3 managers, quorum 2: tolerates 1 failure`, or `None` if no manager is
 /// known.

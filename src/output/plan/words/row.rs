@@ -3,6 +3,8 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
+use swarm_plan_core::plan::{Failure, Hit, Lost, Move, Outcome, Plan, Service, is_running};
+
 use crate::output::concern::Broken;
 use crate::output::plan::PlanExtras;
 use crate::output::plan::amount::time;
@@ -11,7 +13,6 @@ use crate::output::plan::words::loss::reason;
 use crate::output::plan::words::{availability, job};
 use crate::output::signs::Sign;
 use crate::output::text::few;
-use crate::plan::{Failure, Hit, Lost, Move, Outcome, Plan, Service, is_running};
 
 /// Stands for the course of an update that an error disproves.
 pub(in crate::output::plan) const SEE_ERROR: &str = "✗ see the error";

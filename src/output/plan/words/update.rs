@@ -1,12 +1,13 @@
 //! The wording of rolling updates and jobs.
 
+use swarm_plan_core::plan::{Assumptions, Happens, Job, Plan, Service, Update, usual};
+use swarm_plan_core::plural::count;
+use swarm_plan_core::rollout::{DeadEnd, DeadEndKind, PATIENCE, Place, UpdateState};
+use swarm_plan_core::swarm::spec::ServiceSpec;
+use swarm_plan_core::value::image;
+
 use crate::output::plan::amount::time;
 use crate::output::text::listed;
-use crate::plan::{Assumptions, Happens, Job, Plan, Service, Update, usual};
-use crate::plural::count;
-use crate::rollout::{DeadEnd, DeadEndKind, PATIENCE, Place, UpdateState};
-use crate::swarm::spec::ServiceSpec;
-use crate::value::image;
 
 /// Names a task, such as `shop_api.2` or `shop_agent on w1`.
 pub(in crate::output::plan) fn place(plan: &Plan, update: &Update, place: Place) -> String {

@@ -1,13 +1,14 @@
 //! The headline of a plan, and the notes on what it does not cover.
 
+use swarm_plan_core::plan::{Cause, Change, Down, Failure, Move, Outcome, Plan, Problem, Service};
+use swarm_plan_core::plural::{count, plural};
+
 use crate::analysis::outcome;
 use crate::output::plan::PlanExtras;
 use crate::output::plan::words::loss::starts_with_empty_volume;
 use crate::output::plan::words::{lost, lost_nodes};
 use crate::output::signs::Sign;
 use crate::output::text::few;
-use crate::plan::{Cause, Change, Down, Failure, Move, Outcome, Plan, Problem, Service};
-use crate::plural::{count, plural};
 
 /// The headline of a plan, and its problems with the worst first.
 pub(in crate::output::plan) struct Conclusion {

@@ -1,11 +1,12 @@
 //! Explanations of the placement of tasks.
 
+use swarm_plan_core::plan::{Plan, Service, Spread, Why};
+use swarm_plan_core::plural::count;
+use swarm_plan_core::scheduler::Lack;
+use swarm_plan_core::swarm::spec::Mode;
+
 use crate::output::plan::words;
 use crate::output::text::listed;
-use crate::plan::{Plan, Service, Spread, Why};
-use crate::plural::count;
-use crate::scheduler::Lack;
-use crate::swarm::spec::Mode;
 
 /// Swarm's rule for choosing among suitable nodes, which is printed once per plan.
 pub(in crate::output::plan) const RULE: &str = "Among suitable nodes, Swarm prefers the one with the fewest tasks of the service, then the one with \

@@ -15,15 +15,16 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use crate::project::Evidence;
-use crate::project::deployment::Origin;
-use crate::project::kind::{Kind, kind};
-use crate::project::neighbors::variants::{Numbering, StackTraits, common_folder};
-use crate::project::route::Route;
-use crate::stack::field::known_items;
-use crate::stack::model::text;
-use crate::stack::neighborhood::{Directory, Neighborhood, Relation};
-use crate::stack::neighbors::{NeighborStack, Neighbors, Tie};
+use swarm_plan_core::stack::field::known_items;
+use swarm_plan_core::stack::model::text;
+use swarm_plan_core::stack::neighborhood::{Directory, Neighborhood, Relation};
+use swarm_plan_core::stack::neighbors::{NeighborStack, Neighbors, Tie};
+
+use crate::repository::project::Evidence;
+use crate::repository::project::deployment::Origin;
+use crate::repository::project::kind::{Kind, kind};
+use crate::repository::project::neighbors::variants::{Numbering, StackTraits, common_folder};
+use crate::repository::project::route::Route;
 
 /// The facts that determine which swarm a stack runs in.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

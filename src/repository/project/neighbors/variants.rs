@@ -5,11 +5,11 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use rustc_hash::FxHashMap;
+use swarm_plan_core::image;
+use swarm_plan_core::stack::model::text;
+use swarm_plan_core::stack::neighbors::{NeighborStack, Tie};
 
-use crate::image;
-use crate::project::neighbors::Home;
-use crate::stack::model::text;
-use crate::stack::neighbors::{NeighborStack, Tie};
+use crate::repository::project::neighbors::Home;
 
 /// Returns the deepest directory that contains all of the files.
 pub(super) fn common_folder<'a>(files: impl Iterator<Item = &'a PathBuf>) -> PathBuf {
@@ -152,8 +152,9 @@ fn environment(word: &str) -> Option<usize> {
 mod tests {
     use std::path::{Path, PathBuf};
 
+    use swarm_plan_core::stack::neighbors::{NeighborStack, Tie};
+
     use super::{Home, Numbering, StackTraits};
-    use crate::stack::neighbors::{NeighborStack, Tie};
 
     fn home(name: &str, file: &str) -> Home {
         let files = vec![PathBuf::from(format!("/srv/live/{file}"))];

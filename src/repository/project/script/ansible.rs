@@ -1,14 +1,15 @@
 //! The tasks of Ansible that use the module `docker_stack`, and those that write its files.
 
+use swarm_plan_core::yaml::{Map, Node, Value};
+
 use crate::deployers::{Flags, InlineMapping, InlineMappings, Method, ResolveImage, Tool};
-use crate::project::path;
-use crate::project::placeholder;
-use crate::project::script::budget::Budget;
-use crate::project::script::scope::expressions;
-use crate::project::script::{flag, scalar};
-use crate::project::script_facts::{Place, ScriptFacts, Wanted};
-use crate::project::shell::{FileEdit, Output, Source, State};
-use crate::yaml::{Map, Node, Value};
+use crate::repository::project::path;
+use crate::repository::project::placeholder;
+use crate::repository::project::script::budget::Budget;
+use crate::repository::project::script::scope::expressions;
+use crate::repository::project::script::{flag, scalar};
+use crate::repository::project::script_facts::{Place, ScriptFacts, Wanted};
+use crate::repository::project::shell::{FileEdit, Output, Source, State};
 
 /// The stack that one task deploys.
 pub(super) struct Task {

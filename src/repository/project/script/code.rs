@@ -1,11 +1,11 @@
 //! Finds deploy commands in the strings and lists of programs in other languages.
 
-use crate::project::placeholder;
-use crate::project::script::budget::Budget;
-use crate::project::script::{Script, mentions_deploy, start};
-use crate::project::script_facts::{Place, ScriptFacts};
-use crate::project::shell::{Runner, State, is_name};
-use crate::project::world::World;
+use crate::repository::project::placeholder;
+use crate::repository::project::script::budget::Budget;
+use crate::repository::project::script::{Script, mentions_deploy, start};
+use crate::repository::project::script_facts::{Place, ScriptFacts};
+use crate::repository::project::shell::{Runner, State, is_name};
+use crate::repository::project::world::World;
 
 /// The maximum length of a line in bytes. Longer lines are machine-generated.
 const LINE: usize = 4000;

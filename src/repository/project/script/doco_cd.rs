@@ -2,15 +2,16 @@
 
 use std::collections::BTreeSet;
 
+use swarm_plan_core::source::SourceId;
+use swarm_plan_core::yaml::{self, Node};
+
 use crate::deployers::{Method, Tool};
-use crate::project::path;
-use crate::project::script::budget::{Budget, COMMAND};
-use crate::project::script::{Script, ToolReader, read_script, scalar};
-use crate::project::script_facts::{Place, ScriptFacts, Wanted};
-use crate::project::shell::{Source, State};
-use crate::project::world::World;
-use crate::source::SourceId;
-use crate::yaml::{self, Node};
+use crate::repository::project::path;
+use crate::repository::project::script::budget::{Budget, COMMAND};
+use crate::repository::project::script::{Script, ToolReader, read_script, scalar};
+use crate::repository::project::script_facts::{Place, ScriptFacts, Wanted};
+use crate::repository::project::shell::{Source, State};
+use crate::repository::project::world::World;
 
 /// `.doco-cd.TARGET.yml` is the configuration for another machine.
 pub(super) const READER: ToolReader =

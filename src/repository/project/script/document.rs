@@ -1,11 +1,11 @@
 //! Finds deploy commands in the code blocks of documentation.
 
-use crate::project::placeholder;
-use crate::project::script::text::Dialect;
-use crate::project::script::{Script, may_write, mentions_deploy, start, starts};
-use crate::project::script_facts::{Place, ScriptFacts};
-use crate::project::shell::{Runner, State};
-use crate::project::world::World;
+use crate::repository::project::placeholder;
+use crate::repository::project::script::text::Dialect;
+use crate::repository::project::script::{Script, may_write, mentions_deploy, start, starts};
+use crate::repository::project::script_facts::{Place, ScriptFacts};
+use crate::repository::project::shell::{Runner, State};
+use crate::repository::project::world::World;
 
 pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
     let mut state = start(&script.path);

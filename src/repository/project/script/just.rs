@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use crate::project::path;
-use crate::project::placeholder;
-use crate::project::script::budget::Budget;
-use crate::project::script::{Script, start};
-use crate::project::script_facts::{Place, ScriptFacts};
-use crate::project::shell::{Runner, State};
-use crate::project::world::World;
+use crate::repository::project::path;
+use crate::repository::project::placeholder;
+use crate::repository::project::script::budget::Budget;
+use crate::repository::project::script::{Script, start};
+use crate::repository::project::script_facts::{Place, ScriptFacts};
+use crate::repository::project::shell::{Runner, State};
+use crate::repository::project::world::World;
 
 /// The maximum depth of variables that refer to each other.
 const MAX_DEPTH: usize = 12;

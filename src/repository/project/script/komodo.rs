@@ -1,15 +1,15 @@
 //! The resource files of Komodo: TOML with a `[[stack]]` for each stack.
 
 use serde::Deserialize;
+use swarm_plan_core::source;
 use toml::Spanned;
 
 use crate::deployers::{Flags, Method, Removal, Tool};
-use crate::project::path;
-use crate::project::script::{Script, ToolReader};
-use crate::project::script_facts::{Place, ScriptFacts, Wanted};
-use crate::project::shell::{Source, State, deploy_flags};
-use crate::project::world::World;
-use crate::source;
+use crate::repository::project::path;
+use crate::repository::project::script::{Script, ToolReader};
+use crate::repository::project::script_facts::{Place, ScriptFacts, Wanted};
+use crate::repository::project::shell::{Source, State, deploy_flags};
+use crate::repository::project::world::World;
 
 pub(super) const READER: ToolReader = ToolReader {
     recognizes: |path, text| {

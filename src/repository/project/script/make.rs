@@ -3,13 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use crate::project::path;
-use crate::project::placeholder;
-use crate::project::script::budget::{Budget, COMMAND, MAX_VALUE, SEARCH};
-use crate::project::script::{Script, read_script, start, starts};
-use crate::project::script_facts::{Place, ScriptFacts};
-use crate::project::shell::{Runner, State, is_name};
-use crate::project::world::{Among, World};
+use crate::repository::project::path;
+use crate::repository::project::placeholder;
+use crate::repository::project::script::budget::{Budget, COMMAND, MAX_VALUE, SEARCH};
+use crate::repository::project::script::{Script, read_script, start, starts};
+use crate::repository::project::script_facts::{Place, ScriptFacts};
+use crate::repository::project::shell::{Runner, State, is_name};
+use crate::repository::project::world::{Among, World};
 
 /// The maximum depth of variables that refer to each other.
 const DEPTH: usize = 12;

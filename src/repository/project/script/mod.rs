@@ -23,13 +23,14 @@ use memchr::memmem;
 
 pub(super) use text::read_script;
 
+use swarm_plan_core::yaml::{Node, Value};
+
 use crate::analysis::not_checked::GivenUp;
-use crate::project::kind::{Kind, kind};
-use crate::project::path;
-use crate::project::script_facts::{DeployCommand, Place, ScriptFacts};
-use crate::project::shell::{Runner, State};
-use crate::project::world::World;
-use crate::yaml::{Node, Value};
+use crate::repository::project::kind::{Kind, kind};
+use crate::repository::project::path;
+use crate::repository::project::script_facts::{DeployCommand, Place, ScriptFacts};
+use crate::repository::project::shell::{Runner, State};
+use crate::repository::project::world::World;
 
 /// A file that can contain deploys.
 #[derive(Clone, Debug, PartialEq)]

@@ -1,13 +1,14 @@
 //! The app templates of Portainer: JSON that names stack files in Git repositories.
 
+use swarm_plan_core::source::{self, SourceId};
+use swarm_plan_core::yaml::{self, Node};
+
 use crate::deployers::{Method, Tool};
-use crate::project::path;
-use crate::project::script::{Script, ToolReader, scalar};
-use crate::project::script_facts::{Place, ScriptFacts, Wanted};
-use crate::project::shell::State;
-use crate::project::world::World;
-use crate::source::{self, SourceId};
-use crate::yaml::{self, Node};
+use crate::repository::project::path;
+use crate::repository::project::script::{Script, ToolReader, scalar};
+use crate::repository::project::script_facts::{Place, ScriptFacts, Wanted};
+use crate::repository::project::shell::State;
+use crate::repository::project::world::World;
 
 pub(super) const READER: ToolReader = ToolReader {
     recognizes: |path, text| {

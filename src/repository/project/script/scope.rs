@@ -2,16 +2,17 @@
 
 use std::rc::Rc;
 
-use crate::project::path;
-use crate::project::placeholder;
-use crate::project::script::budget::Budget;
-use crate::project::script::scalar;
-use crate::project::script::text::Dialect;
-use crate::project::shell::Output;
-use crate::project::shell::State;
-use crate::project::world::Among;
-use crate::project::world::World;
-use crate::yaml::{Entry, Map, Node, Value};
+use swarm_plan_core::yaml::{Entry, Map, Node, Value};
+
+use crate::repository::project::path;
+use crate::repository::project::placeholder;
+use crate::repository::project::script::budget::Budget;
+use crate::repository::project::script::scalar;
+use crate::repository::project::script::text::Dialect;
+use crate::repository::project::shell::Output;
+use crate::repository::project::shell::State;
+use crate::repository::project::world::Among;
+use crate::repository::project::world::World;
 
 /// The maximum number of combinations of the values of matrices and loops.
 const TURNS: usize = 300;

@@ -1,12 +1,13 @@
 //! The stacks of swarm-cd: `stacks.yaml`, or `stacks` in `config.yaml`.
 
+use swarm_plan_core::source::{self, SourceId};
+use swarm_plan_core::yaml::{self, Entry, Node};
+
 use crate::deployers::{Method, Tool, template};
-use crate::project::path;
-use crate::project::script::{Script, ToolReader, read_script, start};
-use crate::project::script_facts::{Place, ScriptFacts, Wanted};
-use crate::project::world::{Among, World};
-use crate::source::{self, SourceId};
-use crate::yaml::{self, Entry, Node};
+use crate::repository::project::path;
+use crate::repository::project::script::{Script, ToolReader, read_script, start};
+use crate::repository::project::script_facts::{Place, ScriptFacts, Wanted};
+use crate::repository::project::world::{Among, World};
 
 pub(super) const READER: ToolReader = ToolReader { recognizes, find_deploys };
 

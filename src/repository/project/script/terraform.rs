@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 
 use crate::deployers::{Method, Tool};
-use crate::project::path;
-use crate::project::placeholder;
-use crate::project::script::{Script, code, flag, portainer, read_script, start};
-use crate::project::script_facts::{Place, ScriptFacts, Wanted};
-use crate::project::shell::Output;
-use crate::project::world::World;
+use crate::repository::project::path;
+use crate::repository::project::placeholder;
+use crate::repository::project::script::{Script, code, flag, portainer, read_script, start};
+use crate::repository::project::script_facts::{Place, ScriptFacts, Wanted};
+use crate::repository::project::shell::Output;
+use crate::repository::project::world::World;
 
 /// The start of a stack in Portainer's provider.
 pub(super) const STACK: &str = "resource \"portainer_stack\"";

@@ -1,8 +1,9 @@
 //! Decodes scripts from their various encodings, line endings and dialects.
 
-use crate::project::script::{batch, powershell};
-use crate::project::tree::Tree;
-use crate::source;
+use swarm_plan_core::source;
+
+use crate::repository::project::script::{batch, powershell};
+use crate::repository::project::tree::Tree;
 
 /// The characters of Windows-1252 from 0x80 to 0x9F. All others are those of Unicode.
 const WINDOWS_1252: [char; 32] = [

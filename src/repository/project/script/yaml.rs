@@ -3,20 +3,20 @@
 
 use rustc_hash::FxHashSet;
 use std::collections::BTreeMap;
+use swarm_plan_core::source::SourceId;
+use swarm_plan_core::yaml::{self, Map, Node, Value};
 
 use crate::deployers::{Flags, Login, Method, ResolveImage, Tool};
-use crate::project::path;
-use crate::project::placeholder;
-use crate::project::script::scope::{Scope, expressions, turns};
-use crate::project::script::{
+use crate::repository::project::path;
+use crate::repository::project::placeholder;
+use crate::repository::project::script::scope::{Scope, expressions, turns};
+use crate::repository::project::script::{
     Script, ansible, flag, may_write, mentions_deploy, mentions_removal, portainer, read_script,
     scalar, start, starts,
 };
-use crate::project::script_facts::{Place, ScriptFacts, Wanted};
-use crate::project::shell::{FileEdit, Output, Runner, State, Trail};
-use crate::project::world::World;
-use crate::source::SourceId;
-use crate::yaml::{self, Map, Node, Value};
+use crate::repository::project::script_facts::{Place, ScriptFacts, Wanted};
+use crate::repository::project::shell::{FileEdit, Output, Runner, State, Trail};
+use crate::repository::project::world::World;
 
 /// Parts of the names of actions that deploy a stack or build an image.
 pub(super) const ACTIONS: [&str; 5] =
@@ -355,7 +355,8 @@ impl Reader<'_, '_> {
         for state in self.turns(scope) {
             let list = placeholder::bind(&state.resolve(&list, &self.facts.budget), &own);
             let list = placeholder::shown(&list).to_lowercase();
-            let images = list.split([',', '\n']).map(|it| crate::image::repository(it.trim()));
+            let images =
+                list.split([',', '\n']).map(|it| swarm_plan_core::image::repository(it.trim()));
             self.facts.built_images.extend(images.filter(|it| !it.is_empty()).map(str::to_owned));
         }
     }

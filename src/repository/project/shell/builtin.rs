@@ -1,11 +1,11 @@
 //! Commands of the shell itself, and small programs whose output is known.
 
-use crate::project::path;
-use crate::project::placeholder;
-use crate::project::shell::environment::MAX_PATH;
-use crate::project::shell::run::{NESTING, Runner};
-use crate::project::shell::state::{Flow, Output, State};
-use crate::project::world::has_glob;
+use crate::repository::project::path;
+use crate::repository::project::placeholder;
+use crate::repository::project::shell::environment::MAX_PATH;
+use crate::repository::project::shell::run::{NESTING, Runner};
+use crate::repository::project::shell::state::{Flow, Output, State};
+use crate::repository::project::world::has_glob;
 
 const NAMES: [&str; 24] = [
     "xargs", "cd", "pushd", "set", "source", ".", "exit", "return", "continue", "break", "shift",

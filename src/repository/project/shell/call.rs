@@ -1,12 +1,12 @@
 //! Follows the calls of other scripts and of Makefiles in the repository.
 
-use crate::project::kind::{Kind, kind};
-use crate::project::path;
-use crate::project::script::make;
-use crate::project::script_facts::Place;
-use crate::project::shell::docker::{options, positionals};
-use crate::project::shell::run::Runner;
-use crate::project::shell::state::{Output, State};
+use crate::repository::project::kind::{Kind, kind};
+use crate::repository::project::path;
+use crate::repository::project::script::make;
+use crate::repository::project::script_facts::Place;
+use crate::repository::project::shell::docker::{options, positionals};
+use crate::repository::project::shell::run::Runner;
+use crate::repository::project::shell::state::{Output, State};
 
 /// The maximum depth of scripts and targets that call each other.
 const MAX_CALL_DEPTH: usize = 8;

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use crate::project::shell::command::Command;
-use crate::project::shell::parse::{DEPTH, Parser};
+use crate::repository::project::shell::command::Command;
+use crate::repository::project::shell::parse::{DEPTH, Parser};
 
 impl Parser<'_> {
     pub(super) fn compound(&mut self) -> Option<Command> {

@@ -1,9 +1,9 @@
 //! Evaluates the conditions of `if` statements as far as their values are known.
 
-use crate::project::placeholder::{self, Part};
-use crate::project::shell::command::{Command, Simple};
-use crate::project::shell::run::Runner;
-use crate::project::shell::state::State;
+use crate::repository::project::placeholder::{self, Part};
+use crate::repository::project::shell::command::{Command, Simple};
+use crate::repository::project::shell::run::Runner;
+use crate::repository::project::shell::state::State;
 
 impl Runner<'_, '_> {
     /// Evaluates a condition, or returns `None` if its result cannot be determined.

@@ -1,15 +1,16 @@
 //! Interprets Docker commands, and records the files that they deploy, render or start.
 
+use swarm_plan_core::image::repository;
+use swarm_plan_core::stack::loader::{Loss, LostVariable};
+
 use crate::deployers::compose::Pipeline;
 use crate::deployers::{Flags, Login, Method, ResolveImage, Tool};
-use crate::image::repository;
-use crate::project::path;
-use crate::project::placeholder::{self, Part};
-use crate::project::script::budget::SEARCH;
-use crate::project::script_facts::Wanted;
-use crate::project::shell::run::Runner;
-use crate::project::shell::state::{Output, Source, State};
-use crate::stack::loader::{Loss, LostVariable};
+use crate::repository::project::path;
+use crate::repository::project::placeholder::{self, Part};
+use crate::repository::project::script::budget::SEARCH;
+use crate::repository::project::script_facts::Wanted;
+use crate::repository::project::shell::run::Runner;
+use crate::repository::project::shell::state::{Output, Source, State};
 
 /// The file names that Compose looks for by default. It uses the first that exists.
 const DEFAULTS: [&str; 4] =

@@ -1,12 +1,12 @@
 //! Variables that a script sets, exports, and reads from files.
 
-use crate::project::placeholder;
-use crate::project::script::budget::{Budget, SEARCH};
-use crate::project::script::read_script;
-use crate::project::shell::relevant::used;
-use crate::project::shell::run::{Runner, distinct};
-use crate::project::shell::state::{Flow, State};
-use crate::project::world::{Among, Match, World};
+use crate::repository::project::placeholder;
+use crate::repository::project::script::budget::{Budget, SEARCH};
+use crate::repository::project::script::read_script;
+use crate::repository::project::shell::relevant::used;
+use crate::repository::project::shell::run::{Runner, distinct};
+use crate::repository::project::shell::state::{Flow, State};
+use crate::repository::project::world::{Among, Match, World};
 
 /// The longest path that is looked up, in bytes.
 pub(super) const MAX_PATH: usize = 1024;
@@ -74,8 +74,10 @@ impl Runner<'_, '_> {
         }
         match name {
             "WORKSPACE" | "CI_PROJECT_DIR" | "GITHUB_WORKSPACE" | "CI_WORKSPACE"
-            | "DRONE_WORKSPACE" => crate::project::path::rooted(""),
-            "PWD" => crate::project::path::rooted(state.folders.first().map_or("", |it| it)),
+            | "DRONE_WORKSPACE" => crate::repository::project::path::rooted(""),
+            "PWD" => {
+                crate::repository::project::path::rooted(state.folders.first().map_or("", |it| it))
+            }
             _ => placeholder::variable(name, None),
         }
     }
@@ -248,7 +250,7 @@ fn entry(state: &mut State, name: &str, key: &str, value: &str, budget: &Budget)
 }
 
 fn is_script(path: &str) -> bool {
-    let name = crate::project::path::name(path);
+    let name = crate::repository::project::path::name(path);
     !name.contains("env")
         && ([".sh", ".bash", ".ps1"].iter().any(|it| name.contains(it)) || !name.contains('.'))
 }

@@ -1,10 +1,10 @@
 //! Shell word expansion: variables, command substitution, braces and field splitting.
 
-use crate::project::placeholder::{self, Part};
-use crate::project::script::budget::MAX_VALUE;
-use crate::project::shell::quote;
-use crate::project::shell::run::{NESTING, Runner};
-use crate::project::shell::state::{Output, State};
+use crate::repository::project::placeholder::{self, Part};
+use crate::repository::project::script::budget::MAX_VALUE;
+use crate::repository::project::shell::quote;
+use crate::repository::project::shell::run::{NESTING, Runner};
+use crate::repository::project::shell::state::{Output, State};
 
 /// The longest word in which braces are expanded, in bytes.
 const MAX_BRACES: usize = 2048;

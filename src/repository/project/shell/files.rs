@@ -1,13 +1,13 @@
 //! Interprets the programs that copy, write, edit or filter files.
 
-use crate::project::path;
-use crate::project::placeholder;
-use crate::project::script::budget::SEARCH;
-use crate::project::shell::FileEdit;
-use crate::project::shell::docker::{options, positionals};
-use crate::project::shell::filter::filtered;
-use crate::project::shell::run::Runner;
-use crate::project::shell::state::{Output, Source, State};
+use crate::repository::project::path;
+use crate::repository::project::placeholder;
+use crate::repository::project::script::budget::SEARCH;
+use crate::repository::project::shell::FileEdit;
+use crate::repository::project::shell::docker::{options, positionals};
+use crate::repository::project::shell::filter::filtered;
+use crate::repository::project::shell::run::Runner;
+use crate::repository::project::shell::state::{Output, Source, State};
 
 /// Interpreters that are commonly used to edit a stack file.
 const EDITORS: [&str; 5] = ["python", "perl", "ruby", "node", "awk"];

@@ -4,9 +4,9 @@ use std::sync::Arc;
 
 use regex::Regex;
 
-use crate::project::pattern::compiled;
-use crate::project::placeholder::{self, Part};
-use crate::project::script::budget::MAX_VALUE;
+use crate::repository::project::pattern::compiled;
+use crate::repository::project::placeholder::{self, Part};
+use crate::repository::project::script::budget::MAX_VALUE;
 
 /// The maximum number of commands in one `sed` script.
 const MAX_COMMANDS: usize = 32;

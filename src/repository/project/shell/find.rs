@@ -2,10 +2,10 @@
 
 use regex::Regex;
 
-use crate::project::path;
-use crate::project::script::budget::SEARCH;
-use crate::project::shell::run::Runner;
-use crate::project::shell::state::State;
+use crate::repository::project::path;
+use crate::repository::project::script::budget::SEARCH;
+use crate::repository::project::shell::run::Runner;
+use crate::repository::project::shell::state::State;
 
 impl Runner<'_, '_> {
     /// Returns the paths that `find` prints. Each starts with the directory as the command spells

@@ -1,7 +1,7 @@
 //! Parses the subset of shell syntax that deploy scripts need, and skips anything else.
 
-use crate::project::shell::command::{Command, Redirect, Simple, fill};
-use crate::project::shell::quote;
+use crate::repository::project::shell::command::{Command, Redirect, Simple, fill};
+use crate::repository::project::shell::quote;
 
 /// The maximum nesting depth of commands.
 pub(super) const DEPTH: usize = 60;

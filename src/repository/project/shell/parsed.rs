@@ -4,9 +4,9 @@ use std::rc::Rc;
 
 use rustc_hash::FxHashMap;
 
-use crate::project::shell::command::Command;
-use crate::project::shell::parse;
-use crate::project::shell::relevant::Mentions;
+use crate::repository::project::shell::command::Command;
+use crate::repository::project::shell::parse;
+use crate::repository::project::shell::relevant::Mentions;
 
 /// The total size in bytes of the texts after which all are forgotten.
 const MAX_KEPT: usize = 2 << 20;

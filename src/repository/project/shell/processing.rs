@@ -2,9 +2,9 @@
 
 use crate::deployers::compose::Pipeline;
 use crate::deployers::{Method, Tool};
-use crate::project::path;
-use crate::project::shell::Source;
-use crate::project::shell::filter::filtered;
+use crate::repository::project::path;
+use crate::repository::project::shell::Source;
+use crate::repository::project::shell::filter::filtered;
 
 /// How an output was produced from its sources.
 #[derive(Clone, Debug, Default, PartialEq)]

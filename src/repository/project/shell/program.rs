@@ -1,14 +1,14 @@
 //! Interprets a simple command: optional assignments, then a program and its arguments.
 
-use crate::project::path;
-use crate::project::placeholder::{self, Part};
-use crate::project::script::budget::COMMAND;
-use crate::project::shell::command::Simple;
-use crate::project::shell::docker::options;
-use crate::project::shell::docker::ssh_destination;
-use crate::project::shell::run::{Runner, distinct};
-use crate::project::shell::state::{Output, State};
-use crate::project::shell::table::Names;
+use crate::repository::project::path;
+use crate::repository::project::placeholder::{self, Part};
+use crate::repository::project::script::budget::COMMAND;
+use crate::repository::project::shell::command::Simple;
+use crate::repository::project::shell::docker::options;
+use crate::repository::project::shell::docker::ssh_destination;
+use crate::repository::project::shell::run::{Runner, distinct};
+use crate::repository::project::shell::state::{Output, State};
+use crate::repository::project::shell::table::Names;
 
 /// Programs that end at once, unlike `sleep` or a build.
 const INSTANT: [&str; 10] = ["tee", "[", "[[", "test", ":", "cat", "grep", "sed", "envsubst", "cp"];

@@ -4,14 +4,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use crate::project::placeholder;
-use crate::project::script::budget::COMMAND;
-use crate::project::script_facts::{Place, ScriptFacts};
-use crate::project::shell::command::{Command, Redirect};
-use crate::project::shell::condition::asks_for_stack;
-use crate::project::shell::state::{Flow, Output, State};
-use crate::project::shell::table::Table;
-use crate::project::world::{World, has_glob};
+use crate::repository::project::placeholder;
+use crate::repository::project::script::budget::COMMAND;
+use crate::repository::project::script_facts::{Place, ScriptFacts};
+use crate::repository::project::shell::command::{Command, Redirect};
+use crate::repository::project::shell::condition::asks_for_stack;
+use crate::repository::project::shell::state::{Flow, Output, State};
+use crate::repository::project::shell::table::Table;
+use crate::repository::project::world::{World, has_glob};
 
 /// The maximum number of paths through a script that are followed.
 const MAX_STATES: usize = 16;

@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 use std::ops::{Deref, DerefMut};
 use std::rc::Rc;
 
-use crate::project::path;
-use crate::project::placeholder;
-use crate::project::script::budget::Budget;
-use crate::project::shell::table::{ENTRY, Names, Table};
-use crate::project::shell::{Processing, Trail};
+use crate::repository::project::path;
+use crate::repository::project::placeholder;
+use crate::repository::project::script::budget::Budget;
+use crate::repository::project::shell::table::{ENTRY, Names, Table};
+use crate::repository::project::shell::{Processing, Trail};
 
 /// The longest value that is recorded as known, in bytes.
 const MAX_LITERAL: usize = 4096;

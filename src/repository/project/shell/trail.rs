@@ -4,8 +4,8 @@ use std::fmt::Display;
 use std::rc::Rc;
 
 use crate::deployers::Removal;
-use crate::project::placeholder::{self, Part};
-use crate::project::route::{Branch, Target};
+use crate::repository::project::placeholder::{self, Part};
+use crate::repository::project::route::{Branch, Target};
 
 /// The maximum number of branches, and of removed stacks, that a trail keeps.
 const MAX_ENTRIES: usize = 64;

@@ -1,14 +1,14 @@
 //! Interprets loops over words, files, directories and the lines of a file.
 
-use crate::project::path;
-use crate::project::placeholder;
-use crate::project::script::budget::SEARCH;
-use crate::project::script::read_script;
-use crate::project::shell::command::{Command, Simple};
-use crate::project::shell::environment::MAX_PATH;
-use crate::project::shell::run::{Runner, distinct};
-use crate::project::shell::state::{Flow, State};
-use crate::project::world::{Among, Match, has_glob};
+use crate::repository::project::path;
+use crate::repository::project::placeholder;
+use crate::repository::project::script::budget::SEARCH;
+use crate::repository::project::script::read_script;
+use crate::repository::project::shell::command::{Command, Simple};
+use crate::repository::project::shell::environment::MAX_PATH;
+use crate::repository::project::shell::run::{Runner, distinct};
+use crate::repository::project::shell::state::{Flow, State};
+use crate::repository::project::world::{Among, Match, has_glob};
 
 impl Runner<'_, '_> {
     pub(super) fn each(

@@ -3,11 +3,12 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
+use swarm_plan_core::source::{self, Files, Place};
+use swarm_plan_core::stack::field::known_items;
+use swarm_plan_core::stack::model::{is_true, text};
+use swarm_plan_core::stack::{Service, Stack};
+
 use crate::rules::calls::config::{Program, traefik};
-use crate::source::{self, Files, Place};
-use crate::stack::field::known_items;
-use crate::stack::model::{is_true, text};
-use crate::stack::{Service, Stack};
 
 /// The size of the largest file that is read, in bytes.
 const LARGEST: u64 = 1_024_000;

@@ -13,13 +13,14 @@ pub(crate) use files::contents;
 pub(crate) use prometheus::record_types;
 pub(crate) use words::{ConfigFile, config_files};
 
-use crate::image::repository;
+use swarm_plan_core::image::repository;
+use swarm_plan_core::stack::model::text;
+use swarm_plan_core::stack::{Service, Stack};
+
 use crate::rules::calls::address::{Expect, addresses, range_in};
 use crate::rules::calls::call::{Balancing, Call, FilePart, Source};
 use crate::rules::calls::config::files::{Mounted, mounted};
 use crate::rules::calls::dns::Member;
-use crate::stack::model::text;
-use crate::stack::{Service, Stack};
 
 /// A program whose configuration is understood.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

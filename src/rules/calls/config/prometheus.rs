@@ -1,9 +1,10 @@
 //! The targets, alert managers and remote stores of Prometheus.
 
+use swarm_plan_core::source::SourceId;
+use swarm_plan_core::yaml::{self, Node};
+
 use crate::rules::calls::call::Balancing;
 use crate::rules::calls::config::Reading;
-use crate::source::SourceId;
-use crate::yaml::{self, Node};
 
 pub(super) fn read(content: &str) -> Reading<'_> {
     let yaml::Document { root, errors, .. } = yaml::parse(SourceId::default(), content);

@@ -4,11 +4,11 @@ use std::borrow::Cow;
 use std::ops::Range;
 
 use rustc_hash::FxHashSet;
+use swarm_plan_core::source::SourceId;
+use swarm_plan_core::yaml::{self, Node, Value};
 use toml::de::{DeTable, DeValue};
 
 use crate::rules::calls::config::Reading;
-use crate::source::SourceId;
-use crate::yaml::{self, Node, Value};
 
 /// The depth of the deepest setting that matters.
 const MAX_DEPTH: usize = 8;

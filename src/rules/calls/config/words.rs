@@ -1,10 +1,11 @@
 //! The directives of proxies, for the rules about settings that are not addresses of other services.
 
+use swarm_plan_core::source::Place;
+use swarm_plan_core::stack::{Service, Stack};
+
 use crate::rules::calls::config::files::mounted;
 use crate::rules::calls::config::tokens::{self, End, Syntax};
 use crate::rules::calls::config::{Program, Reading, lines};
-use crate::source::Place;
-use crate::stack::{Service, Stack};
 
 /// A configuration file of a proxy.
 pub(crate) struct ConfigFile<'a> {

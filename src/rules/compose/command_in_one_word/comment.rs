@@ -1,9 +1,10 @@
 //! Reports commands in which Docker discards the text after `#`.
 
-use crate::rule::Findings;
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::value::shlex;
+
+use crate::rules::framework::rule::Findings;
 use crate::rules::texts::{self, Item};
-use crate::stack::Stack;
-use crate::value::shlex;
 
 pub(super) fn check(stack: &Stack, found: &mut Findings) {
     if !texts::hold(stack, b'#', found) {

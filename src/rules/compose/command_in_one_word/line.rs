@@ -1,13 +1,14 @@
 //! Lists with a whole command line as one item.
 
-use crate::edit::Patch;
-use crate::rule::Findings;
+use swarm_plan_core::source::{Named, Span};
+use swarm_plan_core::stack::field::{Field, could_start_with};
+use swarm_plan_core::stack::model::Text;
+use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::shlex;
+
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::Findings;
 use crate::rules::words::code;
-use crate::source::{Named, Span};
-use crate::stack::field::{Field, could_start_with};
-use crate::stack::model::Text;
-use crate::stack::{Service, Stack};
-use crate::value::shlex;
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let entrypoint = service.entrypoint.as_deref().unwrap_or_default();

@@ -103,8 +103,8 @@ mod line;
 mod script;
 mod syntax;
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Group, Preset, Rule};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Group, Preset, Rule};
 
 pub(crate) use syntax::shell;
 

@@ -1,13 +1,14 @@
 //! Scripts of which a shell runs only the first word.
 
-use crate::diagnostic::Severity;
-use crate::rule::Findings;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::model::Text;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::Findings;
 use crate::rules::texts;
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::field::Field;
-use crate::stack::model::Text;
-use crate::stack::{Service, Stack};
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let words: Vec<_> = service.entrypoint.iter().chain(&service.command).flatten().collect();

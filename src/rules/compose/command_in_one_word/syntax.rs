@@ -1,11 +1,12 @@
 //! Reports shell syntax in commands that no shell runs.
 
-use crate::rule::Findings;
+use swarm_plan_core::source::{Named, Place};
+use swarm_plan_core::stack::field::known_start;
+use swarm_plan_core::stack::model::Text;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::rule::Findings;
 use crate::rules::words::code;
-use crate::source::{Named, Place};
-use crate::stack::field::known_start;
-use crate::stack::model::Text;
-use crate::stack::{Service, Stack};
 
 const OPERATORS: &[&str] = &["&&", "||", "|", ">", ">>", "2>&1"];
 

@@ -1,15 +1,16 @@
 //! Reports ignored keys for which Docker prints a warning.
 
-use crate::diagnostic::{Fix, Severity};
-use crate::edit::{New, Patch, Site};
-use crate::rule::Findings;
+use swarm_plan_core::stack::fact::Fact;
+use swarm_plan_core::stack::problem::Problem;
+use swarm_plan_core::value::size;
+use swarm_plan_core::yaml::Node;
+
 use crate::rules::compose::key_ignored::is_default;
+use crate::rules::framework::diagnostic::{Fix, Severity};
+use crate::rules::framework::edit::{New, Patch, Site};
+use crate::rules::framework::rule::Findings;
 use crate::rules::storage::device_as_bind;
 use crate::rules::words::code;
-use crate::stack::fact::Fact;
-use crate::stack::problem::Problem;
-use crate::value::size;
-use crate::yaml::Node;
 
 pub(super) fn check(problem: &Problem, found: &mut Findings) {
     let key = match &problem.fact {

@@ -48,9 +48,10 @@
 mod announced;
 mod silent;
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Group, Mark, Preset, Rule};
-use crate::yaml::{Node, Value};
+use swarm_plan_core::yaml::{Node, Value};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Group, Mark, Preset, Rule};
 
 pub(crate) const RULE: Rule = Rule {
     id: "key-ignored",

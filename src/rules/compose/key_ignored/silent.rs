@@ -1,13 +1,14 @@
 //! Docker ignores a key and prints no warning.
 
-use crate::diagnostic::{Fix, Severity};
-use crate::edit::Patch;
-use crate::rule::Findings;
+use swarm_plan_core::stack::fact::Fact;
+use swarm_plan_core::stack::problem::Problem;
+use swarm_plan_core::yaml::{Node, Value};
+
 use crate::rules::compose::key_ignored::is_default;
+use crate::rules::framework::diagnostic::{Fix, Severity};
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::Findings;
 use crate::rules::words::code;
-use crate::stack::fact::Fact;
-use crate::stack::problem::Problem;
-use crate::yaml::{Node, Value};
 
 pub(super) fn check(problem: &Problem, found: &mut Findings) {
     let Fact::IgnoredKey { key } = &problem.fact else { return };

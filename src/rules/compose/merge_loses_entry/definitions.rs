@@ -1,9 +1,10 @@
 //! Definitions of networks, volumes, secrets and configs that replace others as a whole.
 
-use crate::rule::Findings;
+use swarm_plan_core::stack::Stack;
+
 use crate::rules::compose::merge_loses_entry::files::{entries, pairs};
+use crate::rules::framework::rule::Findings;
 use crate::rules::words::{code, together};
-use crate::stack::Stack;
 
 pub(super) fn check(stack: &Stack, found: &mut Findings) {
     for (base, over) in pairs(stack) {

@@ -1,14 +1,14 @@
 //! Ports, mounts, aliases and log options that are missing after a merge.
 
 use rustc_hash::FxHashSet;
+use swarm_plan_core::source::Span;
+use swarm_plan_core::stack::model::text;
+use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::yaml::Node;
 
-use crate::rule::Findings;
 use crate::rules::compose::merge_loses_entry::files::{both, entries, items, pairs};
+use crate::rules::framework::rule::Findings;
 use crate::rules::words::code;
-use crate::source::Span;
-use crate::stack::model::text;
-use crate::stack::{Service, Stack};
-use crate::yaml::Node;
 
 pub(super) fn check(stack: &Stack, found: &mut Findings) {
     for (base, over) in pairs(stack) {

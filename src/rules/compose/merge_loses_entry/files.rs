@@ -1,8 +1,8 @@
 //! Helpers for comparing the files of a stack before they are merged.
 
-use crate::source::Span;
-use crate::stack::{File, Stack};
-use crate::yaml::{Entry, Node, Value};
+use swarm_plan_core::source::Span;
+use swarm_plan_core::stack::{File, Stack};
+use swarm_plan_core::yaml::{Entry, Node, Value};
 
 /// Returns each pair of consecutive files as `(base, override)`.
 pub(super) fn pairs(stack: &Stack) -> impl Iterator<Item = (&File, &File)> {

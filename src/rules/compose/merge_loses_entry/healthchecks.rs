@@ -1,13 +1,14 @@
 //! Reports health checks from two files that Docker concatenates into one command.
 
-use crate::rule::Findings;
+use swarm_plan_core::stack::Stack;
+
 use crate::rules::compose::merge_loses_entry::files::{both, pairs};
-use crate::stack::Stack;
+use crate::rules::framework::rule::Findings;
 
 pub(super) fn check(stack: &Stack, found: &mut Findings) {
     for (base, over) in pairs(stack) {
         for (_, theirs, ours) in both(base, over) {
-            let test = |it: &'_ crate::yaml::Node| {
+            let test = |it: &'_ swarm_plan_core::yaml::Node| {
                 let test = it.get("healthcheck")?.get("test")?;
                 let is_empty = test.is_null() || test.as_text() == Some("");
                 (!is_empty).then_some(test.place)

@@ -1,11 +1,11 @@
 //! Reports list items that a later item with the same name overrides.
 
 use rustc_hash::FxHashMap;
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::yaml::Node;
 
-use crate::rule::Findings;
+use crate::rules::framework::rule::Findings;
 use crate::rules::words::{advice, code};
-use crate::stack::Stack;
-use crate::yaml::Node;
 
 pub(super) fn check(stack: &Stack, found: &mut Findings) {
     for file in &stack.files {

@@ -113,8 +113,8 @@ mod healthchecks;
 mod items;
 mod values;
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Group, Preset, Rule};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Group, Preset, Rule};
 
 pub(crate) const RULE: Rule = Rule {
     id: "merge-loses-entry",

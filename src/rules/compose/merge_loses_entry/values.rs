@@ -1,11 +1,12 @@
 //! Reports `false`, `0` and empty values that fail to override an earlier file.
 
-use crate::rule::Findings;
+use swarm_plan_core::source::SourceId;
+use swarm_plan_core::stack::{Stack, show};
+use swarm_plan_core::yaml::{Map, Node, parse};
+
 use crate::rules::compose::merge_loses_entry::files::{entries, is_zero};
+use crate::rules::framework::rule::Findings;
 use crate::rules::words::code;
-use crate::source::SourceId;
-use crate::stack::{Stack, show};
-use crate::yaml::{Map, Node, parse};
 
 /// The maximum depth of nested mappings that are compared.
 const DEPTH: usize = 16;

@@ -1,9 +1,10 @@
 //! Entries of `extra_hosts` without an address.
 
-use crate::rule::Findings;
+use swarm_plan_core::stack::Stack;
+
+use crate::rules::framework::rule::Findings;
 use crate::rules::texts::{self, Item};
 use crate::rules::words::code;
-use crate::stack::Stack;
 
 pub(super) fn check(stack: &Stack, found: &mut Findings) {
     texts::of_services(stack, &["extra_hosts"], &mut |path, item| {

@@ -110,8 +110,8 @@ mod pairs;
 mod ports;
 mod references;
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Group, Preset, Rule, Traits};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
 
 pub(crate) const RULE: Rule = Rule {
     id: "mount-key-ignored",

@@ -1,11 +1,12 @@
 //! Keys of a mount that Docker ignores.
 
-use crate::diagnostic::Fix;
-use crate::edit::Patch;
-use crate::rule::Findings;
+use swarm_plan_core::stack::Stack;
+
+use crate::rules::framework::diagnostic::Fix;
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::Findings;
 use crate::rules::texts::{self, Item};
 use crate::rules::words::code;
-use crate::stack::Stack;
 
 /// The keys that have an effect, by the mapping that contains them.
 const KNOWN: &[(&str, &[&str])] =

@@ -1,11 +1,12 @@
 //! Docker ignores an option of a mount.
 
-use crate::diagnostic::Severity;
-use crate::edit::Patch;
-use crate::rule::Findings;
+use swarm_plan_core::stack::fact::Fact;
+use swarm_plan_core::stack::problem::Problem;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::Findings;
 use crate::rules::words::{change_to, code, did_you_mean, nearest};
-use crate::stack::fact::Fact;
-use crate::stack::problem::Problem;
 
 pub(super) fn check(problem: &Problem, found: &mut Findings) {
     let Fact::IgnoredOption { option } = &problem.fact else { return };

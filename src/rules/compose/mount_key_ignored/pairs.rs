@@ -1,10 +1,11 @@
 //! Items of a list with `:` instead of `=`.
 
-use crate::edit::Patch;
-use crate::rule::Findings;
+use swarm_plan_core::stack::Stack;
+
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::Findings;
 use crate::rules::texts::{self, Item};
 use crate::rules::words::code;
-use crate::stack::Stack;
 
 const LISTS: &[&str] = &["args", "driver_opts", "environment", "labels", "sysctls"];
 

@@ -1,13 +1,14 @@
 //! Protocols and modes of ports that Swarm does not know.
 
-use crate::diagnostic::Severity;
-use crate::edit::Patch;
-use crate::rule::Findings;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::Findings;
 use crate::rules::near;
 use crate::rules::words::{change_to, code, listed};
-use crate::source::Named;
-use crate::stack::field::Field;
-use crate::stack::{Service, Stack};
 
 const PROTOCOLS: &[&str] = &["tcp", "udp", "sctp"];
 

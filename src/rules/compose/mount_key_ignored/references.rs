@@ -1,9 +1,10 @@
 //! Reports unknown keys in a service's reference to a secret or config.
 
-use crate::rule::Findings;
+use swarm_plan_core::stack::Stack;
+
+use crate::rules::framework::rule::Findings;
 use crate::rules::texts::{self, Item};
 use crate::rules::words::{code, did_you_mean};
-use crate::stack::Stack;
 
 const KEYS: &[&str] = &["source", "target", "uid", "gid", "mode"];
 

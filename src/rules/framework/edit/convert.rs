@@ -1,8 +1,8 @@
 //! Edits that restructure YAML: moving an entry, and collapsing or converting a collection.
 
-use crate::diagnostic::Edit;
-use crate::edit::site::{own_entries, written};
-use crate::edit::{New, Patch, Site, layout};
+use crate::rules::framework::diagnostic::Edit;
+use crate::rules::framework::edit::site::{own_entries, written};
+use crate::rules::framework::edit::{New, Patch, Site, layout};
 
 impl Site<'_> {
     /// Moves a single-line value to `path`, relative to the mapping that contains the entry. For

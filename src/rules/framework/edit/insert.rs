@@ -2,10 +2,11 @@
 
 use std::fmt::Write;
 
-use crate::edit::scalar::quoted;
-use crate::edit::site::{own_entries, written};
-use crate::edit::{Patch, Site, layout};
-use crate::yaml::{Node, Value};
+use swarm_plan_core::yaml::{Node, Value};
+
+use crate::rules::framework::edit::scalar::quoted;
+use crate::rules::framework::edit::site::{own_entries, written};
+use crate::rules::framework::edit::{Patch, Site, layout};
 
 /// A value to insert.
 #[derive(Clone, Debug, PartialEq, Eq)]

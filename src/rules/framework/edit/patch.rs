@@ -2,9 +2,10 @@
 
 use std::ops::Range;
 
-use crate::diagnostic::{Change, Edit, Effect, Fix, Safety};
-use crate::edit::layout;
-use crate::source::{Place, Span, Written};
+use swarm_plan_core::source::{Place, Span, Written};
+
+use crate::rules::framework::diagnostic::{Change, Edit, Effect, Fix, Safety};
+use crate::rules::framework::edit::layout;
 
 /// A set of non-overlapping edits that are applied together.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -2,10 +2,11 @@
 
 use std::ops::Range;
 
-use crate::edit::site::{own_entries, written};
-use crate::edit::{Patch, Site, layout};
-use crate::source::Span;
-use crate::yaml::Value;
+use swarm_plan_core::source::Span;
+use swarm_plan_core::yaml::Value;
+
+use crate::rules::framework::edit::site::{own_entries, written};
+use crate::rules::framework::edit::{Patch, Site, layout};
 
 /// The depth of a service's or resource's own keys, as in `services.web.deploy`. Entries above this
 /// depth have a meaning even if they are empty.
@@ -39,7 +40,7 @@ impl Site<'_> {
     }
 
     pub(super) fn container_span(&self) -> Span {
-        self.container().map(crate::yaml::Node::span).unwrap_or_default()
+        self.container().map(swarm_plan_core::yaml::Node::span).unwrap_or_default()
     }
 
     /// Returns the offset at which the entry's key or the item starts.

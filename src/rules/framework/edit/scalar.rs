@@ -1,8 +1,9 @@
 //! Replaces scalars and keys, keeping their quoting style if possible.
 
-use crate::edit::{Patch, Site};
-use crate::source::SourceId;
-use crate::yaml::{self, Value};
+use swarm_plan_core::source::SourceId;
+use swarm_plan_core::yaml::{self, Value};
+
+use crate::rules::framework::edit::{Patch, Site};
 
 impl Site<'_> {
     /// Replaces this scalar with a string, keeping its quoting style if possible.

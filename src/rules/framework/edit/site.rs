@@ -1,7 +1,7 @@
 //! Locates an entry or item in a parsed YAML file, as the starting point of an edit.
 
-use crate::source::{SourceId, Span};
-use crate::yaml::{Key, Node, Value};
+use swarm_plan_core::source::{SourceId, Span};
+use swarm_plan_core::yaml::{Key, Node, Value};
 
 /// A mapping entry, a list item or the root of a file, at the location where it is written.
 #[derive(Clone, Debug)]
@@ -74,7 +74,8 @@ impl<'a> Site<'a> {
         if node.place.via.is_some() {
             return None;
         }
-        let written = |it: &crate::yaml::Entry| it.key.via.is_none() && it.key.text == key;
+        let written =
+            |it: &swarm_plan_core::yaml::Entry| it.key.via.is_none() && it.key.text == key;
         let at = node.as_map()?.entries.iter().position(written)?;
         let mut site = self.clone();
         site.steps.push((node, at));
@@ -126,7 +127,7 @@ pub(super) fn written(node: &Node) -> Span {
 }
 
 /// Returns the entries that are written in a mapping. They precede the merged ones.
-pub(super) fn own_entries(node: &Node) -> &[crate::yaml::Entry] {
+pub(super) fn own_entries(node: &Node) -> &[swarm_plan_core::yaml::Entry] {
     let entries = node.as_map().map_or(&[][..], |it| &it.entries);
     &entries[..entries.partition_point(|it| it.key.via.is_none())]
 }

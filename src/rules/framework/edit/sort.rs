@@ -2,9 +2,9 @@
 
 use std::ops::Range;
 
-use crate::diagnostic::Edit;
-use crate::edit::site::own_entries;
-use crate::edit::{Patch, Site, layout};
+use crate::rules::framework::diagnostic::Edit;
+use crate::rules::framework::edit::site::own_entries;
+use crate::rules::framework::edit::{Patch, Site, layout};
 
 impl Site<'_> {
     /// Sorts the entries of this mapping by key. Comments move with their entries. Returns `None`

@@ -1,8 +1,9 @@
 //! Tests for each kind of edit in common YAML layouts.
 
-use crate::edit::{New, Patch, Site, quoted};
-use crate::source::SourceId;
-use crate::yaml;
+use swarm_plan_core::source::SourceId;
+use swarm_plan_core::yaml;
+
+use crate::rules::framework::edit::{New, Patch, Site, quoted};
 
 /// Applies an edit at `path` and returns the new text, or `None` if the edit is not possible.
 fn edited(text: &str, path: &str, work: impl Fn(&Site) -> Option<Patch>) -> Option<String> {

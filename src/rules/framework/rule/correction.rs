@@ -1,9 +1,10 @@
 //! Builds fixes for misspelled words.
 
-use crate::edit::{Patch, Site};
-use crate::rule::Findings;
-use crate::source::Span;
-use crate::yaml::Node;
+use swarm_plan_core::source::Span;
+use swarm_plan_core::yaml::Node;
+
+use crate::rules::framework::edit::{Patch, Site};
+use crate::rules::framework::rule::Findings;
 
 impl Findings<'_> {
     /// Returns a patch that replaces the misspelled word `written` with `meant` in a key or value.

@@ -1,15 +1,15 @@
 //! The input of rules that check a stack against an inventory.
 
-use crate::cluster::Cluster;
-use crate::plan::AddressUsage;
-use crate::plan::Plan;
-use crate::plan::Policy;
-use crate::plan::diff::Diff;
-use crate::scheduler::OrderMatters;
-use crate::scheduler::{NetworkDrivers, Schedule, Scheduled};
-use crate::source::Named;
-use crate::stack::{Service, Stack};
-use crate::swarm::spec::{ServiceSpec, Specs};
+use swarm_plan_core::cluster::Cluster;
+use swarm_plan_core::plan::AddressUsage;
+use swarm_plan_core::plan::Plan;
+use swarm_plan_core::plan::Policy;
+use swarm_plan_core::plan::diff::Diff;
+use swarm_plan_core::scheduler::OrderMatters;
+use swarm_plan_core::scheduler::{NetworkDrivers, Schedule, Scheduled};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::swarm::spec::{ServiceSpec, Specs};
 
 /// A stack and the swarm that it is deployed to.
 #[derive(Clone, Copy, Debug)]

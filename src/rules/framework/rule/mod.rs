@@ -17,21 +17,21 @@ use std::ops::Range;
 use std::sync::OnceLock;
 
 use globset::GlobSet;
+use swarm_plan_core::cluster;
+use swarm_plan_core::plan::diff::Diff;
+use swarm_plan_core::sentence::Sentence;
+use swarm_plan_core::source::{Named, Place, SourceId, Sources, Span};
+use swarm_plan_core::stack::exposure::Exposure;
+use swarm_plan_core::stack::problem::Problem;
+use swarm_plan_core::stack::unknown::UnknownValues;
+use swarm_plan_core::stack::{File, Search, Service, Stack};
 
-use crate::cluster;
-use crate::diagnostic::{Diagnostic, Severity, Spot};
-use crate::edit::Site;
-use crate::found::{Found, MOST};
-use crate::plan::diff::Diff;
-use crate::rule::refusal::docker_note;
 use crate::rules::calls::{Call, Calls};
-use crate::sentence::Sentence;
-use crate::source::{Named, Place, SourceId, Sources, Span};
-use crate::stack::exposure::Exposure;
-use crate::stack::problem::Problem;
-use crate::stack::unknown::UnknownValues;
-use crate::stack::{File, Search, Service, Stack};
-use crate::suppression::Directive;
+use crate::rules::framework::diagnostic::{Diagnostic, Severity, Spot};
+use crate::rules::framework::edit::Site;
+use crate::rules::framework::found::{Found, MOST};
+use crate::rules::framework::rule::refusal::docker_note;
+use crate::rules::framework::suppression::Directive;
 
 /// A lint rule. Its documentation is the module comment of its file.
 #[derive(Debug)]
@@ -203,7 +203,7 @@ impl<'a> Findings<'a> {
         self.calls.map(|(stack, calls)| calls.get_or_init(|| Calls::new(stack, self.sources)))
     }
 
-    /// Returns the mapping entry or list item at `span` for building a fix with [`crate::edit`].
+    /// Returns the mapping entry or list item at `span` for building a fix with [`crate::rules::framework::edit`].
     /// The span must be that of a key or of a whole value.
     pub fn site(&self, span: Span) -> Option<Site<'a>> {
         self.top(span.source)?.find(span)

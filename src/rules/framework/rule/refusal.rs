@@ -1,10 +1,10 @@
 //! Builds the note that quotes Docker's own error in a finding.
 
-use crate::sentence::Sentence;
-use crate::stack::fact::Fact;
-use crate::stack::problem::{Problem, Step};
-use crate::stack::refused::Refused;
-use crate::value::release::Release;
+use swarm_plan_core::sentence::Sentence;
+use swarm_plan_core::stack::fact::Fact;
+use swarm_plan_core::stack::problem::{Problem, Step};
+use swarm_plan_core::stack::refused::Refused;
+use swarm_plan_core::value::release::Release;
 
 /// Returns a one-line note with the effect of a problem on the deploy and Docker's error, or `None`
 /// if Docker does not refuse it.

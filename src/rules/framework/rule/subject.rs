@@ -1,7 +1,7 @@
 //! Tracks which kinds of input exist, so that rules without input are skipped. For most stacks,
 //! that is half of the rules.
 
-use crate::rule::Check;
+use crate::rules::framework::rule::Check;
 
 /// A set of the kinds of input that rules check.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -50,6 +50,11 @@ impl Subjects {
 
     /// Returns whether the two sets intersect.
     pub fn meet(self, other: Self) -> bool {
+        self.intersects(other)
+    }
+
+    /// Returns whether the two sets have a subject in common.
+    pub(crate) fn intersects(self, other: Self) -> bool {
         self.0 & other.0 != 0
     }
 }

@@ -24,7 +24,7 @@ pub(crate) struct Traits {
     /// Whether a warning is an error that rests on an assumption, such as that two stacks share a swarm.
     pub(crate) warns_of_failure: bool,
     /// Whether the findings depend on how much room the other stacks of the swarm take.
-    pub(crate) is_of_room: bool,
+    pub(crate) depends_on_capacity: bool,
 }
 
 impl Traits {
@@ -38,7 +38,7 @@ impl Traits {
         suggests_spelling: false,
         needs_all_files: false,
         warns_of_failure: false,
-        is_of_room: false,
+        depends_on_capacity: false,
     };
     /// The traits of a rule whose errors stop the deploy.
     pub(crate) const STOPS_DEPLOY: Self = Self { stops: Stops::Deploy, ..Self::USUAL };

@@ -1,7 +1,8 @@
 //! Reports an even number of managers.
 
-use crate::cluster::quorum::{quorum, tolerated};
-use crate::rule::{Deployment, Findings};
+use swarm_plan_core::cluster::quorum::{quorum, tolerated};
+
+use crate::rules::framework::rule::{Deployment, Findings};
 use crate::rules::inventory_facts::managers;
 
 pub(super) fn check(deployment: &Deployment, found: &mut Findings) {

@@ -1,11 +1,12 @@
 //! Reports an even number of replicas in a service that needs a quorum.
 
-use crate::image::Kind;
-use crate::rule::Findings;
+use swarm_plan_core::image::Kind;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::rule::Findings;
 use crate::rules::services::{known, replicas};
-use crate::source::Named;
-use crate::stack::field::Field;
-use crate::stack::{Service, Stack};
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let votes = known(service).is_some_and(|it| it.product.kind == Kind::Quorum);

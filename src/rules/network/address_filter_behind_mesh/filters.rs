@@ -2,16 +2,17 @@
 
 use std::net::{IpAddr, Ipv4Addr};
 
+use swarm_plan_core::source::Place;
+use swarm_plan_core::stack::field::{Field, known_items};
+use swarm_plan_core::stack::neighborhood::Key;
+use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack};
+use swarm_plan_core::stack::{Service, Stack};
+
 use crate::rules::caddy;
 use crate::rules::calls::Program;
 use crate::rules::calls::config::{ConfigFile, config_files};
 use crate::rules::routing::{self, names};
 use crate::rules::traefik::{could_have_option, options};
-use crate::source::Place;
-use crate::stack::field::{Field, known_items};
-use crate::stack::neighborhood::Key;
-use crate::stack::neighbors::{NeighborService, NeighborStack};
-use crate::stack::{Service, Stack};
 
 /// An address in Docker's default ingress network.
 const MESH: Ipv4Addr = Ipv4Addr::new(10, 0, 0, 2);

@@ -48,17 +48,18 @@
 
 mod filters;
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::Port;
+use swarm_plan_core::stack::{Service, Stack};
+
 use crate::rules::caddy;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::network::address_filter_behind_mesh::filters::{Filter, Matches};
 use crate::rules::network::mesh::mesh_ports;
 use crate::rules::reach::{Peer, Proxy};
 use crate::rules::services::named;
 use crate::rules::traefik::has_settings_elsewhere;
-use crate::source::Named;
-use crate::stack::model::Port;
-use crate::stack::{Service, Stack};
 
 pub(crate) const RULE: Rule = Rule {
     id: "address-filter-behind-mesh",

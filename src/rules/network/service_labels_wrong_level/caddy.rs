@@ -1,16 +1,17 @@
 //! Reports Caddy labels on containers, which Caddy can see only on its own node.
 
-use crate::diagnostic::Severity;
-use crate::edit::Patch;
-use crate::rule::Findings;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::could_start_with;
+use swarm_plan_core::stack::nodes::Holds;
+use swarm_plan_core::stack::{Service, Stack};
+
 use crate::rules::caddy::{is_label, proxies};
 use crate::rules::constraints::has_unknown_constraint;
 use crate::rules::fixes::labels_to_deploy;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::Findings;
 use crate::rules::services::has_one_node;
-use crate::source::Named;
-use crate::stack::field::could_start_with;
-use crate::stack::nodes::Holds;
-use crate::stack::{Service, Stack};
 
 pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(first) = service.labels.iter().find(|it| is_label(&it.name.value)) else { return };

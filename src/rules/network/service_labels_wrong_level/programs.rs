@@ -1,12 +1,13 @@
 //! Reports container labels that a tool reads only from services.
 
-use crate::edit::Patch;
-use crate::rule::Findings;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::Text;
+use swarm_plan_core::stack::{Service, Stack};
+
 use crate::rules::fixes::labels_to_deploy;
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::Findings;
 use crate::rules::traefik::could_have_label;
-use crate::source::Named;
-use crate::stack::model::Text;
-use crate::stack::{Service, Stack};
 
 /// Label prefixes, each with the tool that reads them.
 const READERS: &[(&str, &str)] = &[

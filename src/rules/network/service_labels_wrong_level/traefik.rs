@@ -1,12 +1,13 @@
 //! Reports Traefik labels that are set on containers instead of the service.
 
-use crate::edit::Patch;
-use crate::rule::Findings;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::{Service, Stack};
+
 use crate::rules::fixes::labels_to_deploy;
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::Findings;
 use crate::rules::traefik::{could_have_label, could_read_containers, labels, readers};
-use crate::source::Named;
-use crate::stack::field::Field;
-use crate::stack::{Service, Stack};
 
 pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let seen = service.deploy.iter().any(|it| labels(&it.labels).next().is_some())

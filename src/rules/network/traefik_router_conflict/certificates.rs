@@ -1,13 +1,14 @@
 //! Reports Traefik instances that each request the same certificates.
 
-use crate::rule::Findings;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::rule::Findings;
 use crate::rules::nodes::Holds;
 use crate::rules::services::{mode, replicas};
 use crate::rules::texts;
 use crate::rules::traefik::{options, version};
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::{Service, Stack};
 
 const STORES: &[&str] = &["boltdb", "consul", "etcd", "zookeeper"];
 

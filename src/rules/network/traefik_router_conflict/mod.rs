@@ -86,8 +86,8 @@ mod certificates;
 mod neighbors;
 mod routers;
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Group, Preset, Rule};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Group, Preset, Rule};
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-router-conflict",

@@ -2,16 +2,16 @@
 //! names for the whole swarm.
 
 use rustc_hash::FxHashSet;
+use swarm_plan_core::source::{Named, Place};
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::model::Text;
+use swarm_plan_core::stack::neighborhood::Key;
+use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack, is_certain};
+use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rule::Findings;
+use crate::rules::framework::rule::Findings;
 use crate::rules::traefik::{of_service, router};
 use crate::rules::words::code;
-use crate::source::{Named, Place};
-use crate::stack::field::Field;
-use crate::stack::model::Text;
-use crate::stack::neighborhood::Key;
-use crate::stack::neighbors::{NeighborService, NeighborStack, is_certain};
-use crate::stack::{Service, Stack};
 
 /// Something that only one stack can define.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -1,11 +1,12 @@
 //! Routers that two services define.
 
-use crate::rule::Findings;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::model::Text;
+
+use crate::rules::framework::rule::Findings;
 use crate::rules::traefik::{of_service, router};
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::Stack;
-use crate::stack::model::Text;
 use rustc_hash::FxHashMap;
 
 pub(super) fn check(stack: &Stack, found: &mut Findings) {

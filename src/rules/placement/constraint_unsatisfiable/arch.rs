@@ -1,12 +1,13 @@
 //! A placement constraint compares the architecture with a name that nodes do not report.
 
-use crate::edit::Patch;
-use crate::rule::Findings;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::constraint::Key;
+
 use crate::rules::constraints::parsed_constraints;
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::Findings;
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::{Service, Stack};
-use crate::value::constraint::Key;
 
 /// Common names of architectures, each with the name that nodes report instead.
 const ALIASES: &[(&str, &str)] =

@@ -1,10 +1,11 @@
 //! No node can match two placement constraints of a service at the same time.
 
-use crate::rule::Findings;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+
 use crate::rules::constraints::{ParsedConstraint, parsed_constraints};
+use crate::rules::framework::rule::Findings;
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::{Service, Stack};
 
 /// The maximum number of earlier constraints that each one is compared with, to bound the time on
 /// huge inputs.

@@ -1,12 +1,13 @@
 //! A placement constraint uses a key that Swarm does not know.
 
-use crate::edit::Patch;
-use crate::rule::Findings;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::constraint::{KEYS, Key};
+
 use crate::rules::constraints::parsed_constraints;
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::Findings;
 use crate::rules::words::{change_to, code, guess};
-use crate::source::Named;
-use crate::stack::{Service, Stack};
-use crate::value::constraint::{KEYS, Key};
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for it in parsed_constraints(service) {

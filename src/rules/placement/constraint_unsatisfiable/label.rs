@@ -1,14 +1,15 @@
 //! A placement constraint spells a label in another case than the nodes do.
 
-use crate::diagnostic::Severity;
-use crate::edit::Patch;
-use crate::rule::{Deployment, Findings};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::Service;
+use swarm_plan_core::value::constraint::Operator;
+
 use crate::rules::constraints::parsed_constraints;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::{Deployment, Findings};
 use crate::rules::placement::placing::key_label_in_other_case;
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::Service;
-use crate::value::constraint::Operator;
 
 pub(super) fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
     for it in parsed_constraints(service) {

@@ -84,10 +84,11 @@ mod nodes;
 mod pattern;
 mod role;
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Group, Preset, Rule, Traits};
+use swarm_plan_core::value::constraint::Key;
+
 use crate::rules::constraints::ParsedConstraint;
-use crate::value::constraint::Key;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
 
 pub(crate) const RULE: Rule = Rule {
     id: "constraint-unsatisfiable",

@@ -1,18 +1,19 @@
 //! No ready node matches the placement constraints.
 
-use crate::cluster::{Cluster, Node};
-use crate::diagnostic::Severity;
-use crate::edit::Patch;
-use crate::rule::{Deployment, Findings};
+use swarm_plan_core::cluster::{Cluster, Node};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::Service;
+use swarm_plan_core::value::constraint::{Key, Operator};
+use swarm_plan_core::value::shell;
+
 use crate::rules::amounts::nodes_named;
 use crate::rules::constraints::{ParsedConstraint, parsed_constraints};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::{Deployment, Findings};
 use crate::rules::placement::placing::{Obstacle, is_blocked_by, ready_nodes};
 use crate::rules::services::may_be_global;
 use crate::rules::words::{change_to, code, guess, listed, nearest};
-use crate::source::Named;
-use crate::stack::Service;
-use crate::value::constraint::{Key, Operator};
-use crate::value::shell;
 use std::collections::BTreeSet;
 
 pub(super) fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {

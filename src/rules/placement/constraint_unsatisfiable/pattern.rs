@@ -1,11 +1,12 @@
 //! A placement constraint compares with a pattern.
 
-use crate::rule::Findings;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::constraint::Key;
+
 use crate::rules::constraints::parsed_constraints;
+use crate::rules::framework::rule::Findings;
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::{Service, Stack};
-use crate::value::constraint::Key;
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for it in parsed_constraints(service) {

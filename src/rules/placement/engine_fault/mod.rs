@@ -52,19 +52,20 @@ mod table;
 
 use std::collections::BTreeMap;
 
-use crate::cluster::Node;
-use crate::diagnostic::Severity;
-use crate::image::facts::Access;
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use swarm_plan_core::cluster::Node;
+use swarm_plan_core::image::facts::Access;
+use swarm_plan_core::source::{Named, Place};
+use swarm_plan_core::stack::Service;
+use swarm_plan_core::stack::model::{Text, is_true, text};
+use swarm_plan_core::value::release::Version;
+
 use crate::rules::engines::{described, running};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule};
 use crate::rules::placement::engine_fault::table::{FAULTS, Fault, Feature};
 use crate::rules::placement::placing::{eligible, ready_nodes};
 use crate::rules::services::{head, image, network, networks, published_at, replicas, start_first};
 use crate::rules::words::together;
-use crate::source::{Named, Place};
-use crate::stack::Service;
-use crate::stack::model::{Text, is_true, text};
-use crate::value::release::Version;
 
 pub(crate) const RULE: Rule = Rule {
     id: "engine-fault",

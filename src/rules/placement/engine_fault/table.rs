@@ -2,8 +2,9 @@
 
 use std::ops::RangeInclusive;
 
-use crate::diagnostic::Severity;
-use crate::value::release::Version;
+use swarm_plan_core::value::release::Version;
+
+use crate::rules::framework::diagnostic::Severity;
 
 /// What a stack has to use to be affected by a fault.
 #[derive(Clone, Copy)]

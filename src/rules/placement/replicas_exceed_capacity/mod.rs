@@ -53,8 +53,8 @@
 mod nodes;
 mod one_node;
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Group, Preset, Rule, Traits};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
 
 pub(crate) const RULE: Rule = Rule {
     id: "replicas-exceed-capacity",

@@ -1,14 +1,15 @@
 //! A service has more replicas than its nodes can run.
 
-use crate::rule::{Deployment, Findings};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::Service;
+
 use crate::rules::amounts::count;
+use crate::rules::framework::rule::{Deployment, Findings};
 use crate::rules::placement::placing::{
     Obstacle, ReplicaLimit, eligible, is_blocked_by, replica_limit,
 };
 use crate::rules::services::has_one_node;
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::Service;
 
 pub(super) fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
     // The `one_node` check reports services that are pinned to a single node.

@@ -1,11 +1,12 @@
 //! Only one node is suitable, and `max_replicas_per_node` allows fewer replicas on it.
 
-use crate::rule::Findings;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::rule::Findings;
 use crate::rules::services::{has_one_node, replicas};
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::field::Field;
-use crate::stack::{Service, Stack};
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Field::Known(most) = service.max_replicas_per_node() else { return };

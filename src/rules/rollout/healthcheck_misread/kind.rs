@@ -1,12 +1,13 @@
 //! A health check is written so that it never runs.
 
-use crate::diagnostic::Severity;
-use crate::edit::Patch;
-use crate::rule::Findings;
+use swarm_plan_core::source::{Named, Span};
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::Findings;
 use crate::rules::words::code;
-use crate::source::{Named, Span};
-use crate::stack::field::Field;
-use crate::stack::{Service, Stack};
 
 const KINDS: &[&str] = &["CMD", "CMD-SHELL", "NONE"];
 

@@ -118,8 +118,8 @@ mod refused;
 mod shell;
 mod test;
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Group, Preset, Rule, Traits};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
 
 pub(crate) const RULE: Rule = Rule {
     id: "healthcheck-misread",

@@ -3,17 +3,17 @@
 use std::collections::VecDeque;
 
 use rustc_hash::FxHashSet;
+use swarm_plan_core::image::Kind;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::Text;
+use swarm_plan_core::stack::{Service, Stack};
 
-use crate::diagnostic::Severity;
-use crate::image::Kind;
-use crate::rule::Findings;
 use crate::rules::calls::{Answer, Call, Source};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::Findings;
 use crate::rules::health::HealthCommand;
 use crate::rules::services::{known, replicas};
 use crate::rules::words::{code, together};
-use crate::source::Named;
-use crate::stack::model::Text;
-use crate::stack::{Service, Stack};
 
 /// Endpoints and commands that succeed only after a majority of a cluster's members have found each
 /// other.

@@ -1,11 +1,12 @@
 //! Health checks that Docker or the manager refuses.
 
-use crate::edit::Patch;
-use crate::rule::Findings;
+use swarm_plan_core::stack::fact::Fact;
+use swarm_plan_core::stack::problem::Problem;
+use swarm_plan_core::stack::refused::Refused;
+
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::Findings;
 use crate::rules::words::code;
-use crate::stack::fact::Fact;
-use crate::stack::problem::Problem;
-use crate::stack::refused::Refused;
 
 pub(super) fn check(problem: &Problem, found: &mut Findings) {
     match &problem.fact {

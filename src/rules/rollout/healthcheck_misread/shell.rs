@@ -1,10 +1,11 @@
 //! Detects shell syntax in the arguments of a health check.
 
-use crate::diagnostic::Fix;
-use crate::edit::Patch;
-use crate::rule::Findings;
+use swarm_plan_core::stack::model::Text;
+
 use crate::rules::compose::command_in_one_word;
-use crate::stack::model::Text;
+use crate::rules::framework::diagnostic::Fix;
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::Findings;
 
 /// The path prefix through which bash opens TCP connections. Other shells do not support it.
 pub(super) const SOCKETS: &str = "/dev/tcp/";

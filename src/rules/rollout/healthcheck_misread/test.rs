@@ -1,14 +1,15 @@
 //! Docker runs the test of a health check differently than the file suggests.
 
-use crate::diagnostic::Severity;
-use crate::edit::Patch;
-use crate::rule::Findings;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::has_unknown;
+use swarm_plan_core::stack::model::{Healthcheck, Text};
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::Findings;
 use crate::rules::rollout::healthcheck_misread::shell;
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::field::has_unknown;
-use crate::stack::model::{Healthcheck, Text};
-use crate::stack::{Service, Stack};
 
 /// The command that a node runs for a health check.
 enum TestCommand<'a> {

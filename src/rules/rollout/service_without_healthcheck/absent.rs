@@ -1,14 +1,15 @@
 //! An update relies on a health check that does not exist.
 
-use crate::diagnostic::Severity;
-use crate::image;
-use crate::rule::Findings;
+use swarm_plan_core::image;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::Findings;
 use crate::rules::services::{
     image, is_official, may_be_job, replicas, rolls_back, start_first, update,
 };
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::{Service, Stack};
 
 pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if service.healthcheck.is_some()

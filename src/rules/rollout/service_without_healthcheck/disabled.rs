@@ -1,10 +1,11 @@
 //! The healthcheck is turned off where an update relies on it.
 
-use crate::rule::Findings;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::rule::Findings;
 use crate::rules::services::{rolls_back, start_first};
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::{Service, Stack};
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some(healthcheck) = &service.healthcheck else { return };

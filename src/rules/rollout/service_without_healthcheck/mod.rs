@@ -48,8 +48,8 @@
 mod absent;
 mod disabled;
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Group, Preset, Rule};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Group, Preset, Rule};
 
 pub(crate) const RULE: Rule = Rule {
     id: "service-without-healthcheck",

@@ -50,24 +50,25 @@
 mod restart;
 mod returns;
 
-use crate::diagnostic::Severity;
-use crate::image::repository;
-use crate::plan::diff::{Change, Diff, FieldNote, Object, Outcome, Remark};
-use crate::plan::host_directory;
-use crate::plan::local_volumes;
-use crate::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use swarm_plan_core::image::repository;
+use swarm_plan_core::plan::diff::{Change, Diff, FieldNote, Object, Outcome, Remark};
+use swarm_plan_core::plan::host_directory;
+use swarm_plan_core::plan::local_volumes;
+use swarm_plan_core::source::{Named, Spanned};
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::model::text;
+use swarm_plan_core::stack::neighborhood::StackName;
+use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
+use swarm_plan_core::swarm::spec::{Mode, Mount, ServiceSpec};
+use swarm_plan_core::value::constraint::{self, Constraint, Operator};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule};
 use crate::rules::mounts::{data_mount, host_path, local_volume};
 use crate::rules::nodes::Holds;
 use crate::rules::services;
 use crate::rules::words::code;
-use crate::source::{Named, Spanned};
-use crate::stack::field::Field;
-use crate::stack::model::text;
-use crate::stack::neighborhood::StackName;
-use crate::stack::{Service, Stack};
-use crate::swarm::convert::NAMESPACE_LABEL;
-use crate::swarm::spec::{Mode, Mount, ServiceSpec};
-use crate::value::constraint::{self, Constraint, Operator};
 
 pub(crate) const RULE: Rule = Rule {
     id: "data-left-behind",

@@ -2,17 +2,18 @@
 
 use std::collections::BTreeSet;
 
-use crate::cluster::TaskState;
-use crate::plan::diff::{Change, Outcome};
-use crate::plan::{local_volumes, replaces_all_tasks};
-use crate::rule::{Deployment, Findings};
+use swarm_plan_core::cluster::TaskState;
+use swarm_plan_core::plan::diff::{Change, Outcome};
+use swarm_plan_core::plan::{local_volumes, replaces_all_tasks};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::Service;
+use swarm_plan_core::stack::model::text;
+use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
+
+use crate::rules::framework::rule::{Deployment, Findings};
 use crate::rules::nodes::Holds;
 use crate::rules::services::named;
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::Service;
-use crate::stack::model::text;
-use crate::swarm::spec::{Mode, ServiceSpec};
 
 /// Checks a service whose change is known. `old` is the spec that runs.
 pub(super) fn of_change(

@@ -1,17 +1,18 @@
 //! Finds deploys that bring a task back to a node on which it ran before.
 
-use crate::cluster::TaskState;
-use crate::cluster::running::RunningTask;
-use crate::diagnostic::Severity;
-use crate::plan::diff::{Change, Outcome};
-use crate::plan::local_volumes;
-use crate::rule::{Deployment, Findings};
+use swarm_plan_core::cluster::TaskState;
+use swarm_plan_core::cluster::running::RunningTask;
+use swarm_plan_core::plan::diff::{Change, Outcome};
+use swarm_plan_core::plan::local_volumes;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::Service;
+use swarm_plan_core::swarm::spec::ServiceSpec;
+
 use crate::rules::eligible;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Deployment, Findings};
 use crate::rules::services::named;
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::Service;
-use crate::swarm::spec::ServiceSpec;
 
 /// Reports that both nodes have a volume if the only node that a service may use is one that it has left.
 /// Returns whether it did. Copying the volume would overwrite the older data there.

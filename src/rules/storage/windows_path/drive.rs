@@ -1,11 +1,12 @@
 //! Reports volumes whose one-letter name Docker reads as a Windows drive.
 
-use crate::diagnostic::Severity;
-use crate::rule::Findings;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::Findings;
 use crate::rules::mounts::{drive, volume};
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::{Service, Stack};
 
 pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for mount in &service.volumes {

@@ -58,8 +58,8 @@
 mod drive;
 mod path;
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Group, Preset, Rule};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Group, Preset, Rule};
 
 pub(crate) const RULE: Rule = Rule {
     id: "windows-path",

@@ -1,12 +1,13 @@
 //! Reports Windows paths in services that run on Linux nodes.
 
-use crate::rule::Findings;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::text;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::rule::Findings;
 use crate::rules::mounts::bind_source;
 use crate::rules::services::may_be_on_windows;
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::model::text;
-use crate::stack::{Service, Stack};
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     if may_be_on_windows(service)

@@ -1,16 +1,17 @@
 //! A port is published by a service that runs already.
 
-use crate::rule::{Deployment, Findings};
+use swarm_plan_core::source::Named;
+
+use crate::rules::framework::rule::{Deployment, Findings};
 use crate::rules::inventory_facts::published_places;
 use crate::rules::words::code;
-use crate::source::Named;
 use rustc_hash::{FxHashMap, FxHashSet};
 
 /// The running services that publish one port, by publish mode.
 #[derive(Default)]
 struct PortOwners<'a> {
-    ingress: Option<&'a Named<crate::cluster::Service>>,
-    host: Option<&'a Named<crate::cluster::Service>>,
+    ingress: Option<&'a Named<swarm_plan_core::cluster::Service>>,
+    host: Option<&'a Named<swarm_plan_core::cluster::Service>>,
 }
 
 pub(super) fn check(deployment: &Deployment, found: &mut Findings) {

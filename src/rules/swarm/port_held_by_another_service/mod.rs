@@ -42,8 +42,8 @@ mod listed;
 mod neighbors;
 mod running;
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Group, Preset, Rule, Traits};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
 
 pub(crate) const RULE: Rule = Rule {
     id: "port-held-by-another-service",

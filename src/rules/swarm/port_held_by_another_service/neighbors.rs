@@ -1,16 +1,17 @@
 //! A port is published by a service of another stack in the same swarm.
 
-use crate::cluster::Cluster;
-use crate::rule::{Deployment, Findings};
+use swarm_plan_core::cluster::Cluster;
+use swarm_plan_core::source::{Named, Place};
+use swarm_plan_core::stack::model::{Port, text};
+use swarm_plan_core::stack::neighborhood::{Key, Resident};
+use swarm_plan_core::stack::neighbors::NeighborService;
+use swarm_plan_core::stack::neighbors::{NeighborStack, Tie};
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::rule::{Deployment, Findings};
 use crate::rules::placement::placing::eligible;
 use crate::rules::services::{mode, replicas};
 use crate::rules::words::{code, second_is_refused};
-use crate::source::{Named, Place};
-use crate::stack::model::{Port, text};
-use crate::stack::neighborhood::{Key, Resident};
-use crate::stack::neighbors::NeighborService;
-use crate::stack::neighbors::{NeighborStack, Tie};
-use crate::stack::{Service, Stack};
 
 /// A service of another stack that publishes a port.
 struct PortOwner<'a> {

@@ -1,8 +1,9 @@
 //! A port is still published by a running service.
 
-use crate::diagnostic::Severity;
-use crate::plan::diff::{Diff, Remark};
-use crate::rule::{Deployment, Findings};
+use swarm_plan_core::plan::diff::{Diff, Remark};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Deployment, Findings};
 use crate::rules::words::code;
 
 pub(super) fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {

@@ -1,10 +1,11 @@
 //! A config has placeholders, and no `template_driver` that fills them.
 
-use crate::edit::{New, Patch};
-use crate::rule::Findings;
-use crate::stack::Stack;
-use crate::stack::model::is_true;
-use crate::stack::model::text;
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::model::is_true;
+use swarm_plan_core::stack::model::text;
+
+use crate::rules::framework::edit::{New, Patch};
+use crate::rules::framework::rule::Findings;
 
 pub(super) fn check(stack: &Stack, found: &mut Findings) {
     for it in

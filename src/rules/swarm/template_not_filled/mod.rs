@@ -59,8 +59,8 @@
 mod config;
 mod service;
 
-use crate::diagnostic::Severity;
-use crate::rule::{Check, Group, Preset, Rule};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Group, Preset, Rule};
 
 pub(crate) const RULE: Rule = Rule {
     id: "template-not-filled",

@@ -1,11 +1,12 @@
 //! A template placeholder such as `{{.Task.Slot}}` is in a key where Swarm does not replace it.
 
-use crate::rule::Findings;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::Text;
+use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::template::{FIELDS, placeholders};
+
+use crate::rules::framework::rule::Findings;
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::model::Text;
-use crate::stack::{Service, Stack};
-use crate::value::template::{FIELDS, placeholders};
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let words = [&service.command, &service.entrypoint].into_iter().flatten().flatten();

@@ -1,8 +1,9 @@
 //! Paths with `~` without a home directory.
 
-use crate::rule::Findings;
-use crate::stack::fact::Fact;
-use crate::stack::problem::Problem;
+use swarm_plan_core::stack::fact::Fact;
+use swarm_plan_core::stack::problem::Problem;
+
+use crate::rules::framework::rule::Findings;
 
 pub(super) fn check(problem: &Problem, found: &mut Findings) {
     if !matches!(problem.fact, Fact::HomeUnset) {

@@ -1,9 +1,10 @@
 //! Paths with `~` and the name of a user.
 
-use crate::rule::Findings;
+use swarm_plan_core::stack::Stack;
+
+use crate::rules::framework::rule::Findings;
 use crate::rules::texts::{self, Item};
 use crate::rules::words::code;
-use crate::stack::Stack;
 
 pub(super) fn check(stack: &Stack, found: &mut Findings) {
     texts::of_services(stack, &["volumes"], &mut |path, item| {

@@ -1,9 +1,10 @@
 //! Empty variables that get the value of the shell.
 
-use crate::rule::Findings;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::rule::Findings;
 use crate::rules::words::code;
-use crate::source::Named;
-use crate::stack::{Service, Stack};
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for variable in service.environment.iter().filter(|it| it.from_shell) {

@@ -1,9 +1,10 @@
 //! Variables in keys.
 
-use crate::rule::Findings;
+use swarm_plan_core::stack::Stack;
+
+use crate::rules::framework::rule::Findings;
 use crate::rules::texts::{self, Item};
 use crate::rules::words::code;
-use crate::stack::Stack;
 
 /// Mappings with keys of any name.
 const FREE: &[&str] =

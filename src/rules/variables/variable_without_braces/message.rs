@@ -1,13 +1,14 @@
 //! Messages of required variables that contain `-`.
 
-use crate::diagnostic::Severity;
-use crate::edit::Patch;
-use crate::rule::Findings;
+use swarm_plan_core::source::Place;
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::value::interpolation::VariableUse;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::Findings;
 use crate::rules::texts;
 use crate::rules::words::code;
-use crate::source::Place;
-use crate::stack::Stack;
-use crate::value::interpolation::VariableUse;
 
 pub(super) fn check(stack: &Stack, found: &mut Findings) {
     texts::each_variable(stack, found, check_variable);

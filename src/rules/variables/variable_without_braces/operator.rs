@@ -1,14 +1,14 @@
 //! Reports text after a variable without braces that Docker reads as a default or an error message.
 
 use rustc_hash::FxHashSet;
+use swarm_plan_core::source::Place;
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::value::interpolation::VariableUse;
 
-use crate::edit::Patch;
-use crate::rule::Findings;
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::Findings;
 use crate::rules::texts;
 use crate::rules::words::code;
-use crate::source::Place;
-use crate::stack::Stack;
-use crate::value::interpolation::VariableUse;
 
 pub(super) fn check(stack: &Stack, found: &mut Findings) {
     // `unescaped-dollar` reports the dollar signs in a password.

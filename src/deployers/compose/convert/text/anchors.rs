@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use swarm_plan_core::source::Span;
+use swarm_plan_core::yaml::{Entry, Node, Value};
+
 use crate::deployers::tree;
-use crate::source::Span;
-use crate::yaml::{Entry, Node, Value};
 
 /// For each key and each collection of the first file, what it has become in the objects that use it.
 #[derive(Default)]

@@ -2,12 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use swarm_plan_core::source::{SourceId, Sources};
+use swarm_plan_core::yaml::{self, Node};
+
 use crate::deployers::compose::convert::converter::Converter;
 use crate::deployers::compose::convert::{Kind, Note};
 use crate::deployers::tree;
 use crate::secrecy::escape::escaped;
-use crate::source::{SourceId, Sources};
-use crate::yaml::{self, Node};
 
 /// The most lines of the original that a comment repeats.
 const MAX_QUOTED: usize = 12;

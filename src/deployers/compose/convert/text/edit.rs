@@ -5,9 +5,10 @@
 
 use std::ops::Range;
 
+use swarm_plan_core::yaml::{Anchor, Document, Entry, Node, Value};
+
 use crate::deployers::compose::convert::text::emit::Emitter;
 use crate::deployers::tree;
-use crate::yaml::{Anchor, Document, Entry, Node, Value};
 
 /// Returns whether a node of the text has the wanted value, and only keys that Docker accepts.
 pub(super) fn is_same(old: &Node, new: &Node) -> bool {

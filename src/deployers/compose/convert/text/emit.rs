@@ -1,8 +1,9 @@
 //! Writes nodes as YAML, in the spelling and style that they had in their files.
 
+use swarm_plan_core::source::{SourceId, Sources};
+use swarm_plan_core::yaml::{self, Node, Value};
+
 use crate::deployers::tree;
-use crate::source::{SourceId, Sources};
-use crate::yaml::{self, Node, Value};
 
 /// The longest collection that is written on one line, in bytes.
 const MAX_FLOW: usize = 80;

@@ -5,13 +5,14 @@ mod comments;
 mod edit;
 mod emit;
 
+use swarm_plan_core::source::{SourceId, Sources};
+use swarm_plan_core::yaml::{self, Node};
+
 use crate::deployers::compose::convert::converter::Converter;
 use crate::deployers::compose::convert::project::File;
 use crate::deployers::compose::convert::text::edit::Editor;
 use crate::deployers::compose::convert::text::emit::Emitter;
 use crate::deployers::tree;
-use crate::source::{SourceId, Sources};
-use crate::yaml::{self, Node};
 
 /// The most bytes that all rounds of edits may parse together.
 const BUDGET: usize = 64 << 20;

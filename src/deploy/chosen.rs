@@ -1,0 +1,110 @@
+//! Judges the chosen stacks of one swarm together, for `plan` and `ports`.
+
+use std::sync::{Arc, Mutex};
+
+use swarm_plan_core::cluster::Cluster;
+use swarm_plan_core::source::Sources;
+
+use crate::analysis::outcome::{self, DeploySign};
+use crate::analysis::swarm::{Member, StackInSwarm, Swarm};
+use crate::analysis::{self, Context, Judgment, Prepared, Scope};
+use crate::deploy::compare::Refused;
+use crate::deploy::{Error, Inputs, StackDeploy, Workspace};
+use crate::repository::project::Evidence;
+
+/// The deploys of one swarm, in their order. Each has whether the user has chosen it.
+pub(crate) struct Deploys {
+    pub all: Vec<(StackDeploy, bool)>,
+    /// The strongest evidence of the repository.
+    pub strongest: Evidence,
+    /// It has the stacks that were loaded to find the swarms.
+    pub workspace: Workspace,
+}
+
+/// A chosen stack that Docker or the manager refuses.
+#[derive(Debug)]
+pub(crate) struct Rejected {
+    pub inputs: Inputs,
+    pub refused: Refused,
+}
+
+/// A chosen stack that Docker accepts, with its judgment.
+pub(crate) struct JudgedStack<'a, 'b> {
+    pub inputs: &'a Inputs,
+    pub sources: &'a Sources,
+    pub prepared: &'a Prepared<'b>,
+    pub judgment: &'a Judgment<'a>,
+    pub member: Arc<Member>,
+    /// Its index in the swarm.
+    pub index: usize,
+    /// The sign of the deploy by itself, without its plan.
+    pub sign: DeploySign,
+}
+
+impl Deploys {
+    /// Returns the deploys that the user has chosen.
+    pub(crate) fn chosen(&self) -> impl Iterator<Item = &StackDeploy> {
+        self.all.iter().filter(|it| it.1).map(|it| &it.0)
+    }
+
+    /// Prepares and judges the chosen deploys on the nodes of `cluster`, and passes each that Docker accepts
+    /// to `accept`. If the nodes `are_assumed`, the rules do not see them, as in `check`. Returns the swarm,
+    /// and the stacks that Docker refuses.
+    ///
+    /// # Errors
+    ///
+    /// If a file of a chosen stack cannot be read.
+    pub(crate) fn judge(
+        self,
+        cluster: Cluster,
+        are_assumed: bool,
+        mut accept: impl FnMut(JudgedStack),
+    ) -> Result<(Arc<Swarm>, Vec<Rejected>), Error> {
+        let (workspace, cluster) = (self.workspace.clone(), Arc::new(cluster));
+        let known = Some(&*cluster).filter(|_| !are_assumed);
+        let (mut entries, mut chosen, mut rejected) = (Vec::new(), Vec::new(), Vec::new());
+        for (deploy, is_chosen) in self.all {
+            if !is_chosen {
+                entries.extend(
+                    deploy.member(&cluster, &workspace).map(|it| deploy.entry(it, self.strongest)),
+                );
+                continue;
+            }
+            let inputs = deploy.read_for(&cluster, &workspace)?;
+            let (mut sources, stack) = workspace.memory.load(&inputs);
+            let stack = Mutex::new(Some(stack));
+            let context = Context { loaded: Some(&stack), ..context(&inputs, known) };
+            let prepared = analysis::prepare(&mut sources, context);
+            if let Prepared { stack, verdict: Some(verdict), .. } = prepared {
+                rejected.push(Rejected { inputs, refused: Refused { sources, stack, verdict } });
+                continue;
+            }
+            let entry = inputs.deploy.entry(Member::of(&prepared, &sources), self.strongest);
+            chosen.push((entries.len(), Arc::clone(&entry.member), inputs));
+            entries.push(entry);
+        }
+        let swarm = Swarm::new(entries, Arc::clone(&cluster));
+        for (index, member, inputs) in chosen {
+            let (mut sources, stack) = workspace.memory.load(&inputs);
+            let (stack, in_swarm) = (Mutex::new(Some(stack)), StackInSwarm::new(&swarm, index));
+            let context = Context {
+                loaded: Some(&stack),
+                in_swarm: Some(&in_swarm),
+                is_swarm_current: true,
+                ..context(&inputs, known)
+            };
+            let prepared = &analysis::prepare(&mut sources, context);
+            let (inputs, sources) = (&inputs, &sources);
+            let scope = Scope { is_verdict_only: true, simulation: None };
+            let judgment = &analysis::judge(prepared, sources, scope);
+            let concerns = judgment.concerns().into_iter().map(|it| it.sign);
+            let sign = outcome::sign(judgment.diff.as_ref(), None, concerns);
+            accept(JudgedStack { inputs, sources, prepared, judgment, member, index, sign });
+        }
+        Ok((swarm, rejected))
+    }
+}
+
+fn context<'a>(inputs: &'a Inputs, cluster: Option<&'a Cluster>) -> Context<'a> {
+    cluster.map_or_else(|| inputs.context(), |it| inputs.context_on(it))
+}
