@@ -635,6 +635,7 @@ fn handles_closed_standard_streams() {
         ("exec \"$0\" check absent.yml 2>&-", 2),
         ("exec \"$0\" check bad.yml <&- >&- 2>&-", 1),
         ("exec \"$0\" rules >&-", 0),
+        #[cfg(target_os = "linux")]
         ("exec \"$0\" check absent.yml 2>/dev/full", 2),
     ] {
         let done = shell(line);

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, ExitCode, Stdio};
 use std::{env, fs};
 
-use libtest_mimic::{Arguments, Failed, Trial};
+use libtest_mimic::{Arguments, Completion, Failed, Trial};
 
 const PROGRAM: &str = env!("CARGO_BIN_EXE_swarm-plan");
 
@@ -57,17 +57,63 @@ fn run(case: &Path) -> Result<(), Failed> {
     Err(String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into())
 }
 
+/// Returns whether a command starts and succeeds.
+fn works(command: &[&str]) -> bool {
+    Command::new(command[0]).args(&command[1..]).output().is_ok_and(|it| it.status.success())
+}
+
+/// Returns the tools of the README that this machine lacks.
+fn missing_tools() -> Vec<&'static str> {
+    let tools = [
+        ("Git", ["git", "--version"], true),
+        ("Bash", ["bash", "--version"], cfg!(unix)),
+        ("Python 3", ["python3", "--version"], cfg!(unix)),
+        ("OpenSSL", ["openssl", "version"], cfg!(unix)),
+    ];
+    let missing = tools.into_iter().filter(|(_, command, is_needed)| *is_needed && !works(command));
+    missing.map(|it| it.0).collect()
+}
+
+/// Returns what some cases need and this machine lacks, each with the texts that reveal such a case.
+fn unmet_needs() -> Vec<(&'static str, &'static [&'static str])> {
+    let needs: [(_, &[_], _); 5] = [
+        ("a POSIX system", &[""], cfg!(unix)),
+        (
+            "the Docker client",
+            &["docker_accepts", "docker stack config"],
+            works(&["docker", "--version"]),
+        ),
+        ("GNU sed", &["sed -i"], works(&["sed", "--version"])),
+        (
+            "GNU coreutils",
+            &["stat -c", "sha256sum", "md5sum", "timeout 12", "realpath"],
+            works(&["timeout", "--version"]) && works(&["stat", "--version"]),
+        ),
+        ("Linux", &["ulimit -c 0 -v", "script -qec"], cfg!(target_os = "linux")),
+    ];
+    needs.into_iter().filter(|it| !it.2).map(|it| (it.0, it.1)).collect()
+}
+
+#[expect(clippy::print_stderr, reason = "this is the harness")]
 fn main() -> ExitCode {
-    let has_docker = Command::new("docker").arg("--version").output().is_ok();
+    // Cargo runs the cases before the other integration tests, and stops if they fail.
+    let missing = missing_tools();
+    if !missing.is_empty() {
+        eprintln!("error: the tests need {} on the PATH", missing.join(", "));
+        return ExitCode::FAILURE;
+    }
+    let unmet = unmet_needs();
     let features = entries(&library()).into_iter().filter(|it| it.is_dir());
     let trials = features.flat_map(|it| entries(&it)).map(|case| {
         let feature = case.parent().and_then(Path::file_name).unwrap().display();
         let name = format!("{feature}::{}", case.file_stem().unwrap().display());
         let text = fs::read(script(&case)).unwrap();
         let text = String::from_utf8_lossy(&text);
-        let needs_docker = text.contains("docker_accepts") || text.contains("docker stack config");
-        let is_ignored = !cfg!(target_os = "linux") || needs_docker && !has_docker;
-        Trial::test(name, move || run(&case)).with_ignored_flag(is_ignored)
+        let need = unmet.iter().find(|it| it.1.iter().any(|it| text.contains(it))).map(|it| it.0);
+        Trial::ignorable_test(name, move || match need {
+            Some(need) => Ok(Completion::ignored_with(format!("needs {need}"))),
+            None => run(&case).map(|()| Completion::Completed),
+        })
     });
     libtest_mimic::run(&Arguments::from_args(), trials.collect()).exit_code()
 }

@@ -15,7 +15,7 @@ fn completions(words: &[&str]) -> Vec<String> {
     let ask = r#"source ./script; words=("$@"); name=$(complete -p swarm-plan)
         name=${name#* -F }; name=${name%% *}
         COMP_WORDS=("$@"); COMP_CWORD=$(($# - 1))
-        "$name" "$1" "${words[-1]}" "${words[-2]}" 2> /dev/null; printf '%s\n' "${COMPREPLY[@]}""#;
+        "$name" "$1" "${words[$# - 1]}" "${words[$# - 2]}" 2> /dev/null; printf '%s\n' "${COMPREPLY[@]}""#;
     let mut bash = Command::new("bash");
     bash.current_dir(dir.path()).args(["--norc", "-c", ask, "bash", "swarm-plan"]).args(words);
     let output = bash.output().unwrap();

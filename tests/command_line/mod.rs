@@ -361,6 +361,7 @@ fn broken_pipe_is_not_an_error() {
 }
 
 #[test]
+#[cfg_attr(not(target_os = "linux"), ignore = "needs /dev/full")]
 fn a_full_disk_is_an_error() {
     let dir = folder(&[("stack.yml", BAD)]);
     let full = fs::OpenOptions::new().write(true).open("/dev/full").unwrap();

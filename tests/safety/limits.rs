@@ -5,7 +5,9 @@ use serde_json::{Map, Value, json};
 use super::{Repository, STACK, both, committed};
 
 fn check(repository: &Repository) -> String {
-    let said = repository.shell("ulimit -v 1048576; exec swarm-plan check stack.yml");
+    // Only Linux can limit the address space.
+    let limit = if cfg!(target_os = "linux") { "ulimit -v 1048576;" } else { "" };
+    let said = repository.shell(&format!("{limit} exec swarm-plan check stack.yml"));
     assert_ne!(said.code, 0, "{said:?}");
     both(&said)
 }
