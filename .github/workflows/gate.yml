@@ -17,10 +17,18 @@ jobs:
     steps:
       - uses: actions/checkout@v7
         with: {persist-credentials: false, fetch-depth: 0}
+      - uses: actions/cache@v5
+        with:
+          path: |
+            ~/.cargo/registry
+            target
+          key: gate-${{ runner.os }}-${{ hashFiles('Cargo.lock', 'Cargo.toml') }}
       - name: Run the quick steps
         if: github.event_name == 'pull_request'
         run: .ci/run quick
       - name: Run all steps
         if: github.event_name == 'push'
         # The lab needs root.
-        run: sudo --preserve-env env "PATH=$PATH" "HOME=$HOME" .ci/run
+        run: |
+          sudo --preserve-env env "PATH=$PATH" "HOME=$HOME" .ci/run all
+          sudo chown -R "$USER" target ~/.cargo

@@ -1,4 +1,4 @@
-# Runs the tests on the three systems that releases are built for.
+# Runs the tests on macOS and Windows. `gate.yml` runs them on Linux.
 name: test
 on:
   push:
@@ -14,13 +14,19 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        runner: [ubuntu-24.04, macos-latest, windows-latest]
+        runner: [macos-latest, windows-latest]
     runs-on: ${{ matrix.runner }}
     timeout-minutes: 60
     permissions: {contents: read}
     steps:
       - uses: actions/checkout@v7
         with: {persist-credentials: false}
+      - uses: actions/cache@v5
+        with:
+          path: |
+            ~/.cargo/registry
+            target
+          key: test-${{ runner.os }}-${{ hashFiles('Cargo.lock', 'Cargo.toml') }}
       - name: Run the tests
         run: cargo test --locked --workspace --no-fail-fast
       - name: Resolve paths on the real file system
