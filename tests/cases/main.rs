@@ -4,11 +4,18 @@
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, ExitCode, Stdio};
+use std::sync::LazyLock;
 use std::{env, fs};
 
 use libtest_mimic::{Arguments, Completion, Failed, Trial};
 
 const PROGRAM: &str = env!("CARGO_BIN_EXE_swarm-plan");
+
+/// The interpreter behind `python3`. The wrapper of a version manager takes longer than most cases.
+static PYTHON: LazyLock<String> = LazyLock::new(|| {
+    let ask = ["-c", "import sys; print(sys.executable, end='')"];
+    String::from_utf8(Command::new("python3").args(ask).output().unwrap().stdout).unwrap()
+});
 
 fn library() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/cases")
@@ -36,7 +43,7 @@ fn run(case: &Path) -> Result<(), Failed> {
     let work = home.path().join("shop");
     fs::create_dir(&work)?;
     let is_python = script.extension().is_some_and(|it| it == "py");
-    let output = Command::new(if is_python { "python3" } else { "bash" })
+    let output = Command::new(if is_python { PYTHON.as_str() } else { "bash" })
         .args([&script, Path::new(PROGRAM)])
         .args((script.parent() == Some(&library())).then_some(case))
         .current_dir(work)
@@ -46,6 +53,7 @@ fn run(case: &Path) -> Result<(), Failed> {
         .env("HOME", home.path())
         .env("NO_COLOR", "1")
         .env("LIB", library())
+        .env("PYTHON", &*PYTHON)
         .env("PYTHONPATH", library())
         .env("PYTHONDONTWRITEBYTECODE", "1")
         .env("SWARM_PLAN", PROGRAM)
