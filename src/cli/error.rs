@@ -33,7 +33,7 @@ pub enum Error {
     Engine(#[from] engine::Error),
     /// The error has already been printed.
     #[error("")]
-    AlreadyReported,
+    Told,
 }
 
 impl From<deploy::Error> for Error {

@@ -95,7 +95,7 @@ fn run(arguments: Arguments) -> ExitCode {
     match done {
         Ok(Outcome::Clean) => ExitCode::SUCCESS,
         Ok(Outcome::Findings) => ExitCode::from(1),
-        Err(Error::AlreadyReported) => ExitCode::from(FAILED),
+        Err(Error::Told) => ExitCode::from(FAILED),
         Err(error) => {
             terminal::complain(&error.to_string());
             ExitCode::from(FAILED)

@@ -265,7 +265,7 @@ impl<'a> Projects<'a> {
             self.settings.configuration(directory, &self.disk).map_err(unreadable_settings)?;
         if let Some(file) = found.as_ref().map(|it| &it.file).filter(|it| !it.mistakes.is_empty()) {
             self.report(&file.sources, &file.mistakes)?;
-            return Err(Error::AlreadyReported);
+            return Err(Error::Told);
         }
         Ok(found)
     }
@@ -290,7 +290,7 @@ impl<'a> Projects<'a> {
             return Ok(());
         }
         self.report(&settings.sources, &mistakes)?;
-        Err(Error::AlreadyReported)
+        Err(Error::Told)
     }
 }
 

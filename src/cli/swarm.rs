@@ -100,11 +100,8 @@ pub(super) fn nodes(
     }
     let inputs = StackDeploy { nodes: path.clone(), live, ..StackDeploy::default() }.read()?;
     let is_usable = refusal::check_inventory(&inputs);
-    let cluster = inputs
-        .cluster
-        .filter(|_| is_usable)
-        .map(Arc::unwrap_or_clone)
-        .ok_or(Error::AlreadyReported)?;
+    let cluster =
+        inputs.cluster.filter(|_| is_usable).map(Arc::unwrap_or_clone).ok_or(Error::Told)?;
     let is_snapshot = cluster.running.as_ref().is_some_and(|it| it.is_whole);
     deploys.all.retain(|it| it.1 || !is_snapshot);
     for (deploy, _) in deploys.all.iter_mut().filter(|_| path.is_some()) {

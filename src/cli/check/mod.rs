@@ -124,7 +124,7 @@ pub(super) fn run(
     // The process is about to exit, which frees the memory faster than dropping the results.
     std::mem::forget(checked);
     match (failed, fails) {
-        (true, _) => terminal.finish().and(Err(Error::AlreadyReported)),
+        (true, _) => terminal.finish().and(Err(Error::Told)),
         (false, true) => Ok(Outcome::Findings),
         (false, false) => Ok(Outcome::Clean),
     }

@@ -85,7 +85,7 @@ pub(super) fn select(args: &Arguments, global: &Global) -> Result<StackSelection
         selection.failed = true;
     }
     if selection.deploys.is_empty() && selection.failed {
-        return Err(Error::AlreadyReported);
+        return Err(Error::Told);
     }
     let only_reads = !args.changed && args.paths.is_empty() && !args.fix && !args.diff;
     if selection.deploys.is_empty() && args.live.live && only_reads {

@@ -64,7 +64,7 @@ pub(super) fn compare<T>(
         (new.read_from(&Workspace::disk().with_files(files.clone()))?, files, None)
     };
     if !refusal::check_inventory(&inputs) {
-        return Err(Error::AlreadyReported);
+        return Err(Error::Told);
     }
     if let Some(cluster) = &inputs.cluster {
         planning::check_policy(inputs.deploy.levels.policy(), cluster)?;
@@ -151,7 +151,7 @@ fn of_file(
     }
     OldState::deployed(&old, &name, &new.object_files(&stack)).map_err(|refused| {
         terminal::complain(&refusal::describe(&old, *refused, args.stack.show_secrets));
-        Error::AlreadyReported
+        Error::Told
     })
 }
 
