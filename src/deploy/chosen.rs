@@ -37,7 +37,7 @@ pub(crate) struct JudgedStack<'a, 'b> {
     pub member: Arc<Member>,
     /// Its index in the swarm.
     pub index: usize,
-    /// The sign of the deploy by itself, without its plan.
+    /// The verdict from its findings and changes, before its tasks are placed.
     pub sign: DeploySign,
 }
 

@@ -82,7 +82,8 @@ fn missing_tools() -> Vec<&'static str> {
     missing.map(|it| it.0).collect()
 }
 
-/// Returns what some cases need and this machine lacks, each with the texts that reveal such a case.
+/// Returns the requirements that this machine does not meet. Each comes with the commands that need it, and
+/// a case whose script contains one of them is skipped.
 fn unmet_needs() -> Vec<(&'static str, &'static [&'static str])> {
     let needs: [(_, &[_], _); 5] = [
         ("a POSIX system", &[""], cfg!(unix)),

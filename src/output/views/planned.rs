@@ -48,7 +48,7 @@ pub(crate) struct Accepted {
     member: Arc<Member>,
     /// Its index in the swarm.
     pub index: usize,
-    /// The sign of the deploy by itself, without its plan.
+    /// The verdict from its findings and changes, before its tasks are placed.
     pub sign: DeploySign,
     concerns: Vec<ShownConcern>,
     not_checked: NotChecked,
