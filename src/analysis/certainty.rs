@@ -1,26 +1,19 @@
-//! Lowers or drops the findings and fixes that rest on an assumption: the default of a variable, or that
-//! the files are the whole stack.
+//! Finds what the findings of a stack assume about its unknown inputs, such as the default of a variable, and
+//! removes the fixes that could be wrong.
 
 use rustc_hash::FxHashMap;
 use swarm_plan_core::source::{Sources, Span};
+use swarm_plan_core::stack::problem::FileStep;
 use swarm_plan_core::stack::unknown::Partial;
-use swarm_plan_core::stack::{Fact, Stack, Step, VariableUse};
+use swarm_plan_core::stack::{Fact, Problem, Stack, Step, VariableUse};
 use swarm_plan_core::yaml::Node;
 
 use crate::rules;
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::{Diagnostic, Safety, Severity};
-use crate::rules::framework::found::Found;
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::{Group, Rule};
 use crate::rules::framework::suppression::Directive;
-
-/// How much of a finding holds for every value of the unknown inputs.
-#[derive(Debug)]
-enum Certainty {
-    Certain,
-    /// It holds for the likely values. The string is a note that says what was assumed.
-    Likely(String),
-    Unfounded,
-}
 
 /// The parts of one stack that are unknown or assumed.
 #[derive(Debug)]
@@ -51,41 +44,35 @@ impl<'a> Uncertainty<'a> {
         Self { stack, sources, uses, problems }
     }
 
-    /// Removes unfounded findings, lowers likely errors to warnings, and removes fixes that could be wrong.
-    pub(super) fn apply(&self, found: &mut Found) {
+    /// Adds to each finding what it assumes, and removes the fixes that could be wrong.
+    pub(super) fn add_assumptions(&self, findings: &mut Vec<Finding>) {
         let unknown = &self.stack.unknown;
         if self.stack.given.is_empty() && !unknown.variables && unknown.partial.is_none() {
             return;
         }
-        self.name_supplied(found);
-        found.listed_mut().retain_mut(|finding| {
+        self.name_supplied(findings);
+        for finding in findings {
             let Some(rule) = rules::find(finding.rule).map(|it| it.rule) else {
-                return !self.stack.is_unknown(finding.span);
+                let is_unknown = self.stack.is_unknown(finding.span);
+                finding.assumptions.extend(is_unknown.then_some(Assumption::StandIn));
+                continue;
             };
-            match self.certainty(rule, finding.span, finding.severity) {
-                Certainty::Unfounded => return false,
-                Certainty::Likely(note) if finding.severity == Severity::Error => {
-                    finding.at_most(Severity::Warning).note(note);
-                    finding.fix = None;
-                }
-                Certainty::Likely(_) | Certainty::Certain => {}
-            }
+            let assumption = self.assumption(rule, finding.span);
+            finding.assumptions.extend(assumption);
             if !self.is_fix_right(rule, finding) {
                 finding.fix = None;
             }
-            true
+        }
+    }
+
+    /// Whether Docker has a problem only with the value that a variable is assumed to have.
+    pub(super) fn rests_on_default(&self, problem: &Problem) -> bool {
+        let is_of_value = problem.refusal.as_ref().is_some_and(|it| match it.step {
+            Step::File(_, step) => step > FileStep::Interpolate,
+            step => step > Step::Read,
         });
-        found.unlisted_mut().retain_mut(|finding| {
-            let rule = rules::find(finding.rule);
-            match rule.map_or(Certainty::Certain, |it| {
-                self.certainty(it.rule, finding.span, finding.severity)
-            }) {
-                Certainty::Unfounded => return false,
-                Certainty::Likely(_) => finding.severity = finding.severity.min(Severity::Warning),
-                Certainty::Certain => {}
-            }
-            true
-        });
+        (is_of_value || matches!(problem.fact, Fact::Cast { .. }))
+            && self.default_at(problem.span).is_some()
     }
 
     /// Returns whether an ignore comment may be needed once the unknown inputs are known.
@@ -111,7 +98,7 @@ impl<'a> Uncertainty<'a> {
     }
 
     /// Replaces the findings about the names that another file of the repository may declare by one.
-    fn name_supplied(&self, found: &mut Found) {
+    fn name_supplied(&self, found: &mut Vec<Finding>) {
         let Some(Partial::SuppliedBy(_)) = self.stack.unknown.partial else { return };
         let lacking = self.stack.problems.iter().filter_map(|it| match &it.fact {
             Fact::Undefined { name, .. } => Some((it.span, name.as_str())),
@@ -120,48 +107,40 @@ impl<'a> Uncertainty<'a> {
         });
         let lacking: FxHashMap<Span, &str> = lacking.collect();
         let is_lacking =
-            |it: &mut Diagnostic| it.severity == Severity::Error && lacking.contains_key(&it.span);
-        let mut findings: Vec<_> = found.listed_mut().extract_if(.., is_lacking).collect();
+            |it: &mut Finding| it.severity == Severity::Error && lacking.contains_key(&it.span);
+        let mut findings: Vec<_> = found.extract_if(.., is_lacking).collect();
         findings.sort_by_key(|it| it.span);
         let names: indexmap::IndexSet<&str> = findings.iter().map(|it| lacking[&it.span]).collect();
         let Some(mut first) = findings.into_iter().next() else { return };
         if names.len() > 1 {
             let message =
                 format!("this file lacks the definitions of {}", rules::words::listed(names));
-            first = Diagnostic::new(first.rule, first.severity, first.span, message);
+            first.diagnostic = Diagnostic::new(first.rule, first.severity, first.span, message);
             first.help("list all files of the stack under `[[stacks]]`");
         }
-        found.listed_mut().push(first);
+        found.push(first);
     }
 
-    fn certainty(&self, rule: &Rule, span: Span, severity: Severity) -> Certainty {
+    /// Returns what a finding of a rule assumes about the unknown inputs.
+    fn assumption(&self, rule: &Rule, span: Span) -> Option<Assumption> {
         if rules::is_about_written_text(rule) {
-            return Certainty::Certain;
+            return None;
         }
         if self.has_suspected_mark(rule, span) {
-            let note = "This looks like a placeholder, which the deploy may replace.";
-            return Certainty::Likely(note.to_owned());
+            return Some(Assumption::NoPlaceholder);
         }
-        if let Some(variable) = self.uses_at(span).find(|_| !self.stack.is_unknown(span)) {
-            let from = if variable.is_set { "the value in `.env`" } else { "the default" };
-            let name = &variable.name;
-            return Certainty::Likely(format!(
-                "This assumes {from} for `{name}`. The deploy may set another value."
-            ));
-        }
-        let Some(partial) = &self.stack.unknown.partial else { return Certainty::Certain };
-        if self.is_fault_of_file(span) {
-            return Certainty::Certain;
-        }
-        // Without a deploy command, the other file may just as well be a stack of its own.
-        let has_unseen_file = !matches!(partial, Partial::SuppliedBy(_));
-        let is_of_secret = rule.group == Group::Secrets;
-        if has_unseen_file
-            && (rules::is_of_absence(rule) || severity == Severity::Error && !is_of_secret)
-        {
-            return Certainty::Unfounded;
-        }
-        Certainty::Likely(format!("The deployed stack may differ: {}.", partial.reason()))
+        self.default_at(span).or_else(|| {
+            let partial =
+                self.stack.unknown.partial.as_ref().filter(|_| !self.is_fault_of_file(span))?;
+            // Without a deploy command, the other file may just as well be a stack of its own.
+            let is_unseen = !matches!(partial, Partial::SuppliedBy(_));
+            Some(Assumption::WholeStack { reason: partial.reason().to_string(), is_unseen })
+        })
+    }
+
+    fn default_at(&self, span: Span) -> Option<Assumption> {
+        let variable = self.uses_at(span).find(|_| !self.stack.is_unknown(span))?;
+        Some(Assumption::Default { name: variable.name.clone(), is_from_file: variable.is_set })
     }
 
     /// Returns whether a finding is about a value that a deploy outside the repository may rewrite.

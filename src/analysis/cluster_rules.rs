@@ -15,7 +15,9 @@ use crate::analysis::swarm::{Member, StackInSwarm};
 use crate::analysis::unparsed::UnparsedLines;
 use crate::analysis::{Prepared, Scope};
 use crate::rules;
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::assumption::Assumption;
+use crate::rules::framework::collected::Collected;
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::found::Found;
 use crate::rules::framework::rule::{self, Deployment, Rule, Simulated, Subjects};
 
@@ -27,7 +29,7 @@ pub(super) fn run(
     unparsed: &UnparsedLines,
     sources: &Sources,
     scope: Scope,
-    found: &mut Found,
+    found: &mut Collected,
 ) {
     let Prepared { stack, specs: all, context, calls, .. } = prepared;
     let Some(cluster) = prepared.swarm.as_deref() else { return };
@@ -61,7 +63,7 @@ pub(super) fn run(
     let run = |selected: &mut dyn Iterator<Item = &'static Rule>,
                deployment: Deployment,
                view: Option<&View>,
-               found: &mut Found| {
+               found: &mut Collected| {
         for rule in selected.filter(|it| scope.includes(it) && !levels.is_off(it)) {
             let view = view.map(|it| it as &dyn Simulated);
             rule.run_on_with(&deployment, view, calls, sources, levels.options(rule.id), found);
@@ -91,49 +93,47 @@ pub(super) fn run(
     let Some(in_swarm) = in_swarm else { return };
     drop_passing_waits(in_swarm, in_swarm.simulation(), found);
 
-    let has_pending = found.listed().iter().any(is_of_pending);
+    let has_pending = found.listed.iter().any(is_of_pending);
     let Some((last, is_certain)) = (!has_pending).then(|| in_swarm.deployed_last()).flatten()
     else {
         return;
     };
-    let mut more = Found::default();
+    let mut more = Collected::default();
     let deployment = Deployment { schedule: Some(last.schedule()), ..deployment };
     let mut capacity_rules =
         rules::about(Subjects::CLUSTER).filter(|it| rules::traits(it.id).depends_on_capacity);
     run(&mut capacity_rules, deployment, Some(&View::new(in_swarm, &last, deployment)), &mut more);
     drop_passing_waits(in_swarm, &last, &mut more);
-    more.listed_mut()
-        .retain(|new| found.listed().iter().all(|it| (it.rule, it.span) != (new.rule, new.span)));
-    for finding in more.listed_mut() {
+    more.listed
+        .retain(|new| found.listed.iter().all(|it| (it.rule, it.span) != (new.rule, new.span)));
+    for finding in &mut more.listed {
         if is_certain {
             finding
                 .note("The stacks do not fit together, and nothing shows which is deployed first.");
         } else {
-            finding
-                .at_most(Severity::Warning)
-                .note("This assumes that the stack runs next to the deployed ones.");
+            finding.assumptions.push(Assumption::WeakStack);
         }
     }
-    found.append(more);
+    found.listed.extend(more.into_vec());
 }
 
-fn is_of_pending(finding: &Diagnostic) -> bool {
+fn is_of_pending(finding: &Finding) -> bool {
     rules::traits(finding.rule).is_of_pending
 }
 
 /// Drops the findings about pending tasks that find a node once the deploy has replaced old tasks.
-fn drop_passing_waits(in_swarm: &StackInSwarm, simulation: &Simulation, found: &mut Found) {
-    if simulation.cluster().tasks.is_none() || !found.listed().iter().any(is_of_pending) {
+fn drop_passing_waits(in_swarm: &StackInSwarm, simulation: &Simulation, found: &mut Collected) {
+    if simulation.cluster().tasks.is_none() || !found.listed.iter().any(is_of_pending) {
         return;
     }
     let plan = simulation.brief_plan();
     let placed = plan.services.iter().filter(|it| it.missing() == 0);
     let placed: FxHashSet<&str> = placed.map(|it| it.name).collect();
-    let is_placed = |it: &Diagnostic| {
+    let is_placed = |it: &Finding| {
         let spec = it.service.as_ref().and_then(|it| in_swarm.member().specs.services.get(it));
         spec.is_some_and(|it| placed.contains(it.name.as_str()))
     };
-    found.listed_mut().retain(|it| !is_of_pending(it) || !is_placed(it));
+    found.listed.retain(|it| !is_of_pending(it) || !is_placed(it));
 }
 
 /// A simulation, as the rules of one stack see it.
@@ -207,6 +207,8 @@ impl Rule {
             .as_ref()
             .map(|in_swarm| View::new(in_swarm, in_swarm.certain_simulation(), *deployment));
         let view = view.as_ref().map(|it| it as &dyn Simulated);
-        self.run_on_with(deployment, view, &OnceLock::new(), sources, options, out);
+        Collected::fill(out, |out| {
+            self.run_on_with(deployment, view, &OnceLock::new(), sources, options, out);
+        });
     }
 }

@@ -5,19 +5,23 @@ use swarm_plan_core::cluster::running::Running;
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::plan::{Assumptions, Plan};
 use swarm_plan_core::source::{Sources, Span};
+use swarm_plan_core::stack::Stack;
 
 use crate::analysis::certainty::Uncertainty;
-use crate::analysis::filters::{
-    apply_severity, drop_covered, explain_invisible, limit_syntax_errors,
-};
+use crate::analysis::filters::{drop_covered, explain_invisible, limit_syntax_errors};
 use crate::analysis::outcome::{Judgment, Report};
 use crate::analysis::policy;
+use crate::analysis::settings::Levels;
 use crate::analysis::suppressions::{classify_unused, directives, take_refused};
 use crate::analysis::unparsed::UnparsedLines;
 use crate::analysis::{Prepared, Request, cluster_rules};
 use crate::rules;
-use crate::rules::framework::found::{self, Found, place};
+use crate::rules::framework::assumption::{self, Assumption, Decision};
+use crate::rules::framework::collected::{self, Collected};
+use crate::rules::framework::finding::{Finding, Origin};
+use crate::rules::framework::found::place;
 use crate::rules::framework::rule::{Rule, Stops, Subjects};
+use crate::rules::framework::subject::{Paths, Subject, step};
 use crate::rules::framework::suppression;
 
 /// Above this product of nodes and services, an editor does not place tasks while someone types.
@@ -26,9 +30,19 @@ pub(crate) const MAX_PLACED_IN_EDITOR: usize = 200_000;
 /// The parts of an outcome that a command needs. The default is all findings, and no simulation.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Scope {
-    /// Whether only the rules run whose findings decide the sign of an unchanged stack.
-    pub is_verdict_only: bool,
+    pub rules: Rules,
     pub simulation: Option<PlanRequest>,
+}
+
+/// The rules that run.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Rules {
+    #[default]
+    All,
+    /// Those whose findings decide the sign of an unchanged stack.
+    Verdict,
+    /// Those that depend on what runs. The command only assumes that the old state is that.
+    AssumedChange,
 }
 
 /// The kind of plan that a command needs.
@@ -42,10 +56,15 @@ pub(crate) struct PlanRequest {
 impl Scope {
     /// Whether the findings of a rule are needed.
     pub(super) fn includes(self, rule: &Rule) -> bool {
-        !self.is_verdict_only
-            || rules::traits(rule.id).stops != Stops::Nothing
-            || rules::traits(rule.id).depends_on_capacity
-            || Subjects::of(&rule.check).intersects(Subjects::CHANGES)
+        let is_of_change = || {
+            rules::traits(rule.id).depends_on_capacity
+                || Subjects::of(&rule.check).intersects(Subjects::CHANGES)
+        };
+        match self.rules {
+            Rules::All => true,
+            Rules::Verdict => rules::traits(rule.id).stops != Stops::Nothing || is_of_change(),
+            Rules::AssumedChange => is_of_change(),
+        }
     }
 }
 
@@ -60,7 +79,8 @@ pub(crate) fn judge_all<'a, 's>(
     deploys: impl IntoIterator<Item = (&'a Prepared<'a>, &'s Sources)>,
     scope: Scope,
 ) -> Vec<Judgment<'a>> {
-    let trial = |(prepared, sources)| Trial { prepared, sources, scope, found: Found::default() };
+    let trial =
+        |(prepared, sources)| Trial { prepared, sources, scope, found: Collected::default() };
     let mut trials: Vec<_> = deploys.into_iter().map(trial).collect();
     let available = trials.iter().map(Trial::subjects).fold(Subjects::default(), Subjects::and);
     for rule in rules::about(available).filter(|it| scope.includes(it)) {
@@ -105,7 +125,7 @@ struct Trial<'a, 's> {
     prepared: &'a Prepared<'a>,
     sources: &'s Sources,
     scope: Scope,
-    found: Found,
+    found: Collected,
 }
 
 impl<'a> Trial<'a, '_> {
@@ -128,7 +148,7 @@ impl<'a> Trial<'a, '_> {
         let Prepared { stack, calls, .. } = self.prepared;
         rule.run_with(stack, calls, self.sources, options, &mut self.found);
         if !inventory.is_empty() {
-            rule.run_over_inventory(inventory, self.sources, options, &mut self.found);
+            rule.check_inventory(inventory, self.sources, options, &mut self.found);
         }
     }
 
@@ -138,70 +158,92 @@ impl<'a> Trial<'a, '_> {
             self.scope.simulation.and_then(|it| self.prepared.plan(self.sources, it)),
         );
         let report = self.report(diff.as_ref());
-        Judgment::new(diff, plan, report)
+        Judgment { diff, plan, report }
     }
 
-    /// Runs the cluster rules and policies, drops uncertain and redundant findings, and applies the
-    /// settings and suppression comments.
+    /// Runs the cluster rules and policies, decides the level of each finding, drops the redundant ones, and
+    /// applies the suppression comments.
     fn report(self, diff: Option<&Diff>) -> Report {
         let Self { prepared, sources, scope, mut found } = self;
-        let (stack, levels) = (&prepared.stack, prepared.context.request.levels);
+        let Request { levels, environment, .. } = prepared.context.request;
+        let stack = &prepared.stack;
         let unparsed = UnparsedLines::new(stack, sources);
         cluster_rules::run(prepared, diff, &unparsed, sources, scope, &mut found);
-        if stack.is_broken() {
-            found.listed_mut().retain(|finding| {
-                rules::find(finding.rule)
-                    .is_none_or(|it| !unparsed.might_explain(it.rule, finding, sources))
-            });
-            limit_syntax_errors(&mut found, stack);
-        }
+        let mut findings = found.into_vec();
+        super::tool_findings::adjust_findings(&mut findings, stack);
+        unparsed.add_assumptions(&mut findings, sources);
         if rules::is_part(stack.files.iter().map(|it| &it.document.root)) {
-            let reports_absence =
-                |rule: &str| rules::find(rule).is_some_and(|it| rules::is_of_absence(it.rule));
-            found.listed_mut().retain(|it| !reports_absence(it.rule));
-            found.unlisted_mut().retain(|it| !reports_absence(it.rule));
+            let is_of_absence = |it: &&mut Finding| {
+                rules::find(it.rule).is_some_and(|it| rules::is_of_absence(it.rule))
+            };
+            let lacking = findings.iter_mut().filter(is_of_absence);
+            lacking.for_each(|it| it.assumptions.push(Assumption::NoBaseFile));
         }
-        super::tool_findings::adjust_findings(&mut found, stack);
         let uncertainty = Uncertainty::new(stack, sources);
-        uncertainty.apply(&mut found);
-        explain_invisible(&mut found, sources);
-        if !scope.is_verdict_only {
-            policy::check(
-                &levels.active_policies(),
-                stack,
-                sources,
-                prepared.context.request.environment,
-                &mut found,
-            );
+        uncertainty.add_assumptions(&mut findings);
+        if scope.rules == Rules::All {
+            findings.extend(policy::check(&levels.active_policies(), stack, sources, environment));
+        } else if scope.rules == Rules::AssumedChange {
+            findings.iter_mut().for_each(|it| it.assumptions.push(Assumption::BaseRuns));
         }
-        found.listed_mut().retain_mut(|it| apply_severity(it.rule, &mut it.severity, levels));
-        found.unlisted_mut().retain_mut(|it| apply_severity(it.rule, &mut it.severity, levels));
-
-        drop_covered(&mut found);
+        if stack.is_broken() {
+            limit_syntax_errors(&mut findings, stack);
+        }
+        decide_all(&mut findings, levels);
+        explain_invisible(&mut findings, sources);
+        drop_covered(&mut findings);
 
         let mut directives = directives(sources, stack);
         let line_of = |span: Span| sources.get(span.source).line_of(span.start());
-        let refused = take_refused(&mut found);
-        let mut silenced = suppression::apply(&mut directives, line_of, &mut found);
+        let mut refused = take_refused(&mut findings);
+        let mut silenced = suppression::silence(&mut directives, line_of, &mut findings);
         classify_unused(&mut directives, levels, &refused, line_of, |directive| {
             unparsed.is_covered_by(directive, sources) || uncertainty.may_need(directive)
         });
-        found.append(refused);
+        let mut of_comments = Collected::default();
         let comments = Subjects::SUPPRESSIONS.unless(directives.is_empty());
         for rule in rules::about(comments).filter(|it| scope.includes(it) && !levels.is_off(it)) {
-            let mut of_rule = Found::default();
-            rule.run_over(&directives, sources, levels.options(rule.id), &mut of_rule);
-            of_rule.listed_mut().retain_mut(|it| apply_severity(it.rule, &mut it.severity, levels));
-            of_rule
-                .unlisted_mut()
-                .retain_mut(|it| apply_severity(it.rule, &mut it.severity, levels));
-            found.append(of_rule);
+            rule.check_comments(&directives, sources, levels.options(rule.id), &mut of_comments);
         }
-
+        let mut of_comments = of_comments.into_vec();
+        decide_all(&mut of_comments, levels);
+        findings.append(&mut refused);
+        findings.append(&mut of_comments);
         silenced.sort_by(|a, b| place(&a.diagnostic).cmp(&place(&b.diagnostic)));
         silenced.dedup_by(|a, b| place(&a.diagnostic) == place(&b.diagnostic));
-        let unlisted = found.unlisted().to_vec();
-        let diagnostics = found::joined(found.into_diagnostics(), rules::ONE_CAUSE);
-        Report { diagnostics, unlisted, silenced }
+
+        identify(&mut findings, stack, sources);
+        let unlisted = findings.iter().filter(|it| it.unlisted.is_some());
+        let unlisted = unlisted.map(Finding::as_unlisted).collect();
+        let findings = collected::joined(collected::listed(findings), rules::ONE_CAUSE);
+        Report { findings, unlisted, silenced }
+    }
+}
+
+/// Decides the level of each finding, and removes those that are hidden.
+fn decide_all(findings: &mut Vec<Finding>, levels: &Levels) {
+    findings.retain_mut(|finding| {
+        let rule = finding.rule;
+        assumption::decide(finding, |usual, level| levels.severity(rule, usual, level))
+            == Decision::Shown
+    });
+}
+
+/// Gives each finding the subject that follows from its span, unless its rule has named one.
+fn identify(findings: &mut [Finding], stack: &Stack, sources: &Sources) {
+    let mut paths = Paths::new(&stack.files);
+    for finding in findings {
+        finding.is_new = finding.origin == Origin::Change;
+        if !finding.subjects.is_empty() {
+            continue;
+        }
+        let span = finding.span;
+        let subject = if rules::ONE_CAUSE.contains(&finding.rule) {
+            let name = sources.get(span.source).text.get(span.range()).unwrap_or_default();
+            Subject::Named(step(0, name.trim_matches(['"', '\'', '$', '{', '}'])))
+        } else {
+            paths.subject(span, finding.service.as_deref(), sources)
+        };
+        finding.subjects.push(subject);
     }
 }

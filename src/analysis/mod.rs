@@ -20,12 +20,13 @@ pub mod settings;
 pub(crate) mod simulation;
 mod suppressions;
 pub(crate) mod swarm;
+pub(crate) mod tally;
 mod tool_findings;
 mod unparsed;
 pub(crate) mod waiting;
 
 pub(crate) use contents::Contents;
-pub(crate) use judge::{PlanRequest, Scope, judge};
+pub(crate) use judge::{PlanRequest, Rules, Scope, judge};
 pub(crate) use outcome::Judgment;
 pub(crate) use prepare::{Context, Prepared, prepare, refusal};
 
@@ -129,7 +130,8 @@ pub fn analyze_all<'a>(subjects: impl IntoIterator<Item = Subject<'a>>) -> Vec<A
     let deploy = |(Subject { sources, request, .. }, neighbors): (Subject<'a>, _)| {
         (sources, Context::plain(request, neighbors))
     };
-    let mut analyses = findings_of(subjects.into_iter().zip(&neighborhoods).map(deploy).collect());
+    let checked = findings_of(subjects.into_iter().zip(&neighborhoods).map(deploy).collect());
+    let mut analyses: Vec<_> = checked.into_iter().map(Analysis::of).collect();
     for (Analysis { stack, .. }, neighbors) in analyses.iter_mut().zip(lists) {
         stack.neighbors = Arc::clone(neighbors);
         stack.surroundings.neighborhood.take();
@@ -137,19 +139,29 @@ pub fn analyze_all<'a>(subjects: impl IntoIterator<Item = Subject<'a>>) -> Vec<A
     analyses
 }
 
+/// What is kept of a deploy after its rules have run.
+#[derive(Debug, Default)]
+pub(crate) struct Analyzed {
+    pub stack: Stack,
+    pub specs: Specs,
+    pub report: Report,
+}
+
 /// Prepares and judges several deploys, and keeps only their stacks, specs and findings.
-pub(crate) fn findings_of(deploys: Vec<(&mut Sources, Context)>) -> Vec<Analysis> {
+pub(crate) fn findings_of(deploys: Vec<(&mut Sources, Context)>) -> Vec<Analyzed> {
     let prepared = deploys.into_iter().map(|(sources, it)| (prepare(sources, it), &*sources));
     let prepared: Vec<(Prepared, &Sources)> = prepared.collect();
     let outcomes = judge::judge_all(prepared.iter().map(|it| (&it.0, it.1)), Scope::default());
     let reports: Vec<Report> = outcomes.into_iter().map(|it| it.report).collect();
-    prepared.into_iter().zip(reports).map(|((it, _), report)| Analysis::of(it, report)).collect()
+    let analyzed = |((Prepared { stack, specs, .. }, _), report)| Analyzed { stack, specs, report };
+    prepared.into_iter().zip(reports).map(analyzed).collect()
 }
 
 impl Analysis {
     #[expect(deprecated, reason = "the field `untold` is part of the released API")]
-    fn of(prepared: Prepared, Report { diagnostics, unlisted, silenced }: Report) -> Self {
-        let Prepared { stack, specs, .. } = prepared;
+    pub(crate) fn of(Analyzed { stack, specs, report }: Analyzed) -> Self {
+        let Report { findings, unlisted, silenced } = report;
+        let diagnostics = findings.into_iter().map(|it| it.diagnostic).collect();
         Self { stack, specs, diagnostics, untold: unlisted.clone(), unlisted, silenced }
     }
 }

@@ -6,9 +6,10 @@ use swarm_plan_core::plan::diff::{self, Change, Diff, Object, Remark, ServiceNot
 
 use crate::analysis::not_checked::{Kind, NotChecked};
 use crate::rules;
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::found::Unlisted;
-use crate::rules::framework::rule::{Check, Group, Stops};
+use crate::rules::framework::rule::{Group, Stops};
 use crate::rules::framework::suppression::Silenced;
 
 /// Everything that is known about a deploy. Each command shows a part of it.
@@ -19,16 +20,13 @@ pub(crate) struct Judgment<'a> {
     /// The simulation on the nodes, if it was asked for and they are known.
     pub plan: Option<Plan<'a>>,
     pub report: Report,
-    /// For each of the diagnostics, whether the deploy introduces it. Findings of rules about changes are
-    /// always new. Others are new only after a comparison with the findings of the earlier state.
-    pub is_new: Vec<bool>,
 }
 
 /// The findings of a deploy.
 #[derive(Debug, Default)]
 pub(crate) struct Report {
     /// The findings, sorted by file and position.
-    pub diagnostics: Vec<Diagnostic>,
+    pub findings: Vec<Finding>,
     /// The findings beyond each rule's limit.
     pub unlisted: Vec<Unlisted>,
     /// The findings that suppression comments silence.
@@ -50,29 +48,23 @@ pub(crate) enum DeploySign {
 /// A finding that keeps a deploy from getting a tick.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Concern<'a> {
-    pub finding: &'a Diagnostic,
+    pub finding: &'a Finding,
     pub sign: DeploySign,
-    pub is_new: bool,
 }
 
-impl<'a> Judgment<'a> {
-    pub(super) fn new(diff: Option<Diff<'a>>, plan: Option<Plan<'a>>, report: Report) -> Self {
-        let is_new = report.diagnostics.iter().map(is_about_change).collect();
-        Self { diff, plan, report, is_new }
-    }
-
+impl Judgment<'_> {
     /// Returns the findings that affect the sign, the worst first.
     pub(crate) fn concerns(&self) -> Vec<Concern<'_>> {
         let services = self.diff.iter().flat_map(Diff::changes);
         let idle = services.filter(|it| it.object == Object::Service && !starts_tasks(it));
         let idle: FxHashSet<&str> = idle.filter_map(|it| it.key.as_deref()).collect();
-        let findings = self.report.diagnostics.iter().zip(&self.is_new);
-        let concerns = findings.map(|(finding, &is_new)| {
+        let concerns = self.report.findings.iter().map(|finding| {
             let is_idle = finding.service.as_deref().is_some_and(|it| idle.contains(it));
-            Concern { finding, sign: sign_of_finding(finding, is_new, is_idle), is_new }
+            Concern { finding, sign: sign_of_finding(finding, is_idle) }
         });
         let mut concerns: Vec<_> = concerns.filter(|it| it.sign > DeploySign::Works).collect();
-        concerns.sort_by_key(|it| std::cmp::Reverse((it.finding.severity, it.sign)));
+        concerns
+            .sort_by_key(|it| std::cmp::Reverse((it.sign, it.finding.harm(), it.finding.severity)));
         concerns
     }
 }
@@ -180,40 +172,30 @@ fn sign_of_change(change: &Change) -> DeploySign {
 
 /// Returns the sign that a finding gives a deploy. `is_idle` is whether the deploy starts no task of its
 /// service.
-fn sign_of_finding(finding: &Diagnostic, is_new: bool, is_idle: bool) -> DeploySign {
+fn sign_of_finding(finding: &Finding, is_idle: bool) -> DeploySign {
     let entry = rules::find(finding.rule);
-    let stops = entry.map_or(Stops::Nothing, |it| it.traits.stops);
-    // A rule that only the settings make an error is not certain.
-    let is_certain = entry.is_some_and(|it| it.rule.severity == Severity::Error);
     let is_of_nodes = entry.is_some_and(|it| it.rule.group == Group::Inventory);
-    match (finding.severity, stops) {
-        (Severity::Hint | Severity::Info, _) => DeploySign::Works,
-        (Severity::Error, Stops::Tasks) if is_certain && is_idle && !is_new => DeploySign::Risk,
-        (Severity::Error, Stops::Deploy | Stops::Tasks) if is_certain => DeploySign::Fails,
-        (_, Stops::Deploy | Stops::Tasks) if !is_certain && !is_idle => DeploySign::Risk,
-        // A stack that breaks `survive` or `min-available` fails in every command.
-        (Severity::Error, _)
-            if is_certain && entry.is_some_and(|it| it.traits.depends_on_capacity) =>
-        {
-            DeploySign::Fails
+    // A stack that breaks `survive` or `min-available` fails in every command.
+    let breaks_policy = entry.is_some_and(|it| it.traits.depends_on_capacity);
+    let fails = finding.is_certain && finding.severity == Severity::Error;
+    match finding.stops {
+        _ if finding.severity < Severity::Warning => DeploySign::Works,
+        // The deploy starts none of the tasks that have this problem.
+        Stops::Tasks if is_idle && !finding.is_new => {
+            if fails || breaks_policy {
+                DeploySign::Risk
+            } else {
+                DeploySign::Works
+            }
         }
-        _ if entry
-            .is_some_and(|it| it.traits.warns_of_failure || it.traits.depends_on_capacity) =>
-        {
-            DeploySign::Risk
-        }
-        _ if is_new && !is_of_nodes => DeploySign::Risk,
-        _ => DeploySign::Works,
+        Stops::Deploy | Stops::Tasks => DeploySign::of_concern(fails),
+        Stops::Nothing if breaks_policy => DeploySign::of_concern(fails),
+        Stops::Nothing if finding.is_new && !is_of_nodes => DeploySign::Risk,
+        Stops::Nothing => DeploySign::Works,
     }
 }
 
 /// Whether a deploy may start a task of a service.
 pub(crate) fn starts_tasks(change: &Change) -> bool {
     change.outcome >= diff::Outcome::Scale
-}
-
-/// Whether a finding comes from a rule that compares the deploy with what runs.
-fn is_about_change(finding: &Diagnostic) -> bool {
-    let checks = rules::find(finding.rule).map_or(&[][..], |it| it.rule.checks());
-    checks.iter().any(|it| matches!(it, Check::Change(_)))
 }

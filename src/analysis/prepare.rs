@@ -17,6 +17,7 @@ use swarm_plan_core::swarm::spec::Specs;
 use swarm_plan_core::swarm::{convert, manager, newer, unknown};
 use swarm_plan_core::value::shared_paths::SharedPaths;
 
+use crate::analysis::certainty::Uncertainty;
 use crate::analysis::contents::Contents;
 use crate::analysis::inventory::Inventory;
 use crate::analysis::problems::{drop_consequences, is_independent_of_variables};
@@ -85,7 +86,7 @@ pub(crate) fn prepare<'a>(sources: &mut Sources, context: Context<'a>) -> Prepar
     let mut stack = loaded.unwrap_or_else(|| crate::analysis::load(sources, request, true));
     let mut facts = SpecFacts::default();
     facts.shared_paths.clone_from(context.shared_paths);
-    let (mut specs, verdict) = convert(&mut stack, &mut facts, &context);
+    let (mut specs, verdict) = convert(&mut stack, &mut facts, sources, &context);
     if context.is_judged {
         read_surroundings(&mut stack, sources, &context);
     }
@@ -118,6 +119,7 @@ pub(crate) fn prepare<'a>(sources: &mut Sources, context: Context<'a>) -> Prepar
 fn convert(
     stack: &mut Stack,
     facts: &mut SpecFacts,
+    sources: &Sources,
     context: &Context,
 ) -> (Specs, Option<Verdict>) {
     let request = &context.request;
@@ -136,6 +138,13 @@ fn convert(
     let is_partial = stack.unknown.partial.is_some();
     // The tool that merges them may be Compose, which understands more keys.
     let certain = stack.problems.iter().filter(|it| !is_partial || !rules::is_compose_only(it));
+    // `check` only warns of a default that Docker refuses, because the deploy may set the variable.
+    let uncertainty = OnceCell::new();
+    let certain = certain.filter(|it| {
+        it.refusal.is_some()
+            && !uncertainty.get_or_init(|| Uncertainty::new(stack, sources)).rests_on_default(it)
+    });
+    let certain: Vec<_> = certain.collect();
     let verdict = stack::verdict(certain).filter(|it| !is_partial || it.step < Step::Image);
     drop_consequences(&mut stack.problems);
     (stack.incomplete, stack.problems) = std::mem::take(&mut stack.problems)
@@ -153,9 +162,7 @@ fn read_surroundings(stack: &mut Stack, sources: &mut Sources, context: &Context
     stack.surroundings = beside::StackContext {
         config_contents,
         unread_configs,
-        is_established: context.node_signs.is_complete
-            && context.is_swarm_current
-            && context.running().is_none(),
+        is_established: context.node_signs.is_complete,
         set_variables: request.environment.keys().take_while(|_| lacks_variable).cloned().collect(),
         nodes: context.inventory().nodes_of(stack),
         shared_paths: context.shared_paths.clone(),

@@ -8,7 +8,7 @@ use swarm_plan_core::yaml::Comment;
 
 use crate::analysis::settings::Levels;
 use crate::rules;
-use crate::rules::framework::found::Found;
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::suppression::{self, Directive, Standing};
 
 /// Returns the suppression comments in all stack files and env files, with former rule IDs replaced
@@ -43,12 +43,8 @@ fn env_file_comments(id: SourceId, source: &Source) -> Vec<Comment> {
 }
 
 /// Removes and returns the findings that Docker refuses, because comments cannot silence them.
-pub(super) fn take_refused(found: &mut Found) -> Found {
-    let listed =
-        found.listed_mut().extract_if(.., |it| rules::is_refusal(it.rule, it.severity)).collect();
-    let unlisted =
-        found.unlisted_mut().extract_if(.., |it| rules::is_refusal(it.rule, it.severity)).collect();
-    Found::new(listed, unlisted)
+pub(super) fn take_refused(findings: &mut Vec<Finding>) -> Vec<Finding> {
+    findings.extract_if(.., |it| rules::is_refusal(it.rule, it.severity)).collect()
 }
 
 /// Records for each unused rule name in the directives why it silenced nothing.
@@ -58,13 +54,12 @@ pub(super) fn take_refused(found: &mut Found) -> Found {
 pub(super) fn classify_unused(
     directives: &mut [Directive],
     levels: &Levels,
-    refused: &Found,
+    refused: &[Finding],
     line_of: impl Fn(Span) -> usize,
     is_uncertain: impl Fn(&Directive) -> bool,
 ) {
-    let listed = refused.listed().iter().map(|it| (it.rule, it.span));
-    let places = listed.chain(refused.unlisted().iter().map(|it| (it.rule, it.span)));
-    let places: BTreeSet<_> = places.map(|(rule, at)| (at.source, rule, line_of(at))).collect();
+    let places: BTreeSet<_> =
+        refused.iter().map(|it| (it.span.source, it.rule, line_of(it.span))).collect();
     for directive in directives {
         let readable = directive.malformed.is_none();
         let uncertain = is_uncertain(directive);

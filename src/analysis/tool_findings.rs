@@ -6,17 +6,17 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::loader::{ComposeUse, Likelihood};
 
 use crate::rules::framework::diagnostic::{Effect, Fix, Safety, Severity};
-use crate::rules::framework::found::Found;
+use crate::rules::framework::finding::Finding;
 use crate::rules::id;
 
 /// Drops the findings and fixes that assume that Docker reads the files as they are written, and that
 /// nothing else reads them.
-pub(super) fn adjust_findings(found: &mut Found, stack: &Stack) {
+pub(super) fn adjust_findings(findings: &mut Vec<Finding>, stack: &Stack) {
     let tool = &stack.tool;
     if tool.is_merged {
         let certain = tool.compose_output.iter().filter(|it| it.likelihood == Likelihood::Certain);
         let refused: FxHashSet<_> = certain.map(|it| it.span).collect();
-        found.listed_mut().retain(|it| match it.rule {
+        findings.retain(|it| match it.rule {
             id::COMPOSE_OUTPUT_REFUSED => true,
             id::MERGE_LOSES_ENTRY => false,
             _ => it.severity != Severity::Error || !refused.contains(&it.span),
@@ -24,7 +24,7 @@ pub(super) fn adjust_findings(found: &mut Found, stack: &Stack) {
     }
     if tool.compose_use != ComposeUse::No {
         let dependencies = dependencies(stack);
-        for finding in found.listed_mut() {
+        for finding in findings.iter_mut() {
             let Some(fix) = finding.fix.as_mut().filter(|it| changes_compose(it, &dependencies))
             else {
                 continue;
@@ -36,7 +36,7 @@ pub(super) fn adjust_findings(found: &mut Found, stack: &Stack) {
         }
     }
     if tool.is_rewritten {
-        found.listed_mut().iter_mut().for_each(|it| it.fix = None);
+        findings.iter_mut().for_each(|it| it.fix = None);
     }
 }
 

@@ -7,7 +7,10 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::value::name::is_in;
 use swarm_plan_core::yaml::Map;
 
+use crate::rules;
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Diagnostic;
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::Check;
 use crate::rules::framework::rule::{Group, Rule};
 use crate::rules::framework::suppression::Directive;
@@ -83,15 +86,20 @@ impl<'a> UnparsedLines<'a> {
         })
     }
 
-    /// Returns whether a finding might disappear once the unparsed lines are fixed.
-    pub(super) fn might_explain(
-        &self,
-        rule: &Rule,
-        finding: &Diagnostic,
-        sources: &Sources,
-    ) -> bool {
+    /// Marks the findings that might disappear once the unparsed lines are fixed.
+    pub(super) fn add_assumptions(&self, findings: &mut [Finding], sources: &Sources) {
+        for finding in findings.iter_mut().filter(|_| !self.lines.is_empty()) {
+            if rules::find(finding.rule)
+                .is_some_and(|it| self.might_explain(it.rule, finding, sources))
+            {
+                finding.assumptions.push(Assumption::UnreadLinesDoNotMatter);
+            }
+        }
+    }
+
+    fn might_explain(&self, rule: &Rule, finding: &Diagnostic, sources: &Sources) -> bool {
         let is_of_inventory = matches!(rule.check, Check::Inventory(_));
-        if rule.group == Group::Yaml || is_of_inventory || self.lines.is_empty() {
+        if rule.group == Group::Yaml || is_of_inventory {
             return false;
         }
         let span = finding.span;

@@ -13,7 +13,7 @@ use swarm_plan_core::source::{Files, read_json};
 use crate::cli::error::Error;
 use crate::cli::error::shown;
 use crate::deploy::{self, StackDeploy};
-use crate::output::{self, CheckView, from_folder, place};
+use crate::output::{self, CheckView, Mark, from_folder, place};
 use crate::repository::disk::decode::decode;
 use crate::repository::disk::{self, Disk};
 use crate::rules;
@@ -34,6 +34,8 @@ struct Finding {
     fingerprint: String,
     /// The YAML path of the finding; `None` in reports of the first release.
     key: Option<String>,
+    /// The fingerprint of its conflict between stacks, if it is about one.
+    conflict: Option<String>,
 }
 
 #[derive(Deserialize)]
@@ -68,7 +70,7 @@ type Matcher = fn(&Finding) -> MatchKey;
 
 /// The matchers to match findings that have a key, strictest first. Findings that did not move are
 /// matched before others with the same key. The fingerprint matches a finding with several
-/// locations whose first location changed.
+/// locations whose first location changed, and that of a conflict matches it from its other side.
 const BY_KEY: &[Matcher] = &[
     |it| MatchKey {
         key: it.key(),
@@ -78,6 +80,10 @@ const BY_KEY: &[Matcher] = &[
     },
     |it| MatchKey { key: it.key(), ..it.match_key() },
     |it| MatchKey { fingerprint: &it.fingerprint, ..MatchKey::default() },
+    |it| MatchKey {
+        fingerprint: it.conflict.as_ref().unwrap_or(&it.fingerprint),
+        ..MatchKey::default()
+    },
 ];
 
 /// The matchers to match findings without a key: by line and column, by column only, and by line only.
@@ -129,8 +135,11 @@ pub(super) fn read(path: &Path, folder: &Path) -> Result<Baseline, Error> {
 
 impl Baseline {
     /// Returns whether each finding of each stack is accepted. A saved finding accepts at most one.
-    pub(super) fn accepted(&self, report: CheckView) -> Vec<Vec<bool>> {
-        let found = findings(report);
+    pub(super) fn accepted(&self, report: CheckView, marks: &[&[Mark]]) -> Vec<Vec<bool>> {
+        let mut found = findings(report);
+        for (it, mark) in found.iter_mut().flatten().zip(marks.iter().copied().flatten()) {
+            it.conflict.clone_from(&mark.conflict);
+        }
         let mut accepted: Vec<Vec<bool>> = found.iter().map(|it| vec![false; it.len()]).collect();
         let (with_key, without): (Vec<_>, Vec<_>) = self.0.iter().partition(|it| it.key.is_some());
         for (mut saved, matchers) in [(with_key, BY_KEY), (without, BY_LOCATION)] {
@@ -167,6 +176,7 @@ fn findings(report: CheckView) -> Vec<Vec<Finding>> {
                 service: finding.service.clone(),
                 range: Range { start: Position { line, column } },
                 key: Some(key),
+                conflict: None,
             }
         });
         all.collect()

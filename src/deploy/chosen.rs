@@ -5,6 +5,7 @@ use std::sync::{Arc, Mutex};
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::source::Sources;
 
+use crate::analysis::Rules;
 use crate::analysis::outcome::{self, DeploySign};
 use crate::analysis::swarm::{Member, StackInSwarm, Swarm};
 use crate::analysis::{self, Context, Judgment, Prepared, Scope};
@@ -95,7 +96,7 @@ impl Deploys {
             };
             let prepared = &analysis::prepare(&mut sources, context);
             let (inputs, sources) = (&inputs, &sources);
-            let scope = Scope { is_verdict_only: true, simulation: None };
+            let scope = Scope { rules: Rules::Verdict, simulation: None };
             let judgment = &analysis::judge(prepared, sources, scope);
             let concerns = judgment.concerns().into_iter().map(|it| it.sign);
             let sign = outcome::sign(judgment.diff.as_ref(), None, concerns);

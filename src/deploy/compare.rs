@@ -7,6 +7,7 @@ use swarm_plan_core::plan::diff::{self, Diff, Object};
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::{Stack, Verdict};
 
+use crate::analysis::Rules;
 use crate::analysis::contents::running;
 use crate::analysis::not_checked::{Kind, NotChecked};
 use crate::analysis::outcome::{Concern, starts_tasks};
@@ -59,7 +60,7 @@ pub(crate) fn judge_after<T>(
     let prepared = Refused::unless(analysis::prepare(&mut sources, context), &sources)?;
     let mut outcome =
         analysis::judge(&prepared, &sources, Scope { simulation, ..Scope::default() });
-    review::mark_new(&mut outcome, old, &sources, inputs);
+    review::mark_new(&mut outcome, old, &prepared.stack, &sources, inputs);
     Ok(work(&prepared, &outcome, &sources))
 }
 
@@ -84,14 +85,14 @@ pub(crate) fn judge_unchanged<T>(
     if !is_same(&prepared.stack) || prepared.verdict.is_some() || context.running().is_some() {
         return None;
     }
-    let scope = Scope { is_verdict_only: true, simulation };
+    let scope = Scope { rules: Rules::Verdict, simulation };
     let mut outcome = analysis::judge(&prepared, &sources, scope);
     let running = running(old_name, &prepared.specs);
     outcome.diff = Some(diff::unchanged(&inputs.name, &prepared.specs, &running));
     // Whether such a problem fails the deploy depends on the tasks that already run.
     let needs_plan = |it: &Concern| {
-        let traits = rules::traits(it.finding.rule);
-        inputs.cluster.is_some() && (traits.stops == Stops::Tasks || traits.depends_on_capacity)
+        let is_of_capacity = rules::traits(it.finding.rule).depends_on_capacity;
+        inputs.cluster.is_some() && (it.finding.stops == Stops::Tasks || is_of_capacity)
     };
     if outcome.concerns().iter().any(needs_plan) {
         return None;

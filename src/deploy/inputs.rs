@@ -13,7 +13,7 @@ use swarm_plan_core::stack::environment::{Environment, Given};
 use swarm_plan_core::swarm::convert::Existing;
 
 use crate::analysis::not_checked::GivenUp;
-use crate::analysis::{self, Analysis, Contents, Context, Request};
+use crate::analysis::{self, Analysis, Analyzed, Contents, Context, Request};
 use crate::deploy::{StackDeploy, Texts};
 use crate::repository::disk::{Disk, clean};
 
@@ -128,8 +128,13 @@ impl Inputs {
     }
 
     /// Runs the rules. `sources` is a copy of [`Inputs::sources`], which fixes can have edited.
-    pub(crate) fn analyze(&self, sources: &mut Sources) -> Analysis {
+    pub(crate) fn findings(&self, sources: &mut Sources) -> Analyzed {
         analysis::findings_of(vec![(sources, self.context())]).pop().unwrap_or_default()
+    }
+
+    /// Like [`Inputs::findings`], but returns the released type, on which fixes work.
+    pub(crate) fn analyze(&self, sources: &mut Sources) -> Analysis {
+        Analysis::of(self.findings(sources))
     }
 
     /// Merges the stack files as the deploy does, without running any rule.

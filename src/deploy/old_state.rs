@@ -13,10 +13,10 @@ use swarm_plan_core::swarm::facts::SpecFacts;
 use swarm_plan_core::swarm::spec::Specs;
 
 use crate::analysis::contents::running;
+use crate::analysis::tally::Tally;
 use crate::analysis::{self, Contents, Context, swarm};
 use crate::deploy::Inputs;
 use crate::deploy::compare::Refused;
-use crate::deploy::review::Identity;
 
 /// What runs before a deploy. It belongs to one inventory.
 #[derive(Debug)]
@@ -40,7 +40,7 @@ pub(crate) struct OldStack {
     /// `None` if the stack did not exist.
     inputs: Option<Inputs>,
     /// The findings of `inputs`, analyzed on first use.
-    findings: OnceLock<Vec<Identity>>,
+    findings: OnceLock<Tally>,
 }
 
 impl OldStack {
@@ -49,15 +49,16 @@ impl OldStack {
         Some(&*self.inputs.as_ref()?.disk.0)
     }
 
-    pub(super) fn findings(&self) -> &[Identity] {
+    pub(super) fn findings(&self) -> &Tally {
         self.findings.get_or_init(|| {
-            let Some(inputs) = &self.inputs else { return Vec::new() };
+            let Some(inputs) = &self.inputs else { return Tally::default() };
             // The new side always has a cluster, so the same rules must run here.
             let cluster =
                 Cluster { running: None, ..inputs.cluster.as_deref().cloned().unwrap_or_default() };
-            let deploy = (&mut inputs.sources.clone(), inputs.context_on(&cluster));
-            let findings = analysis::findings_of(vec![deploy]).into_iter();
-            findings.flat_map(|it| it.diagnostics).map(|it| Identity::of(&it)).collect()
+            let mut sources = inputs.sources.clone();
+            let analyzed =
+                analysis::findings_of(vec![(&mut sources, inputs.context_on(&cluster))]).pop();
+            Tally::of(&analyzed.unwrap_or_default().report.findings, &sources)
         })
     }
 }

@@ -7,6 +7,7 @@ use swarm_plan_core::plan::{Plan, Update};
 use swarm_plan_core::scheduler::Fate;
 use swarm_plan_core::source::SourceId;
 
+use crate::analysis::Rules;
 use crate::analysis::inventory::assume;
 use crate::analysis::judge::MAX_PLACED_IN_EDITOR;
 use crate::analysis::{PlanRequest, Scope, judge, prepare};
@@ -50,7 +51,7 @@ pub(super) fn of(snapshot: &Snapshot) -> Vec<Placement> {
     {
         return Vec::new();
     }
-    let scope = Scope { is_verdict_only: true, simulation: Some(PlanRequest::default()) };
+    let scope = Scope { rules: Rules::Verdict, simulation: Some(PlanRequest::default()) };
     let mut placements =
         judge(&prepared, &sources, scope).plan.as_ref().map(of_plan).unwrap_or_default();
     for it in &mut placements {

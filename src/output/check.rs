@@ -10,6 +10,7 @@ use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
 use crate::deployers::Tool;
+use crate::output::Mark;
 use crate::output::{
     Checked, WIDTH, checkstyle, from_folder, github, gitlab, human, json, junit, mask, not_checked,
     pull_request, sarif, short,
@@ -49,6 +50,8 @@ pub(crate) struct CheckExtras<'a> {
     /// The tool that deploys each stack, and the evidence for the stack.
     pub tools: &'a [(Tool, Evidence)],
     pub not_checked: &'a NotChecked,
+    /// The facts about the findings of each stack, in their order.
+    pub marks: &'a [&'a [Mark]],
 }
 
 /// The optional sections of text output.
@@ -154,8 +157,7 @@ impl CheckFormat {
         !matches!(self, Self::Human | Self::Short | Self::Github)
     }
 
-    /// Returns whether a report only counts the findings of each rule, and quotes nothing from the
-    /// stacks.
+    /// Returns whether a report is a summary. It quotes only the findings whose harm is at least a failure.
     pub(crate) fn sums_up(self, report: CheckView) -> bool {
         self == Self::Human && human::sums_up(report)
     }
@@ -184,17 +186,17 @@ impl CheckFormat {
         let report = CheckView { stacks: &stacks, ..report };
         match self {
             Self::Human => {
-                human::write(report, gaps, out)?;
+                human::write(report, extras, gaps, out)?;
                 not_checked::human(gaps, report.width, out)
             }
             Self::Short => short::write(report, out),
             Self::Json => json::write(report, extras, out),
             Self::Sarif => sarif::write(report, out),
-            Self::Github => github::write(report, out),
+            Self::Github => github::write(report, extras, out),
             Self::Gitlab => gitlab::write(report, out),
             Self::Junit => junit::write(report, out),
             Self::Checkstyle => checkstyle::write(report, out),
-            Self::Markdown => pull_request::write(report, gaps, out),
+            Self::Markdown => pull_request::write(report, extras, gaps, out),
         }
     }
 }

@@ -13,6 +13,7 @@ use crate::output::markdown::{code, with_code};
 use crate::output::signs::Sign;
 use crate::output::text::wrap_to;
 use crate::rules;
+use crate::rules::framework::copies::Copies;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Group, Stops};
 
@@ -46,6 +47,15 @@ pub(crate) struct ShownConcern {
     /// Whether it is about placing tasks, which a plan explains in more detail.
     #[serde(skip)]
     pub is_of_placement: bool,
+    /// What does not work if it holds.
+    #[serde(skip)]
+    pub stops: Stops,
+    /// What it has in common with its copies in other stacks.
+    #[serde(skip)]
+    pub copies: Copies,
+    /// Whether another stack has the same conflict at a better place.
+    #[serde(skip)]
+    pub is_other_side: bool,
 }
 
 /// The part of a service's row in a plan that an error disproves, from least to most.
@@ -72,7 +82,7 @@ impl ShownConcern {
     /// or if the simulation already shows the failure.
     pub(super) fn broken(&self) -> Option<Broken> {
         let entry = rules::find(self.rule).filter(|_| self.breaks && !self.is_of_placement)?;
-        match entry.traits.stops {
+        match self.stops {
             Stops::Nothing => None,
             Stops::Tasks if entry.rule.group != Group::Rollout => Some(Broken::Tasks),
             Stops::Tasks | Stops::Deploy => Some(Broken::Update),

@@ -7,6 +7,7 @@ use crate::output::outline::Outlines;
 use crate::output::{CheckView, Checked};
 use crate::rules;
 use crate::rules::framework::diagnostic::Diagnostic;
+use crate::rules::framework::subject::Subject;
 
 /// The fingerprints of one stack's findings.
 #[derive(Debug, Default)]
@@ -60,6 +61,16 @@ fn of_stack(report: CheckView, stack: &Checked, counts: &mut FxHashMap<u128, u64
         }
     }
     prints
+}
+
+/// Returns the fingerprint of a conflict between stacks.
+pub(super) fn of_conflict(rule: &str, conflict: &Subject) -> String {
+    let mut hash = Hash::new();
+    hash.add(rule);
+    if let Subject::Shared { claim, stacks } = conflict {
+        std::iter::once(claim).chain(stacks).for_each(|it| hash.add(it));
+    }
+    format!("{:032x}", hash.0)
 }
 
 /// For rules that report one cause once for several locations, returns the source text that

@@ -5,17 +5,22 @@ use std::io;
 
 use termcolor::WriteColor;
 
+use crate::output::CheckExtras;
+use crate::output::mark::ranked;
 use crate::output::{CheckView, Checked, escaped, place};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::secrecy::redact;
 
-pub(super) fn write(report: CheckView, out: &mut dyn WriteColor) -> io::Result<()> {
-    for stack in report.stacks {
-        for finding in stack.diagnostics {
-            let command = annotation(report, stack, finding);
-            redact::allow_command(&command);
-            writeln!(out, "{command}")?;
-        }
+/// Writes the worst findings first, because GitHub shows only ten annotations of each level.
+pub(super) fn write(
+    report: CheckView,
+    extras: Option<CheckExtras>,
+    out: &mut dyn WriteColor,
+) -> io::Result<()> {
+    for it in ranked(report, extras) {
+        let command = annotation(report, it.stack, it.finding);
+        redact::allow_command(&command);
+        writeln!(out, "{command}")?;
     }
     Ok(())
 }

@@ -7,6 +7,7 @@ use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
 use crate::output::CheckExtras;
+use crate::output::Mark;
 use crate::output::fingerprint::fingerprints;
 #[cfg(test)]
 use crate::output::schema;
@@ -78,6 +79,12 @@ struct Finding<'a> {
     /// The keys that lead to the location, such as `services.web.image`.
     #[cfg_attr(test, schemars(transform = schema::may_be_absent))]
     key: String,
+    /// The names of the stacks that have the finding.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    stacks: Option<&'a [String]>,
+    /// Identifies a conflict between stacks. It is the same on each side of the conflict.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    conflict: Option<&'a str>,
 }
 
 /// A part of a file. The end is not included.
@@ -145,11 +152,13 @@ pub(super) fn write(
 ) -> io::Result<()> {
     let mut findings = Vec::new();
     let mut summary = Summary { stacks: report.stacks.len(), ..Summary::default() };
-    for (stack, prints) in report.stacks.iter().zip(fingerprints(report)) {
+    for (index, (stack, prints)) in report.stacks.iter().zip(fingerprints(report)).enumerate() {
+        let mut marks =
+            extras.and_then(|it| it.marks.get(index).copied()).unwrap_or_default().iter();
         summary.silenced += stack.silenced.len();
         let names = prints.diagnostics.into_iter().zip(prints.keys);
         for (diagnostic, names) in stack.diagnostics.iter().zip(names) {
-            findings.push(finding(stack.sources, diagnostic, names));
+            findings.push(finding(stack.sources, diagnostic, names, marks.next()));
             *match diagnostic.severity {
                 Severity::Error => &mut summary.errors,
                 Severity::Warning => &mut summary.warnings,
@@ -175,6 +184,7 @@ fn finding<'a>(
     sources: &'a Sources,
     diagnostic: &'a Diagnostic,
     (fingerprint, key): (String, String),
+    mark: Option<&'a Mark>,
 ) -> Finding<'a> {
     let related = diagnostic.related.iter().map(|label| Related {
         message: label.text(),
@@ -205,6 +215,8 @@ fn finding<'a>(
         fix,
         fingerprint,
         key,
+        stacks: mark.map(|it| &it.stacks[..]),
+        conflict: mark.and_then(|it| it.conflict.as_deref()),
     }
 }
 

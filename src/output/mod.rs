@@ -4,7 +4,7 @@ mod changes;
 mod check;
 mod checkstyle;
 mod concern;
-pub(crate) mod conflict;
+
 mod connections;
 mod convert;
 mod diagnosis;
@@ -18,6 +18,7 @@ mod gitlab;
 mod human;
 mod json;
 mod junit;
+mod mark;
 mod markdown;
 mod mask;
 #[cfg(feature = "miette")]
@@ -68,6 +69,8 @@ pub use diff::{starred, write_diff};
 pub(crate) use drift::DriftExtras;
 pub use drift::{Drift, Drifted, Origin, ServiceDrift, StackDrift};
 pub use fingerprint::Prints;
+pub(crate) use human::is_quoted;
+pub(crate) use mark::Mark;
 pub(crate) use mask::hidden_in_settings;
 pub use mask::masked;
 pub(crate) use plan::{MaintenanceReport, NodeRefusal, PlanExtras, node_refusals};

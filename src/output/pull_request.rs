@@ -1,13 +1,14 @@
 //! The report of `check` as a pull request comment: the verdict, a table of findings, and collapsed
 //! details.
 
-use std::cmp::Reverse;
 use std::io;
 
 use termcolor::{NoColor, WriteColor};
 
 use crate::analysis::not_checked::NotChecked;
+use crate::output::CheckExtras;
 use crate::output::human::{causes, findings, names, sentence};
+use crate::output::mark::ranked;
 use crate::output::markdown::{Comment, block, code, folded, with_code};
 use crate::output::not_checked;
 use crate::output::text::few;
@@ -23,17 +24,15 @@ type StackFinding<'a> = (&'a Checked<'a>, &'a Diagnostic);
 
 pub(super) fn write(
     report: CheckView,
+    extras: Option<CheckExtras>,
     gaps: &NotChecked,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
-    let all = report.stacks.iter().flat_map(|stack| {
-        // The stack provides the source files for the finding's location.
-        stack.diagnostics.iter().map(move |it| (stack, it))
-    });
-    let mut all: Vec<StackFinding> = all.collect();
-    all.sort_by_key(|(_, it)| Reverse(it.severity));
-    let (reported, mild) = all.split_at(all.partition_point(|it| it.1.severity >= report.least));
-    let sign = match reported.first().map(|it| it.1.severity) {
+    let all = ranked(report, extras).into_iter().map(|it| (it.stack, it.finding));
+    let (reported, mild): (Vec<StackFinding>, Vec<_>) =
+        all.partition(|it| it.1.severity >= report.least);
+    let (reported, mild) = (&reported[..], &mild[..]);
+    let sign = match reported.iter().map(|it| it.1.severity).max() {
         Some(Severity::Error) => "❌",
         Some(_) => "⚠️",
         None => "✅",
@@ -48,7 +47,7 @@ pub(super) fn write(
     }
     if !reported.is_empty() {
         let mut page = NoColor::new(Vec::new());
-        findings(CheckView { show: Show::default(), width: WIDTH, ..report }, &mut page)?;
+        findings(CheckView { show: Show::default(), width: WIDTH, ..report }, extras, &mut page)?;
         let page = String::from_utf8_lossy(page.get_ref()).into_owned();
         if !comment.add(&folded("Details", &block(&page))) {
             comment.close("\nThe details are too long for a comment.\n");

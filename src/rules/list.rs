@@ -1,11 +1,7 @@
 //! Every rule, by id. The tests write the list: `UPDATE=1 cargo test conventions::`.
 
 use crate::rules::entry::Page;
-use crate::rules::framework::rule::Traits;
 use crate::rules::{Entry, refusals};
-
-/// The traits of a rule whose file defines no constant of this name.
-const TRAITS: Traits = Traits::USUAL;
 
 /// The entry of a rule whose page is the header of the file `GROUP/NAME.rs`.
 macro_rules! entry {
@@ -15,15 +11,7 @@ macro_rules! entry {
     ($group:ident::$name:ident, $end:literal) => {
         Entry {
             rule: &crate::rules::$group::$name::RULE,
-            traits: {
-                #[allow(
-                    clippy::wildcard_imports,
-                    unused_imports,
-                    reason = "`TRAITS` is optional"
-                )]
-                use crate::rules::$group::$name::*;
-                TRAITS
-            },
+            traits: crate::rules::$group::$name::TRAITS,
             page: Page::Header(include_str!(concat!(
                 stringify!($group),
                 "/",

@@ -60,11 +60,9 @@ mod fixes;
 mod former;
 mod health;
 mod inventory_facts;
-#[expect(clippy::allow_attributes, reason = "whether an import is unused differs between rules")]
 mod list;
 mod mounts;
 mod node_agent;
-mod nodes;
 mod part;
 pub(crate) mod reach;
 mod refusals;
@@ -94,15 +92,9 @@ pub use refusals::is_refusal;
 
 /// The IDs of the rules that code outside of the rules treats in a special way.
 pub(crate) mod id {
-    use crate::rules::{compose, network, refusals, suppressions, swarm, variables};
+    use crate::rules::{compose, refusals, suppressions, swarm, variables};
 
     pub(crate) const COMPOSE_ONLY_KEY: &str = refusals::COMPOSE_ONLY_KEY.rule.id;
-    /// The rules that report a conflict between stacks in each of them.
-    pub(crate) const CONFLICTS: [&str; 3] = [
-        network::alias_conflict::RULE.id,
-        network::traefik_router_conflict::RULE.id,
-        swarm::port_held_by_another_service::RULE.id,
-    ];
     pub(crate) const COMPOSE_OUTPUT_REFUSED: &str = compose::compose_output_refused::RULE.id;
     pub(crate) const DEPENDS_ON_LONG_FORM: &str = refusals::DEPENDS_ON_LONG_FORM.rule.id;
     pub(crate) const ENV_FILE_LONG_FORM: &str = refusals::ENV_FILE_LONG_FORM.rule.id;
@@ -143,9 +135,9 @@ pub fn nearest(name: &str) -> Option<&'static str> {
     words::nearest(name, ALL.iter().map(|it| it.rule.id))
 }
 
-/// Returns the traits of the rule that has `id`. Policies have the usual ones.
+/// Returns the traits of the rule that has `id`. Policies stop nothing.
 pub(crate) fn traits(id: &str) -> Traits {
-    find(id).map_or(Traits::USUAL, |it| it.traits)
+    find(id).map_or(Traits::STOPS_NOTHING, |it| it.traits)
 }
 
 /// Returns whether the findings of a rule hold for any values of the variables.

@@ -3,7 +3,10 @@
 use swarm_plan_core::sentence::Sentence;
 use swarm_plan_core::source::Unreadable;
 
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::assumption::Assumption;
+use crate::rules::framework::diagnostic::{Diagnostic, Spot};
+use crate::rules::framework::rule::Findings;
+use crate::rules::framework::subject::Subject;
 
 /// The candidate that a misspelled word most likely meant.
 pub fn nearest<'a>(word: &str, candidates: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
@@ -75,15 +78,20 @@ pub(super) fn did_you_mean_of_swarm(name: &str, known: &[String]) -> Option<Sent
     }
 }
 
-/// Adds a note that Docker refuses the second of two stacks. Lowers the finding to a warning if
-/// they may run in different swarms.
-pub(super) fn second_is_refused(finding: &mut Diagnostic, is_same_swarm: bool) {
+/// Reports a claim of two stacks, of which Docker refuses the second if they run in the same swarm.
+pub(super) fn second_is_refused<'f>(
+    found: &'f mut Findings,
+    subject: Subject,
+    is_same_swarm: bool,
+    at: impl Into<Spot>,
+    message: String,
+) -> &'f mut Diagnostic {
+    let assumption = (!is_same_swarm).then_some(Assumption::SameSwarm);
+    let finding = found.draft().about(subject).assuming(assumption).report(at, message);
     if is_same_swarm {
         finding.note("Docker refuses the stack that is deployed second.");
-    } else {
-        finding.at_most(Severity::Warning);
-        finding.note("In the same swarm, Docker refuses the stack that is deployed second.");
     }
+    finding
 }
 
 /// Formats up to twelve words in backticks, sorted and separated by commas, and counts the rest.

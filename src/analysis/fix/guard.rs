@@ -1,9 +1,9 @@
 //! Verifies that fixes make their declared changes and no others.
 
-use rustc_hash::{FxHashMap, FxHashSet};
+use rustc_hash::FxHashSet;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
-use swarm_plan_core::sentence::Sentence;
+use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::problem::FileStep;
 use swarm_plan_core::stack::{Refusal, Step as DeployStep, config_verdict, verdict};
 use swarm_plan_core::swarm::spec::Specs;
@@ -12,7 +12,7 @@ use crate::analysis::Analysis;
 use crate::analysis::fix::select::Candidate;
 use crate::analysis::fix::tree::{Difference, Kind, Step, differences};
 use crate::rules::framework::diagnostic::{Change, Effect};
-use crate::rules::framework::found::digest;
+use crate::rules::framework::subject::Paths;
 
 /// Compares the analyses from before and after applying `fixes`.
 ///
@@ -161,37 +161,30 @@ fn check_specs(
 
 /// Checks that the findings that the fixes should resolve have disappeared.
 fn check_resolved(before: &Analysis, after: &Analysis, fixes: &[Candidate]) -> Result<(), String> {
-    type Counts<'a> = BTreeMap<(&'static str, &'a Sentence), usize>;
-    let mut resolved = Counts::new();
-    for (rule, message) in fixes.iter().flat_map(|it| &it.findings) {
-        *resolved.entry((*rule, message)).or_default() += 1;
-    }
-    let count = |analysis: &Analysis| {
-        let mut counts: BTreeMap<(&'static str, Sentence), usize> = BTreeMap::new();
-        for it in &analysis.diagnostics {
-            if resolved.contains_key(&(it.rule, it.message())) {
-                *counts.entry((it.rule, it.message().clone())).or_default() += 1;
-            }
-        }
-        if !analysis.unlisted.is_empty() {
-            let by_digest: FxHashMap<_, _> =
-                resolved.keys().map(|it| ((it.0, digest(it.1)), *it)).collect();
-            let known = analysis.unlisted.iter().filter_map(|it| by_digest.get(&it.says()));
-            for (rule, message) in known {
-                *counts.entry((rule, (*message).to_owned())).or_default() += 1;
-            }
-        }
-        counts
+    let mut paths = Paths::new(&before.stack.files);
+    let resolved = fixes.iter().flat_map(|it| &it.findings).copied();
+    let resolved = count_by_key(resolved, &mut paths);
+    let count = |analysis: &Analysis, paths: &mut Paths| {
+        let listed = analysis.diagnostics.iter().map(|it| (it.rule, it.span));
+        count_by_key(listed.chain(analysis.unlisted.iter().map(|it| (it.rule, it.span))), paths)
     };
-    let (old, new) = (count(before), count(after));
-    for ((rule, message), least) in resolved {
-        let key = (rule, message.to_owned());
-        let count = |it: &BTreeMap<_, usize>| it.get(&key).copied().unwrap_or_default();
-        if count(&new) + least > count(&old) {
-            return Err("the finding would stay".to_owned());
-        }
+    let (old, new) = (count(before, &mut paths), count(after, &mut Paths::new(&after.stack.files)));
+    let stays = |(key, least): (_, &usize)| {
+        new.get(key).is_some_and(|left| left + least > old.get(key).copied().unwrap_or_default())
+    };
+    if resolved.iter().any(stays) { Err("the finding would stay".to_owned()) } else { Ok(()) }
+}
+
+/// Counts findings, each given as its rule and span, by their rule and the path of their key.
+fn count_by_key(
+    findings: impl Iterator<Item = (&'static str, Span)>,
+    paths: &mut Paths,
+) -> BTreeMap<(&'static str, Option<u64>), usize> {
+    let mut counts = BTreeMap::new();
+    for (rule, span) in findings {
+        *counts.entry((rule, paths.of(span, None))).or_default() += 1;
     }
-    Ok(())
+    counts
 }
 
 fn format_path(path: &[Step]) -> String {

@@ -14,8 +14,8 @@ use crate::rules::framework::diagnostic::{Change, Diagnostic, Edit, Effect, Safe
 pub(super) struct Candidate {
     /// The index of its first finding.
     pub at: usize,
-    /// The rule and the message of each finding that it resolves.
-    pub findings: Vec<(&'static str, Sentence)>,
+    /// The rule and the span of each finding that it resolves.
+    pub findings: Vec<(&'static str, Span)>,
     pub title: Sentence,
     pub safety: Safety,
     pub effect: Effect,
@@ -63,7 +63,7 @@ pub(super) fn select(
         }
         let mut edits = fix.edits.clone();
         edits.sort();
-        let finding = (it.rule, it.message().clone());
+        let finding = (it.rule, it.span);
         // Several findings can share the same edits.
         if let Some(other) = chosen.get_mut(&edits) {
             other.findings.push(finding);

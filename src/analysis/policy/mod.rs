@@ -18,8 +18,9 @@ use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::stack::{self, Service, Stack};
 use swarm_plan_core::yaml::{self, Node, Value};
 
+use crate::rules::framework::collected::Collected;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::framework::found::Found;
+use crate::rules::framework::finding::Finding;
 use crate::secrecy::confidential::Confidential;
 
 use declaration::Declaration;
@@ -183,10 +184,9 @@ pub(crate) fn check(
     stack: &Stack,
     sources: &Sources,
     environment: &Environment,
-    found: &mut Found,
-) {
+) -> Vec<Finding> {
     if policies.is_empty() || stack.is_broken() {
-        return;
+        return Vec::new();
     }
     let document = yaml::parse(SourceId::default(), &stack::show(stack));
     let mut configs = document.root.get("services").map(to_json).unwrap_or_default();
@@ -203,18 +203,19 @@ pub(crate) fn check(
     let views: Vec<_> = services
         .filter_map(|it| Some((it, knowledge.view(it, configs.get_mut(&it.name.value)?.take())?)))
         .collect();
-    let mut budget = Budget::default();
+    let (mut budget, mut found) = (Budget::default(), Collected::default());
     for policy in policies {
-        let first = found.listed().len();
+        let first = found.listed.len();
         for (service, view) in &views {
             let Ok(findings) = policy.check(service, view, stack, &mut budget) else {
-                found.listed_mut().push(policy.too_much_work(service));
+                found.listed.push(Finding::plain(policy.too_much_work(service)));
                 break;
             };
-            found.listed_mut().extend(findings);
+            found.listed.extend(findings.into_iter().map(Finding::plain));
         }
         found.settle(first);
     }
+    found.into_vec()
 }
 
 /// The keys and list indexes that lead to the value at fault, which can be a key that is not allowed.

@@ -9,7 +9,7 @@ use swarm_plan_core::hidden::Clues;
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
 
-use crate::analysis::{self, Analysis, Context};
+use crate::analysis::{self, Analyzed, Context};
 use crate::cli::check::checked_stack::CheckedStack;
 use crate::cli::error::Error;
 use crate::deploy::footprint::Loaded;
@@ -96,7 +96,7 @@ fn can_share_batch(first: &LoadedStack, second: &LoadedStack) -> bool {
 }
 
 /// Returns one analysis for each stack of the batch, in the same order.
-fn analyze(batch: &mut [LoadedStack]) -> Vec<Analysis> {
+fn analyze(batch: &mut [LoadedStack]) -> Vec<Analyzed> {
     let deploys = batch.iter_mut().map(|LoadedStack { sources, inputs, parsed, .. }| {
         (sources, Context { loaded: Some(parsed), ..inputs.context() })
     });
@@ -104,9 +104,9 @@ fn analyze(batch: &mut [LoadedStack]) -> Vec<Analysis> {
 }
 
 /// Moves the stack's sources and findings into its result, and releases the parsed files.
-fn finish(stack: &mut LoadedStack, mut analysis: Analysis, options: BatchOptions) -> CheckedStack {
+fn finish(stack: &mut LoadedStack, mut analysis: Analyzed, options: BatchOptions) -> CheckedStack {
     // The report does not quote a stack without findings, so there is nothing to mask.
-    let is_clean = analysis.diagnostics.is_empty() && analysis.silenced.is_empty();
+    let is_clean = analysis.report.findings.is_empty() && analysis.report.silenced.is_empty();
     let clues = if options.show_secrets || is_clean && !options.may_gain_findings {
         Clues::default()
     } else {

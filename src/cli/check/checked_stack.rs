@@ -5,13 +5,16 @@ use std::sync::OnceLock;
 use swarm_plan_core::hidden::{Clues, Hidden};
 use swarm_plan_core::source::{Sources, Span};
 
-use crate::analysis::Analysis;
+use crate::analysis::Analyzed;
 use crate::analysis::not_checked::{Gap, Kind, NotChecked};
 use crate::deploy::{Inputs, make_names_relative};
 use crate::deployers::Tool;
+use crate::output::Mark;
 use crate::output::{About, Checked};
 use crate::repository::project::Evidence;
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Diagnostic;
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::found::place;
 use crate::rules::framework::suppression::Silenced;
 
@@ -23,11 +26,14 @@ pub(super) struct CheckedStack {
     pub(super) tool: Tool,
     pub(super) evidence: Evidence,
     pub(super) not_checked: NotChecked,
-    sources: Sources,
+    pub(super) sources: Sources,
+    /// The findings, until [`Self::list`] turns them into `diagnostics` and `marks`.
+    pub(super) findings: Vec<Finding>,
     pub(super) diagnostics: Vec<Diagnostic>,
+    pub(super) marks: Vec<Mark>,
     /// The findings that comments in the files suppress.
     silenced: Vec<Silenced>,
-    /// The findings that the baseline or `--quiet` removed from the report.
+    /// The findings that the report leaves out, such as copies and those in the baseline.
     pub(super) unshown: Vec<Diagnostic>,
     /// The number of findings in `unshown` that the baseline accepts.
     pub(super) accepted: usize,
@@ -43,13 +49,17 @@ impl CheckedStack {
     pub(super) fn new(
         inputs: &Inputs,
         mut sources: Sources,
-        analysis: &mut Analysis,
+        analysis: &mut Analyzed,
         clues: Clues,
     ) -> Self {
         let knows_nodes = inputs.cluster.as_ref().is_some_and(|it| !it.nodes.is_empty());
         let mut not_checked = inputs.not_checked(&analysis.stack, &sources, knows_nodes);
         make_names_relative(&mut sources);
-        let lowered = analysis.diagnostics.iter().filter_map(|finding| {
+        let lowered = analysis.report.findings.iter().filter_map(|finding| {
+            let assumed = finding.assumptions.iter().find_map(|it| match it {
+                Assumption::MoreNodes(assumed) => Some(*assumed),
+                _ => None,
+            })?;
             let source = sources.get(finding.span.source);
             let name = format!(
                 "{} at {}:{}",
@@ -57,12 +67,12 @@ impl CheckedStack {
                 source.name,
                 source.line_of(finding.span.start()) + 1
             );
-            Some(Gap { is_minor: true, name, reason: Some(finding.lowered_for()?.to_owned()) })
+            Some(Gap { is_minor: true, name, reason: Some(assumed.to_owned()) })
         });
         not_checked.add(Kind::AssumedNodes, lowered);
-        let mut diagnostics = std::mem::take(&mut analysis.diagnostics);
+        let mut findings = std::mem::take(&mut analysis.report.findings);
         // An exported stack has no file in which the user could look up a line.
-        for finding in diagnostics.iter_mut().filter(|_| inputs.deploy.exported.is_some()) {
+        for finding in findings.iter_mut().filter(|_| inputs.deploy.exported.is_some()) {
             if let Some(service) = finding.service.clone() {
                 finding.note(format!("This is the running service `{}_{service}`.", inputs.name));
             }
@@ -73,8 +83,10 @@ impl CheckedStack {
             evidence: inputs.deploy.evidence,
             not_checked,
             sources,
-            diagnostics,
-            silenced: std::mem::take(&mut analysis.silenced),
+            findings,
+            diagnostics: Vec::new(),
+            marks: Vec::new(),
+            silenced: std::mem::take(&mut analysis.report.silenced),
             unshown: Vec::new(),
             accepted: 0,
             clues,
@@ -83,16 +95,38 @@ impl CheckedStack {
     }
 
     /// Adds the findings of another analysis of the same files, except those that the stack has.
-    pub(super) fn add(&mut self, mut findings: Vec<Diagnostic>) {
+    pub(super) fn add(&mut self, mut findings: Vec<Finding>) {
         let is_same =
-            |one: &Diagnostic, other: &Diagnostic| (one.rule, one.span) == (other.rule, other.span);
+            |one: &Finding, other: &Finding| (one.rule, one.span) == (other.rule, other.span);
         findings.retain(|new| {
-            !self.diagnostics.iter().any(|it| is_same(it, new) && it.severity >= new.severity)
+            !self.findings.iter().any(|it| is_same(it, new) && it.severity >= new.severity)
         });
-        self.diagnostics.retain(|old| !findings.iter().any(|it| is_same(it, old)));
+        self.findings.retain(|old| !findings.iter().any(|it| is_same(it, old)));
         // The other analysis has added the same env files to its sources, in the same order.
-        self.diagnostics.extend(findings);
-        self.diagnostics.sort_by(|a, b| place(a).cmp(&place(b)));
+        self.findings.extend(findings);
+        self.findings.sort_by(|a, b| place(a).cmp(&place(b)));
+    }
+
+    /// Adds a finding to the report, with the names of the stacks that have it.
+    pub(super) fn list(&mut self, finding: Finding, stacks: Vec<String>) {
+        self.marks.push(Mark::of(&finding, stacks));
+        self.diagnostics.push(finding.diagnostic);
+    }
+
+    /// Removes the listed findings that `is_hidden` accepts from the report, and returns their number.
+    pub(super) fn hide(&mut self, mut is_hidden: impl FnMut(&Diagnostic, &Mark) -> bool) -> usize {
+        let before = self.unshown.len();
+        let listed =
+            std::mem::take(&mut self.diagnostics).into_iter().zip(std::mem::take(&mut self.marks));
+        for (finding, mark) in listed {
+            if is_hidden(&finding, &mark) {
+                self.unshown.push(finding);
+            } else {
+                self.diagnostics.push(finding);
+                self.marks.push(mark);
+            }
+        }
+        self.unshown.len() - before
     }
 
     /// Returns the name of the file that has a span.

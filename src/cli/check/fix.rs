@@ -1,7 +1,7 @@
 //! `swarm-plan check --fix` and `--diff`: writes the fixed files, or prints them or their diff.
 
 use std::collections::BTreeSet;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use swarm_plan_core::hidden::{Clues, Hidden};
 use swarm_plan_core::plural;
@@ -13,8 +13,9 @@ use crate::analysis::fix::{self, Applied, Fixed};
 use crate::cli::args::{Color, Global};
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::checked_stack::CheckedStack;
+use crate::cli::check::patch::{self, Patch, Version};
 use crate::cli::error::Error;
-use crate::cli::error::shown;
+
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::write;
 use crate::deploy::{self, Inputs, StackDeploy};
@@ -46,6 +47,8 @@ pub(super) struct Fixer {
     count: usize,
     /// The files that changed.
     files: BTreeSet<PathBuf>,
+    /// With `--diff`, the changes to these files.
+    patch: Patch,
     /// The number of remaining findings that `--unsafe-fixes` would fix.
     unsafe_count: usize,
     /// The highest severity of the findings that the fixes leave.
@@ -68,6 +71,7 @@ impl Fixer {
             reads_stdin: named.into_iter().any(|it| deploy::is_stdin(it)),
             count: 0,
             files: BTreeSet::new(),
+            patch: Patch::default(),
             unsafe_count: 0,
             worst_left: None,
             secrets: BTreeSet::new(),
@@ -96,8 +100,8 @@ impl Fixer {
     ) -> Result<CheckedStack, Error> {
         let paths = deploy.files.clone();
         let mut inputs = deploy.read()?;
-        let before = std::mem::take(&mut inputs.sources);
         let files = inputs.files.clone();
+        let before = self.patch.applied_to(std::mem::take(&mut inputs.sources), &files);
         let mut analyze = |sources: &mut Sources| {
             let mut analysis = inputs.analyze(sources);
             for finding in analysis.diagnostics.iter_mut().filter(|it| it.severity < self.least) {
@@ -105,7 +109,7 @@ impl Fixer {
             }
             analysis
         };
-        let mut fixed = fix::fix(&before, &files, self.max_safety, &mut analyze);
+        let fixed = fix::fix(&before, &files, self.max_safety, &mut analyze);
         // Validate all paths before writing any, so that a refused path leaves the whole stack
         // unchanged.
         for (path, file) in paths.iter().zip(&files) {
@@ -122,7 +126,7 @@ impl Fixer {
             self.secrets.extend(new.difference(&old).cloned());
         }
         if self.diff {
-            self.print_diff(&inputs, &before, &fixed, &clues.hidden(&fixed.sources), terminal)?;
+            self.add_to_patch(&inputs, &before, &fixed, &clues.hidden(&fixed.sources));
         } else {
             self.write(&paths, &files, &before, &fixed, terminal)?;
         }
@@ -142,7 +146,17 @@ impl Fixer {
                 terminal::tell(&format!("{name}: {} [{}]", applied.title(), applied.rule));
             }
         }
-        Ok(CheckedStack::new(&inputs, fixed.sources, &mut fixed.analysis, clues))
+        let mut after = before;
+        for file in files {
+            after.replace(file, text(&fixed.sources, file));
+        }
+        let mut analyzed = inputs.findings(&mut after);
+        for (finding, noted) in analyzed.report.findings.iter_mut().zip(fixed.analysis.diagnostics)
+        {
+            // This copy has the note that says why a fix was rejected.
+            finding.diagnostic = noted;
+        }
+        Ok(CheckedStack::new(&inputs, fixed.sources, &mut analyzed, clues))
     }
 
     /// Writes the changed files. A file from standard input is printed, even if it is unchanged.
@@ -173,33 +187,26 @@ impl Fixer {
         Ok(())
     }
 
-    /// Prints the diff of each changed file, with secrets masked on both sides.
-    fn print_diff(
-        &mut self,
-        inputs: &Inputs,
-        before: &Sources,
-        fixed: &Fixed,
-        hidden: &Hidden,
-        terminal: &mut Terminal,
-    ) -> Result<(), Error> {
+    /// Records the changes to the files of a stack, with secrets masked on both sides.
+    fn add_to_patch(&mut self, inputs: &Inputs, before: &Sources, fixed: &Fixed, hidden: &Hidden) {
         let changed: Vec<_> = (inputs.files.iter().copied())
             .filter(|it| text(before, *it) != text(&fixed.sources, *it))
             .collect();
         if changed.is_empty() {
-            return Ok(());
+            return;
         }
         let mut sources = before.clone();
         let stack = inputs.analyze(&mut sources).stack;
         let hidden_before = self.clues(inputs, &stack).hidden(&sources);
         for file in changed {
-            let name = shown(Path::new(&before.get(file).name));
-            let old = output::starred(before, file, &hidden_before.spans);
-            let new = output::starred(&fixed.sources, file, &hidden.spans);
-            let texts = [text(before, file), text(&fixed.sources, file)];
-            output::write_starred_diff(&name, texts, [&old, &new], terminal.out())?;
-            self.files.insert(PathBuf::from(name));
+            let version = |sources: &Sources, hidden: &Hidden| Version {
+                text: text(sources, file).to_owned(),
+                starred: output::starred(sources, file, &hidden.spans),
+            };
+            let name = &before.get(file).name;
+            self.patch.add(name, version(before, &hidden_before), version(&fixed.sources, hidden));
+            self.files.insert(patch::path_of(name));
         }
-        Ok(())
     }
 
     /// Returns the data needed to locate secrets, which is empty with `--show-secrets`.
@@ -207,10 +214,17 @@ impl Fixer {
         if self.show_secrets { Clues::default() } else { Clues::of(stack, &inputs.environment) }
     }
 
-    /// Prints the summary and the secrets that the user must create to standard error.
-    pub(super) fn print_summary(self) {
+    /// Prints the patch of `--diff`. Prints the summary and the secrets that the user must create to standard error.
+    pub(super) fn finish(self, terminal: &mut Terminal) -> Result<(), Error> {
+        let is_masked = self.patch.write(terminal.out())?;
+        terminal.finish()?;
         if !self.quiet {
             terminal::tell(&self.summary());
+        }
+        if is_masked {
+            terminal::tell(
+                "the patch has masked secrets, so it does not apply; use `--fix`, or add `--show-secrets`",
+            );
         }
         let verb = if self.diff { "would be" } else { "was" };
         for secret in &self.secrets {
@@ -219,6 +233,7 @@ impl Fixer {
                  removed from the file"
             ));
         }
+        Ok(())
     }
 
     /// Returns a line with the numbers of applied fixes and of available unsafe fixes.

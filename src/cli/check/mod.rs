@@ -8,6 +8,7 @@ mod deleted;
 mod fix;
 mod ineffective_overrides;
 mod left_out;
+mod patch;
 mod repeated_findings;
 mod repeated_options;
 mod since_head;
@@ -36,6 +37,7 @@ use crate::deploy::footprint::Loaded;
 use crate::deploy::lookups;
 use crate::deploy::{self, StackDeploy, Workspace, neighbors};
 use crate::output::{CheckExtras, CheckFormat, CheckView, Checked, Show};
+use crate::output::{Mark, is_quoted};
 use crate::remote::progress::Bar;
 use crate::repository::disk::Disk;
 use crate::repository::project::root_of;
@@ -78,6 +80,7 @@ pub(super) fn run(
     let settings = global.settings.as_ref().map(std::path::absolute).transpose()?;
     since_head::add_concerns(changed, &mut checked, &folder, settings);
     let failed = has_errors || selection.failed;
+    repeated_findings::list_once(&mut checked);
 
     for baseline in baselines {
         let refused = apply_baseline(&baseline, &mut checked, &folder);
@@ -87,11 +90,11 @@ pub(super) fn run(
     }
     if global.quiet {
         for stack in &mut checked {
-            stack.unshown.extend(stack.diagnostics.extract_if(.., |it| it.severity < fail_on));
+            stack.hide(|it, _| it.severity < fail_on);
         }
     }
     let fails = checked.iter().flat_map(|it| &it.diagnostics).any(|it| it.severity >= fail_on);
-    repeated_findings::show_once(&mut checked);
+
     let stacks: Vec<_> = checked.iter().map(CheckedStack::summary_view).collect();
     let about: Vec<_> = checked.iter().map(|it| &it.about).collect();
     let again = repeated_options::collect(args, global);
@@ -115,8 +118,7 @@ pub(super) fn run(
     }
     let fails = fails || fixer.as_ref().is_some_and(Fixer::has_pending_fixes);
     if let Some(fixer) = fixer {
-        terminal.finish()?;
-        fixer.print_summary();
+        fixer.finish(terminal)?;
     }
     if global.verbose {
         statistics::write(report, started.elapsed(), &mut terminal::errors(global.color))?;
@@ -174,8 +176,7 @@ fn check_all(
 
 /// Writes the report to standard output, or to standard error if a fixed file goes to standard
 /// output. `--diff` has no report.
-///
-/// Locating secrets is expensive, so it is skipped if the report is only a summary.
+
 fn write(
     report: CheckView,
     checked: &[CheckedStack],
@@ -194,12 +195,10 @@ fn write(
     if format == CheckFormat::Human && args.changed {
         gaps.remove_usual();
     }
-    let extras = CheckExtras { tools: &tools, not_checked: &gaps };
+    let marks = marks(checked);
+    let extras = CheckExtras { tools: &tools, not_checked: &gaps, marks: &marks };
     let write = |out: &mut dyn WriteColor| {
-        if format.sums_up(report) {
-            return format.write_with(report, Some(extras), out);
-        }
-        let stacks = redacted_views(checked);
+        let stacks = redacted_views(checked, format.sums_up(report));
         format.write_with(CheckView { stacks: &stacks, ..report }, Some(extras), out)
     };
     match fixer.map_or(StdoutContent::Findings, Fixer::stdout) {
@@ -216,8 +215,21 @@ fn write(
     Ok(())
 }
 
-fn redacted_views(checked: &[CheckedStack]) -> Vec<Checked<'_>> {
-    parallel::in_parallel(checked.iter().collect(), CheckedStack::redacted_view)
+/// Returns the stacks with their secrets located. That is expensive, so a summary does it only for the stacks
+/// that it quotes.
+fn redacted_views(checked: &[CheckedStack], is_summary: bool) -> Vec<Checked<'_>> {
+    parallel::in_parallel(checked.iter().collect(), |stack: &CheckedStack| {
+        let mut findings = stack.diagnostics.iter().zip(&stack.marks);
+        if !is_summary || findings.any(|(it, mark)| is_quoted(mark.harm, it.severity)) {
+            stack.redacted_view()
+        } else {
+            stack.summary_view()
+        }
+    })
+}
+
+fn marks(checked: &[CheckedStack]) -> Vec<&[Mark]> {
+    checked.iter().map(|it| &it.marks[..]).collect()
 }
 
 /// Returns the directory relative to its repository's root, with a trailing `/`. Returns an empty
@@ -231,19 +243,19 @@ fn relative_to_root(folder: &Path) -> String {
 /// Moves the findings that are in the baseline to `unshown`, except errors that make Docker refuse
 /// the deploy. Returns the number of those exceptions.
 fn apply_baseline(baseline: &Baseline, checked: &mut [CheckedStack], folder: &Path) -> usize {
-    let stacks = redacted_views(checked);
-    let accepted = baseline.accepted(CheckView { folder, ..CheckView::of(&stacks) });
+    let stacks = redacted_views(checked, false);
+    let accepted =
+        baseline.accepted(CheckView { folder, ..CheckView::of(&stacks) }, &marks(checked));
     let mut refused = 0;
     for (stack, accepted) in checked.iter_mut().zip(accepted) {
         let mut accepted = accepted.into_iter();
-        let is_known = |finding: &mut Diagnostic| {
+        let is_known = |finding: &Diagnostic, _: &Mark| {
             let is_known = accepted.next().unwrap_or_default();
             let is_refused = is_known && rules::is_refusal(finding.rule, finding.severity);
             refused += usize::from(is_refused);
             is_known && !is_refused
         };
-        stack.unshown = stack.diagnostics.extract_if(.., is_known).collect();
-        stack.accepted = stack.unshown.len();
+        stack.accepted += stack.hide(is_known);
     }
     refused
 }

@@ -12,7 +12,7 @@ use crate::deploy::review::has_check;
 use crate::deploy::{StackDeploy, Workspace};
 use crate::repository::disk::Disk;
 use crate::repository::project::root_of;
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::Check;
 
 /// Adds to each checked stack what `diff --git HEAD` would report about the change. These are warnings, because the last
@@ -41,7 +41,11 @@ pub(super) fn add_concerns(
     }
 }
 
-fn concerns(new: StackDeploy, old: StackDeploy, revision: &Workspace) -> Option<Vec<Diagnostic>> {
+fn concerns(
+    new: StackDeploy,
+    old: StackDeploy,
+    revision: &Workspace,
+) -> Option<Vec<crate::rules::framework::finding::Finding>> {
     let inputs = new.read().ok()?;
     // A running or saved swarm is better evidence, and the check has used it.
     if inputs.context().running().is_some() {
@@ -59,7 +63,7 @@ fn concerns(new: StackDeploy, old: StackDeploy, revision: &Workspace) -> Option<
         finding
     };
     let concerns = judge_after(&inputs, &old, None, |_, outcome, _| {
-        outcome.concerns().into_iter().filter(|it| it.is_new).map(lowered).collect()
+        outcome.concerns().into_iter().filter(|it| it.finding.is_new).map(lowered).collect()
     });
     concerns.ok()
 }

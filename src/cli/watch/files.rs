@@ -6,6 +6,7 @@ use std::sync::Arc;
 use swarm_plan_core::plan::Assumptions;
 use swarm_plan_core::plan::diff::{Change, Remark};
 
+use crate::analysis::Rules;
 use crate::analysis::{PlanRequest, Scope, judge, prepare};
 use crate::cli::args::Global;
 use crate::cli::error::Error;
@@ -63,7 +64,7 @@ impl DeclaredState {
         let mut sources = self.0.sources.clone();
         let prepared = prepare(&mut sources, self.0.context());
         let simulation = Some(PlanRequest { assumptions: Assumptions::default(), is_brief: false });
-        let outcome = judge(&prepared, &sources, Scope { is_verdict_only: true, simulation });
+        let outcome = judge(&prepared, &sources, Scope { rules: Rules::Verdict, simulation });
         let Some(plan) = outcome.plan else { return BTreeMap::new() };
         let updates = plan.updates.iter().filter_map(|update| {
             let service = plan.services.get(update.service)?;

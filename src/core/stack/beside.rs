@@ -51,8 +51,7 @@ pub struct StackContext {
     /// The keys of the secrets whose file is one line with a final newline. Only the secrets of
     /// programs that keep the newline are read.
     pub secrets_with_newline: IndexSet<String>,
-    /// Whether the repository deploys the stack, and no change to it is being judged. Its author then has
-    /// seen it run.
+    /// Whether the repository deploys the stack. Its author then has seen it run.
     pub is_established: bool,
     pub nodes: Nodes,
     /// The directories that all nodes mount.

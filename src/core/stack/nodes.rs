@@ -102,6 +102,16 @@ impl Nodes {
         }
     }
 
+    /// Whether `tasks` tasks that each need a node of their own take all the assumed nodes that can run the service.
+    pub fn probably_fill(&self, service: &Named<Service>, tasks: u64) -> bool {
+        let Self::Assumed(signs) = self else { return false };
+        let is_unknown = service.constraints().iter().any(|it| Field::of(it).is_unknown());
+        signs.is_complete
+            && !signs.may_hide_sign
+            && !is_unknown
+            && assumed(*signs, service).eligible(service).len() as u64 <= tasks
+    }
+
     /// Whether a service probably has only one node, although no inventory says so: the swarm shows no sign
     /// of another, or the service needs a manager, of which most swarms have one.
     pub fn probably_confine(&self, service: &Named<Service>) -> bool {

@@ -27,10 +27,7 @@ pub(super) fn of(context: &ActionContext) -> Vec<Action> {
             let after = context.after(edit);
             let before = &context.snapshot.analysis;
             let of = |findings: &[crate::rules::framework::diagnostic::Diagnostic]| {
-                findings
-                    .iter()
-                    .filter(|own| own.rule == it.rule && own.message() == it.message())
-                    .count()
+                findings.iter().filter(|own| own.rule == it.rule).count()
             };
             let unused = |findings: &[crate::rules::framework::diagnostic::Diagnostic]| {
                 findings.iter().filter(|own| own.rule == crate::rules::id::UNUSED_IGNORE).count()

@@ -11,7 +11,7 @@ use crate::analysis::outcome::{self, DeploySign};
 use crate::output::changes::{Comparison, words};
 use crate::output::text::few;
 use crate::output::{Connections, ShownConcern, counted};
-use crate::rules;
+
 use crate::rules::framework::rule::Stops;
 
 /// The parts of an outcome for which [`Comparison`] has no fields.
@@ -63,7 +63,7 @@ impl Reviewed<'_> {
 
     /// Whether Docker refuses the deploy, or a part of it.
     pub(super) fn is_refused(&self) -> bool {
-        let stops = |it: &ShownConcern| it.breaks && rules::traits(it.rule).stops == Stops::Deploy;
+        let stops = |it: &ShownConcern| it.breaks && it.stops == Stops::Deploy;
         let is_refusal = |it: &Problem| matches!(it.cause, Cause::NoQuorum | Cause::Refused);
         !self.diff.succeeds()
             || self.review.concerns.iter().any(stops)

@@ -8,8 +8,11 @@ use crate::output::text::{column, few};
 /// Whether two reports have enough in common to be printed as one.
 pub(super) fn overlap(one: &Answer, other: &Answer) -> bool {
     let has_same_row = || one.rows().any(|row| other.rows().any(|it| is_same_change(row, it)));
-    let has_same_finding =
-        || one.findings.iter().any(|own| other.findings.iter().any(|it| it.message == own.message));
+    let has_same_finding = || {
+        one.findings
+            .iter()
+            .any(|own| other.findings.iter().any(|it| it.copies.in_file == own.copies.in_file))
+    };
     one.halt.is_empty() == other.halt.is_empty() && (has_same_row() || has_same_finding())
 }
 
@@ -27,7 +30,7 @@ pub(super) fn join(first: &Answer, others: &[&Answer]) -> Answer {
     let all: Vec<&Answer> = [first].into_iter().chain(others.iter().copied()).collect();
     let halts = distinct(all.iter().map(|it| (it.stack.as_str(), [&it.halt])), |it| *it);
     let findings = all.iter().map(|it| (it.stack.as_str(), &it.findings));
-    let findings = distinct(findings, |it| (it.is_new, &it.path, it.line, &it.message));
+    let findings = distinct(findings, |it| (it.is_new, &it.copies.in_file));
     let findings = findings.into_iter().map(|(finding, stacks)| {
         let mut finding = finding.clone();
         finding.message.extend(stacks.map(|it| format!(" (in {it})")));

@@ -1,6 +1,7 @@
-//! A summary for reports with many findings: the count for each rule, and the stacks with the most
-//! findings.
+//! A summary for reports with many findings. It lists each finding that stops a deploy or breaks something, counts
+//! the others by rule, and names the stacks with the most findings.
 
+use indexmap::IndexMap;
 use rustc_hash::FxHashMap;
 use std::collections::BTreeMap;
 use std::io;
@@ -8,19 +9,26 @@ use swarm_plan_core::plural;
 
 use termcolor::{ColorSpec, WriteColor};
 
+use crate::output::CheckExtras;
+use crate::output::human::finding::color;
 use crate::output::human::{WIDTHS, count, files, repeated, words};
+use crate::output::mark::{Ranked, ranked};
 use crate::output::{CheckView, Checked, escaped, place, text};
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::rule::Harm;
 
 /// A report is summarized if more than `STACKS` stacks have findings, or if it has more than
 /// `FINDINGS` findings.
 const STACKS: usize = 3;
 const FINDINGS: usize = 20;
 
-/// The maximum number of stacks, and of rules per severity, in a summary. Errors are never left
+/// The maximum number of stacks, and of rules under one heading, in a summary. Errors are never left
 /// out.
 const MOST: usize = 10;
+
+/// The maximum number of findings under one heading that have their own message. The others are counted by rule.
+const MOST_LISTED: usize = 30;
 
 /// The width of the three counts after a stack's name.
 const COUNTS: usize = "  ERRORS  WARNINGS  INFO".len();
@@ -56,14 +64,63 @@ fn counts(report: CheckView<'_>) -> impl Iterator<Item = usize> {
     report.stacks.iter().map(of_stack).filter(|it| *it > 0)
 }
 
-pub(super) fn write(report: CheckView, out: &mut dyn WriteColor) -> io::Result<()> {
+pub(super) fn write(
+    report: CheckView,
+    extras: Option<CheckExtras>,
+    out: &mut dyn WriteColor,
+) -> io::Result<()> {
     let names = names(report);
-    for severity in Severity::ALL.into_iter().rev() {
-        if severity >= report.least || report.show.info {
-            causes(report, &names, severity, out)?;
-        }
+    let mut all = ranked(report, extras);
+    all.retain(|it| it.finding.severity >= report.least || report.show.info);
+    let mut sections: IndexMap<&str, Vec<Ranked>> = IndexMap::new();
+    for it in all {
+        sections.entry(heading(it)).or_default().push(it);
+    }
+    for (heading, found) in sections {
+        bold(heading, out)?;
+        let listed =
+            found.iter().take(MOST_LISTED).take_while(|it| is_quoted(it.harm, it.finding.severity));
+        let (listed, counted) = found.split_at(listed.count());
+        listed.iter().try_for_each(|it| message(report, it, out))?;
+        causes(report, &names, counted, out)?;
+        writeln!(out)?;
     }
     if report.stacks.len() > 1 { stacks(report, &names, out) } else { Ok(()) }
+}
+
+/// Whether a summary can show the message of such a finding.
+pub(crate) fn is_quoted(harm: Harm, severity: Severity) -> bool {
+    harm >= Harm::Failure && severity >= Severity::Warning
+}
+
+fn heading(it: Ranked) -> &'static str {
+    match (it.finding.severity, it.harm) {
+        (Severity::Hint, _) => "HINTS",
+        (Severity::Info, _) => "INFO",
+        (_, Harm::Refusal) => "STOPS THE DEPLOY",
+        (_, Harm::Failure) => "BREAKS OR LOSES DATA",
+        (_, Harm::Exposure) => "EXPOSED",
+        (Severity::Error, Harm::Other) => "OTHER ERRORS",
+        (Severity::Warning, Harm::Other) => "OTHER WARNINGS",
+    }
+}
+
+/// Writes the message of a finding, its place and its rule.
+fn message(report: CheckView, it: &Ranked, out: &mut dyn WriteColor) -> io::Result<()> {
+    let Diagnostic { severity, rule, span, .. } = it.finding;
+    let (file, line) =
+        (&it.stack.sources.get(span.source).name, place(it.stack.sources, *span, span.start()).0);
+    let text = format!("{severity}: {}", it.finding.message());
+    let text = words::wrapped("  ", &text, report.text_width());
+    let (level, rest) = text.split_at("  ".len() + severity.word().len());
+    out.set_color(&color(*severity))?;
+    write!(out, "{level}")?;
+    out.reset()?;
+    writeln!(
+        out,
+        "{rest}\n{}",
+        words::wrapped("      ", &format!("{file}:{line}  {rule}"), report.text_width())
+    )
 }
 
 /// Groups the findings of one severity by rule, the largest group first. Each finding comes with
@@ -83,30 +140,29 @@ pub(in crate::output) fn of(
     causes
 }
 
+/// Writes an entry for each rule of the findings, the worst first.
 fn causes(
     report: CheckView,
     names: &[String],
-    severity: Severity,
+    findings: &[Ranked],
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
-    let causes = of(report, severity);
-    let heading = match severity {
-        _ if causes.is_empty() => return Ok(()),
-        Severity::Error => "ERRORS",
-        Severity::Warning => "WARNINGS",
-        Severity::Info => "INFO",
-        Severity::Hint => "HINTS",
-    };
-    bold(heading, out)?;
-    let width = causes[0].1.len().to_string().len().max(4);
-    // List every rule with errors, because each error can stop a deploy.
-    let most = if severity == Severity::Error { causes.len() } else { MOST };
+    let mut causes: BTreeMap<_, Vec<(usize, &Diagnostic)>> = BTreeMap::new();
+    for it in findings {
+        causes.entry(it.finding.rule).or_default().push((it.at.0, it.finding));
+    }
+    let worst = |found: &[(usize, &Diagnostic)]| found.iter().map(|it| it.1.severity).max();
+    let mut causes: Vec<_> = causes.into_iter().collect();
+    causes.sort_by_key(|(_, found)| std::cmp::Reverse((worst(found), found.len())));
+    let width = findings.len().to_string().len().max(4);
+    // List every rule with errors, because each error fails the command.
+    let most = causes.iter().filter(|it| worst(&it.1) == Some(Severity::Error)).count() + MOST;
     for (rule, found) in causes.iter().take(most) {
         let title = rules::find(rule).map_or(*rule, |it| it.rule.summary);
         let lead = format!("{:>width$}  ", found.len());
         writeln!(out, "{}", words::wrapped(&lead, title, report.text_width()))?;
-        let places = match severity {
-            Severity::Error => format!("{rule}: {}", locations(report, found)),
+        let places = match worst(found) {
+            Some(Severity::Error) => format!("{rule} (error): {}", locations(report, found)),
             _ => format!("{rule}: {}", places(report, names, found)),
         };
         let lead = " ".repeat(width + 2);
@@ -116,7 +172,7 @@ fn causes(
     if causes.len() > most {
         writeln!(out, "{:width$}  and {} more", "", causes.len() - most)?;
     }
-    writeln!(out)
+    Ok(())
 }
 
 /// The file and line of every finding, which a terminal or an editor can open.

@@ -8,6 +8,7 @@ mod repeated;
 mod verdict;
 mod words;
 
+pub(crate) use causes::is_quoted;
 pub(super) use causes::{names, needs_summary as sums_up, of as causes};
 pub(super) use verdict::sentence;
 
@@ -16,6 +17,8 @@ use std::io;
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
+use crate::output::CheckExtras;
+use crate::output::mark::ranked;
 use crate::output::{CheckView, Checked, escaped, place};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 
@@ -24,14 +27,15 @@ const WIDTHS: (usize, usize) = (40, 100);
 
 pub(super) fn write(
     report: CheckView,
+    extras: Option<CheckExtras>,
     gaps: &NotChecked,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
     let by_cause = causes::needs_summary(report);
     if by_cause {
-        causes::write(report, out)?;
+        causes::write(report, extras, out)?;
     } else {
-        findings(report, out)?;
+        findings(report, extras, out)?;
     }
     verdict::write(report, gaps, by_cause, out)?;
     next::write(report, by_cause, out)
@@ -52,27 +56,31 @@ struct FindingGroup<'a> {
     others: Vec<usize>,
 }
 
-/// Writes every visible finding, sorted by severity and then by location.
-pub(super) fn findings(report: CheckView, out: &mut dyn WriteColor) -> io::Result<()> {
-    let mut finding_groups = Vec::new();
-    for stack in report.stacks {
+/// Writes every visible finding, the worst first.
+pub(super) fn findings(
+    report: CheckView,
+    extras: Option<CheckExtras>,
+    out: &mut dyn WriteColor,
+) -> io::Result<()> {
+    let groups = |(index, stack): (usize, &Checked)| {
+        let marks = extras.and_then(|it| it.marks.get(index).copied()).unwrap_or_default();
         let all = stack.diagnostics;
-        let groups =
-            if report.whole { vec![Some(Vec::new()); all.len()] } else { repeated::groups(all) };
-        for (diagnostic, others) in all.iter().zip(groups) {
-            if diagnostic.severity >= report.least {
-                finding_groups.extend(others.map(|others| FindingGroup {
-                    stack,
-                    diagnostic,
-                    others,
-                }));
-            }
+        if report.whole {
+            vec![Some(Vec::new()); all.len()]
+        } else {
+            repeated::groups_by_age(all, marks)
         }
-    }
-    finding_groups.sort_by_key(|it| std::cmp::Reverse(it.diagnostic.severity));
+    };
+    let mut groups: Vec<_> = report.stacks.iter().enumerate().map(groups).collect();
+    let visible =
+        ranked(report, extras).into_iter().filter(|it| it.finding.severity >= report.least);
+    let finding_groups = visible.filter_map(|it| {
+        let others = groups[it.at.0][it.at.1].take()?;
+        Some(FindingGroup { stack: it.stack, diagnostic: it.finding, others })
+    });
     let is_brief = is_brief(report);
-    for group in &finding_groups {
-        finding::write(report, group, is_brief, out)?;
+    for group in finding_groups {
+        finding::write(report, &group, is_brief, out)?;
         writeln!(out)?;
     }
     if report.show.info {

@@ -87,7 +87,7 @@ fn is_repeated(change: &Change, outcome: &Judgment) -> bool {
     change.fields.is_empty()
         && match change.outcome {
             Outcome::None => true,
-            Outcome::Fails => outcome.concerns().iter().all(|it| !it.is_new),
+            Outcome::Fails => outcome.concerns().iter().all(|it| !it.finding.is_new),
             _ => change.is_unread() || change.remarks.contains(&Remark::RunsAgain),
         }
 }

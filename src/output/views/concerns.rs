@@ -11,6 +11,7 @@ use crate::deploy::{Inputs, make_names_relative};
 use crate::output::{self, Checked, ShownConcern, without_secrets};
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::finding::Origin;
 use crate::rules::framework::rule::Check;
 
 /// Describes the concerns of an outcome for a report. The `hidden` secrets are masked.
@@ -24,7 +25,8 @@ pub(super) fn describe(
     if concerns.is_empty() {
         return Vec::new();
     }
-    let mut findings: Vec<Diagnostic> = concerns.iter().map(|it| it.finding.clone()).collect();
+    let mut findings: Vec<Diagnostic> =
+        concerns.iter().map(|it| it.finding.diagnostic.clone()).collect();
     if let Some(hidden) = hidden {
         findings = without_secrets(&Checked { hidden, ..Checked::new(sources, &findings) });
     }
@@ -44,7 +46,10 @@ pub(super) fn describe(
             line,
             column,
             breaks: concern.sign == DeploySign::Fails,
-            is_new: concern.is_new,
+            is_new: concern.finding.is_new,
+            stops: concern.finding.stops,
+            copies: concern.finding.copies(&sources),
+            is_other_side: concern.finding.origin == Origin::OtherSide,
             is_in_diff: outcome.diff.as_ref().is_some_and(|diff| is_in_table(&finding, diff)),
             is_of_placement: is_of_placement(&finding),
             service: finding.service,

@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use rustc_hash::FxHashMap;
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::swarm::spec::Specs;
 use swarm_plan_core::swarm::unknown::Unknowns;
@@ -14,10 +13,10 @@ use crate::analysis::swarm::{Member, Swarm};
 use crate::deploy::chosen::{Deploys, JudgedStack, Rejected};
 use crate::deploy::{Error, StackDeploy};
 use crate::output::concern::Broken;
-use crate::output::conflict::Conflict;
 use crate::output::few;
 use crate::output::views::{concerns, connections};
 use crate::output::{Connections, ShownConcern};
+use crate::rules::framework::copies::first_holders;
 
 impl Deploys {
     /// Returns the names of the chosen stacks of each swarm. Stacks of one name also get their file or, if
@@ -99,19 +98,12 @@ impl Planned {
     /// Returns the findings that affect the verdict. A conflict between stacks, or a finding in a file that they
     /// share, is left to the first stack that has it.
     pub(crate) fn concerns(&self) -> Vec<ShownConcern> {
-        let names = self.names().into_iter().collect();
-        let (mut conflicts, mut places) = (FxHashMap::default(), BTreeMap::new());
-        let mut found = Vec::new();
-        for Accepted { member, index, concerns, .. } in &self.accepted {
-            for it in concerns {
-                let place = (&it.path, it.line, it.column, &it.message, it.breaks);
-                let is_first = *places.entry(place).or_insert(index) == index
-                    && Conflict::of((it.rule, it.severity, &it.message), &member.name, &names)
-                        .is_none_or(|it| *conflicts.entry(it).or_insert(index) == index);
-                found.extend(is_first.then(|| it.clone()));
-            }
-        }
-        found
+        let all = self.accepted.iter().enumerate();
+        let all: Vec<_> =
+            all.flat_map(|(at, it)| it.concerns.iter().map(move |it| (at, it))).collect();
+        let holders = first_holders(all.iter().map(|(at, it)| (*at, &it.copies, it.is_other_side)));
+        let first = all.iter().zip(holders).enumerate().filter(|(at, (_, holder))| at == holder);
+        first.map(|(_, (it, _))| it.1.clone()).collect()
     }
 
     /// Returns what the errors break, by the name of the service in the swarm.

@@ -51,7 +51,7 @@ use swarm_plan_core::stack::model::{Text, is_true, text};
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{New, Patch};
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::{advice, code};
 
 pub(crate) const RULE: Rule = Rule {
@@ -63,6 +63,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Stack(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(stack: &Stack, found: &mut Findings) {
     let secrets = stack.secrets.iter().map(|it| (it, false));

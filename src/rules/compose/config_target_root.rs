@@ -39,7 +39,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::files::config_path;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
@@ -52,6 +52,8 @@ pub(crate) const RULE: Rule = Rule {
     covered_by: &[crate::rules::references::config_path_not_read::RULE.id],
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for it in service.configs.iter().filter(|it| text(it.target.as_ref()).is_empty()) {

@@ -35,7 +35,7 @@ use swarm_plan_core::stack::problem::Problem;
 
 use crate::rules::framework::diagnostic::{Fix, Severity};
 use crate::rules::framework::edit::{New, Patch, Site};
-use crate::rules::framework::rule::{Check, Findings, Group, Mark, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Mark, Preset, Rule, Traits};
 
 pub(crate) const RULE: Rule = Rule {
     id: "external-name-deprecated",
@@ -47,6 +47,8 @@ pub(crate) const RULE: Rule = Rule {
     mark: Mark::Deprecated,
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(problem: &Problem, found: &mut Findings) {
     let Fact::ExternalNameDeprecated { object } = &problem.fact else { return };

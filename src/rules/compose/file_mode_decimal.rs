@@ -38,7 +38,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 
 pub(crate) const RULE: Rule = Rule {
     id: "file-mode-decimal",
@@ -49,6 +49,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 /// Common octal modes without their leading zero. None of them is the decimal value of a common
 /// mode.

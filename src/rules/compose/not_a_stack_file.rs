@@ -29,7 +29,7 @@
 use swarm_plan_core::stack::Stack;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 
 pub(crate) const RULE: Rule = Rule {
     id: "not-a-stack-file",
@@ -40,6 +40,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Stack(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 /// Top-level keys, and the program whose files have all of them.
 const PROGRAMS: &[(&[&str], &str)] = &[

@@ -36,7 +36,7 @@ use swarm_plan_core::stack::fact::Fact;
 use swarm_plan_core::stack::problem::Problem;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Mark, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Mark, Preset, Rule, Traits};
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
@@ -49,6 +49,8 @@ pub(crate) const RULE: Rule = Rule {
     mark: Mark::Unnecessary,
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::EXPOSES;
 
 fn check(problem: &Problem, found: &mut Findings) {
     let Fact::PortAddressIgnored { address, .. } = &problem.fact else { return };

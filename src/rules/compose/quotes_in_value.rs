@@ -42,7 +42,7 @@ use swarm_plan_core::stack::Stack;
 use crate::rules::compose::command_in_one_word::shell;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::texts::{self, Item};
 use crate::rules::words::code;
 
@@ -55,6 +55,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Stack(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(stack: &Stack, found: &mut Findings) {
     if !texts::is_any(stack, found, may_have_some) {

@@ -38,7 +38,7 @@ use swarm_plan_core::swarm::convert::{IMAGE_LABEL, NAMESPACE_LABEL};
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
@@ -50,6 +50,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Stack(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(stack: &Stack, found: &mut Findings) {
     let deployed = stack.services.iter().flat_map(|it| &it.deploy).flat_map(|it| &it.labels);

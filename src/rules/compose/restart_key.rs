@@ -39,7 +39,7 @@ use swarm_plan_core::stack::problem::Problem;
 
 use crate::rules::framework::diagnostic::{Fix, Severity};
 use crate::rules::framework::edit::{New, Patch, Site};
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 
 pub(crate) const RULE: Rule = Rule {
     id: "restart-key",
@@ -51,6 +51,8 @@ pub(crate) const RULE: Rule = Rule {
     covered_by: &[super::restart_conflict::RULE.id],
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(problem: &Problem, found: &mut Findings) {
     match &problem.fact {

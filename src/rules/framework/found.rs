@@ -1,22 +1,19 @@
-//! Collects findings. The first ones of each rule are kept in full, and the rest are only counted.
+//! The findings of a rule that is run through the library. The first ones of each rule are kept in full, and the rest are only counted.
 
-use std::collections::hash_map::Entry;
 use std::hash::Hasher;
 
-use rustc_hash::{FxHashMap, FxHasher};
-use swarm_plan_core::sentence::Sentence;
+use rustc_hash::FxHasher;
 use swarm_plan_core::source::Span;
 
-use crate::rules::framework::diagnostic::{ALSO_HERE, Diagnostic, Label, Severity};
+use crate::rules::framework::collected;
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::finding::Finding;
 
 #[expect(deprecated, reason = "part of the released API")]
 pub use crate::compat::Untold;
 
 /// The maximum number of findings that are listed per rule and stack.
 pub const MOST: usize = 1000;
-
-/// The maximum number of related locations that a finding collects when duplicates are merged.
-const MAX_RELATED: usize = 5;
 
 /// The findings about one stack.
 #[derive(Debug, Default)]
@@ -129,25 +126,19 @@ impl Found {
 /// Combines the findings of `rules` that have the same message and no fix. The first one is kept,
 /// with the locations of the others as labels.
 pub fn joined(diagnostics: Vec<Diagnostic>, rules: &[&str]) -> Vec<Diagnostic> {
-    let mut first: FxHashMap<(&str, Sentence), usize> = FxHashMap::default();
-    let mut joined: Vec<Diagnostic> = Vec::with_capacity(diagnostics.len());
-    for diagnostic in diagnostics {
-        if !rules.contains(&diagnostic.rule) || diagnostic.fix.is_some() {
-            joined.push(diagnostic);
-            continue;
-        }
-        match first.entry((diagnostic.rule, diagnostic.message().clone())) {
-            Entry::Vacant(entry) => {
-                entry.insert(joined.len());
-                joined.push(diagnostic);
-            }
-            Entry::Occupied(entry) => {
-                let others = &mut joined[*entry.get()].related;
-                others.push(Label::new(diagnostic.span, ALSO_HERE));
-            }
-        }
-    }
-    joined
+    as_findings(diagnostics, |it| collected::joined(it, rules))
+}
+
+fn merged(diagnostics: Vec<Diagnostic>) -> Vec<Diagnostic> {
+    as_findings(diagnostics, collected::merged)
+}
+
+fn as_findings(
+    diagnostics: Vec<Diagnostic>,
+    work: impl FnOnce(Vec<Finding>) -> Vec<Finding>,
+) -> Vec<Diagnostic> {
+    let findings = work(diagnostics.into_iter().map(Finding::plain).collect());
+    findings.into_iter().map(|it| it.diagnostic).collect()
 }
 
 /// Returns one summary of the unlisted findings for each rule and file.
@@ -168,37 +159,6 @@ fn summary(unlisted: &[Unlisted]) -> Option<Diagnostic> {
     let mut summary = Diagnostic::new(first.rule, severity, first.span, message);
     summary.help("fix the listed findings, then check again");
     Some(summary)
-}
-
-/// Sorts findings by location and merges duplicates, which occur if several services use one
-/// anchor.
-fn merged(mut diagnostics: Vec<Diagnostic>) -> Vec<Diagnostic> {
-    diagnostics.sort_by(|a, b| place(a).cmp(&place(b)));
-    let mut merged: Vec<Diagnostic> = Vec::with_capacity(diagnostics.len());
-    for diagnostic in diagnostics {
-        match merged.last_mut() {
-            Some(last) if place(last) == place(&diagnostic) => {
-                share_fix(last, &diagnostic);
-                for label in diagnostic.related {
-                    if !last.related.contains(&label) && last.related.len() < MAX_RELATED {
-                        last.related.push(label);
-                    }
-                }
-            }
-            _ => merged.push(diagnostic),
-        }
-    }
-    merged
-}
-
-/// Keeps the fix of a merged finding only if both duplicates propose the same edits.
-fn share_fix(first: &mut Diagnostic, other: &Diagnostic) {
-    match (&mut first.fix, &other.fix) {
-        (Some(fix), Some(other)) if fix.edits == other.edits => {
-            fix.services.extend(other.services.iter().cloned());
-        }
-        _ => first.fix = None,
-    }
 }
 
 /// Returns the key by which findings are sorted and deduplicated.

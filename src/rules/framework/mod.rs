@@ -1,8 +1,13 @@
 //! The types that rules are made of. The public ones are re-exported at the root of the crate.
 
+pub(crate) mod assumption;
+pub(crate) mod collected;
+pub(crate) mod copies;
 pub mod diagnostic;
 pub mod edit;
+pub(crate) mod finding;
 pub mod found;
 pub(crate) mod invisible;
 pub mod rule;
+pub(crate) mod subject;
 pub mod suppression;

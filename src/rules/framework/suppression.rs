@@ -10,7 +10,8 @@ use swarm_plan_core::source::{Source, SourceId, Span};
 use swarm_plan_core::yaml::Comment;
 
 use crate::rules::framework::diagnostic::Diagnostic;
-use crate::rules::framework::found::{self, Found};
+use crate::rules::framework::finding::Finding;
+use crate::rules::framework::found::{self, Found, Unlisted};
 
 /// A suppression comment.
 #[derive(Clone, Debug)]
@@ -198,41 +199,65 @@ pub fn apply(
     line_of: impl Fn(Span) -> usize,
     found: &mut Found,
 ) -> Vec<Silenced> {
-    let mut sweeps = sweeps(directives);
-    if sweeps.is_empty() {
-        return Vec::new();
-    }
-    found.listed_mut().sort_by_key(|it| it.span);
-    found.unlisted_mut().sort_unstable_by_key(|it| it.span);
-    let mut reasons = Vec::new();
-    let mut is_silent = |rule: &str, span: Span, sweeps: &mut Sweeps| {
-        let sweep = sweeps.get_mut(&(span.source, rule.to_owned()))?;
-        sweep.reason(line_of(span), directives)
-    };
-    let taken = found.listed_mut().extract_if(.., |finding| {
-        let reason = is_silent(finding.rule, finding.span, &mut sweeps);
-        reasons.extend(reason);
-        reason.is_some()
-    });
-    let taken: Vec<_> = taken.collect();
-    let mut silenced: Vec<_> = (taken.into_iter().zip(reasons))
-        .map(|(diagnostic, reason)| Silenced { diagnostic, reason })
-        .collect();
+    let listed = std::mem::take(found.listed_mut());
+    let (mut silenced, listed) = split(directives, &line_of, listed, |it| (it.rule, it.span));
+    let unlisted = std::mem::take(found.unlisted_mut());
+    let (counted, unlisted) = split(directives, &line_of, unlisted, |it| (it.rule, it.span));
+    *found = Found::new(listed, unlisted);
+    silenced.extend(summaries(counted));
+    silenced.into_iter().map(|(diagnostic, reason)| Silenced { diagnostic, reason }).collect()
+}
 
-    sweeps.values_mut().for_each(Sweep::rewind);
-    let mut reasons: FxHashMap<(&str, SourceId), Span> = FxHashMap::default();
-    let taken = found.unlisted_mut().extract_if(.., |finding| {
-        let reason = is_silent(finding.rule, finding.span, &mut sweeps);
-        if let Some(reason) = reason {
-            reasons.entry((finding.rule, finding.span.source)).or_insert(reason);
+/// Like [`apply`], for the findings of an analysis.
+pub(crate) fn silence(
+    directives: &mut [Directive],
+    line_of: impl Fn(Span) -> usize,
+    findings: &mut Vec<Finding>,
+) -> Vec<Silenced> {
+    let taken;
+    (taken, *findings) =
+        split(directives, line_of, std::mem::take(findings), |it| (it.rule, it.span));
+    let (counted, listed): (Vec<_>, Vec<_>) =
+        taken.into_iter().partition(|it| it.0.unlisted.is_some());
+    let counted = summaries(counted.into_iter().map(|it| (it.0.as_unlisted(), it.1)).collect());
+    let all = listed.into_iter().map(|it| (it.0.diagnostic, it.1)).chain(counted);
+    all.map(|(diagnostic, reason)| Silenced { diagnostic, reason }).collect()
+}
+
+/// Splits findings into those that the directives silence, each with the explanation, and the others. `place`
+/// returns the rule and the span of a finding.
+fn split<T>(
+    directives: &mut [Directive],
+    line_of: impl Fn(Span) -> usize,
+    mut findings: Vec<T>,
+    place: impl Fn(&T) -> (&'static str, Span),
+) -> (Vec<(T, Span)>, Vec<T>) {
+    let (mut sweeps, mut silenced, mut others) = (sweeps(directives), Vec::new(), Vec::new());
+    if sweeps.is_empty() {
+        return (silenced, findings);
+    }
+    findings.sort_by_key(|it| place(it).1);
+    for finding in findings {
+        let (rule, span) = place(&finding);
+        let sweep = sweeps.get_mut(&(span.source, rule.to_owned()));
+        match sweep.and_then(|it| it.reason(line_of(span), directives)) {
+            Some(reason) => silenced.push((finding, reason)),
+            None => others.push(finding),
         }
-        reason.is_some()
-    });
-    silenced.extend(found::summaries(taken.collect()).into_iter().map(|diagnostic| {
-        let reason = reasons.get(&(diagnostic.rule, diagnostic.span.source));
-        Silenced { reason: reason.copied().unwrap_or(diagnostic.span), diagnostic }
-    }));
-    silenced
+    }
+    (silenced, others)
+}
+
+/// Returns one summary of the silenced findings for each rule and file, with the explanation for the first.
+fn summaries(counted: Vec<(Unlisted, Span)>) -> impl Iterator<Item = (Diagnostic, Span)> {
+    let mut reasons: FxHashMap<(&str, SourceId), Span> = FxHashMap::default();
+    for (finding, reason) in &counted {
+        reasons.entry((finding.rule, finding.span.source)).or_insert(*reason);
+    }
+    found::summaries(counted.into_iter().map(|it| it.0).collect()).into_iter().map(move |it| {
+        let reason = reasons.get(&(it.rule, it.span.source)).copied().unwrap_or(it.span);
+        (it, reason)
+    })
 }
 
 /// The sweeps, keyed by file and rule.
@@ -279,10 +304,5 @@ impl Sweep {
             }
         }
         (line < self.silent_until).then_some(self.reason)
-    }
-
-    /// Resets the cursor to the start of the file.
-    fn rewind(&mut self) {
-        (self.passed, self.silent_until) = (0, 0);
     }
 }

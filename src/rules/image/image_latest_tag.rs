@@ -54,7 +54,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::built::is_built;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::{image, is_official, known, reference};
 use crate::rules::words::code;
 
@@ -70,6 +70,8 @@ pub(crate) const RULE: Rule = Rule {
     is_of_absence: true,
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some((written, image)) = reference(service).filter(|it| it.1.digest.is_none()) else {

@@ -32,11 +32,11 @@
 use swarm_plan_core::image::facts::ImageFacts;
 use swarm_plan_core::image::{is_official, repository};
 use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::nodes::Holds;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::nodes::Holds;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::reference;
 use crate::rules::words::code;
 
@@ -49,6 +49,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some((written, image)) = reference(service) else { return };
@@ -72,8 +74,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         return;
     };
     found
-        .report(written, format!("{} {problem}, so other nodes cannot pull it", code(name)))
         .given(moves)
+        .report(written, format!("{} {problem}, so other nodes cannot pull it", code(name)))
         .help(format!(
             "push the image to a registry and use its full name: {}",
             code(&format!("REGISTRY/{name}"))

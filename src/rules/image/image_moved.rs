@@ -34,7 +34,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Mark, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Mark, Preset, Rule, Traits};
 use crate::rules::services::reference;
 use crate::rules::words::code;
 
@@ -48,6 +48,8 @@ pub(crate) const RULE: Rule = Rule {
     mark: Mark::Deprecated,
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 /// Abandoned repositories on Docker Hub, each with its successor. Checked on 2026-12-21 against the
 /// pages of the images.

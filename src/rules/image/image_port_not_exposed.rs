@@ -47,7 +47,7 @@ use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::traefik;
 use crate::rules::words::together;
 
@@ -60,6 +60,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(config) = stack.images.config(service) else { return };

@@ -42,7 +42,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { suggests_spelling: true, ..Traits::USUAL };
+pub(crate) const TRAITS: Traits = Traits { suggests_spelling: true, ..Traits::BREAKS };
 
 fn check(problem: &Problem, found: &mut Findings) {
     let Some(help) = help(&problem.kind) else { return };

@@ -42,7 +42,7 @@ use swarm_plan_core::cluster::{Kind, Problem};
 use swarm_plan_core::value::shell;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
@@ -54,6 +54,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Inventory(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(problem: &Problem, found: &mut Findings) {
     let Kind::Drift(drift) = &problem.kind else { return };

@@ -37,7 +37,7 @@
 use swarm_plan_core::cluster::Node;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::inventory_facts::managers;
 use crate::rules::words::code;
 
@@ -50,6 +50,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Cluster(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(deployment: &Deployment, found: &mut Findings) {
     let managers = managers(deployment.cluster);

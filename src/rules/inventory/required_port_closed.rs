@@ -52,7 +52,7 @@ use swarm_plan_core::value::constraint::Role;
 
 use crate::rules::amounts::nodes_named;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::inventory_facts::{data_path_port, published_places};
 use crate::rules::words::code;
 use rustc_hash::FxHashSet;
@@ -67,6 +67,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Cluster(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 /// The maximum number of node pairs to check. In larger swarms, each node is checked against only
 /// some of the others.

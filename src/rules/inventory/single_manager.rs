@@ -31,7 +31,7 @@
 //! swarm](https://docs.docker.com/engine/swarm/admin_guide/).
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::inventory_facts::managers;
 
 pub(crate) const RULE: Rule = Rule {
@@ -43,6 +43,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Cluster(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(deployment: &Deployment, found: &mut Findings) {
     let managers = managers(deployment.cluster);

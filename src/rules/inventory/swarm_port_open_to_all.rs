@@ -41,7 +41,7 @@ use swarm_plan_core::cluster::{Cluster, Node};
 use swarm_plan_core::value::constraint::{Address, Role};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::inventory_facts::data_path_port;
 
 pub(crate) const RULE: Rule = Rule {
@@ -53,6 +53,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Cluster(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::EXPOSES;
 
 fn check(deployment: &Deployment, found: &mut Findings) {
     for node in &deployment.cluster.nodes {

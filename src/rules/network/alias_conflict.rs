@@ -58,7 +58,8 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::calls::{Call, ServiceId, TASKS, Target, incoming};
 use crate::rules::framework::diagnostic::{ALSO_HERE, Severity, Spot};
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::subject::Subject;
 use crate::rules::services::networks;
 use crate::rules::words::{code, together};
 
@@ -76,6 +77,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
+
 /// The maximum number of further calls that a finding points at.
 const MAX_OTHER_CALLS: usize = 5;
 
@@ -91,6 +94,11 @@ fn name_of(call: &Call) -> String {
     let host = host.strip_prefix(TASKS).unwrap_or(&host);
     let network = call.target().and_then(|it| it.network.as_deref());
     network.and_then(|it| host.strip_suffix(it)?.strip_suffix('.')).unwrap_or(host).to_owned()
+}
+
+/// Returns the subject of a call of `name` that can reach services of several stacks.
+fn claim(name: &str, target: &Target) -> Subject {
+    Subject::shared(name.to_ascii_lowercase(), target.owners().map(|it| &*it.stack))
 }
 
 /// Returns the names for which [`at_calls`] reports one of `calls`.
@@ -122,7 +130,9 @@ fn at_calls(stack: &Stack, found: &mut Findings) {
             Some(own) => format!("{host} leads to {reached}, not to {}", code(&own.full_name())),
             None => format!("{host} is the name of {reached}, so calls reach any of them"),
         };
-        let finding = found.report_call(calls[0], message);
+        let subject =
+            Some(claim(&name, target)).filter(|_| !is_in_one_stack && target.passed_over.is_none());
+        let finding = found.draft().about(subject).report_call(calls[0], message);
         if let Some(network) = target.network.as_ref().filter(|_| !is_in_one_stack) {
             finding.note(format!(
                 "Docker answers from {}, the first of the caller's networks that has the name. It \
@@ -194,7 +204,7 @@ impl Key for Owned {
     }
 }
 
-/// Reports the names that a service of another stack has on the same network, and that nothing calls.
+/// Reports the names that a service of another stack has on the same network, and that this stack does not call.
 fn elsewhere(stack: &Stack, found: &mut Findings) {
     if stack.neighborhood().is_alone() {
         return;
@@ -210,8 +220,12 @@ fn elsewhere(stack: &Stack, found: &mut Findings) {
                 || called
                     .get_or_insert_with(|| called_names(found.calls()))
                     .contains(&name.to_ascii_lowercase())
-                || incoming::on_network(stack, &key.0, name).any(|it| conflict(&it).is_some())
             {
+                continue;
+            }
+            let call = incoming::on_network(stack, &key.0, name).find(|it| conflict(it).is_some());
+            let target = call.as_ref().and_then(conflict);
+            if target.is_some_and(|it| it.passed_over.is_some()) {
                 continue;
             }
             stacks.push(&stack.surroundings.stack_name);
@@ -222,15 +236,22 @@ fn elsewhere(stack: &Stack, found: &mut Findings) {
             let at = alias.filter(|_| name != service.name.value).unwrap_or(&service.name);
             let message = format!(
                 "services of {} have the name {} on the network {}",
-                together(stacks),
+                together(stacks.iter().copied()),
                 code(name),
                 code(&key.0)
             );
-            let finding = found.report(at, message);
+            let finding = if let Some((call, target)) = call.as_ref().zip(target) {
+                let caller = code(&call.caller.full_name());
+                (found.draft().about(claim(name, target)).as_other_side().report(at, message))
+                    .note(format!("{caller} calls this name, and reaches any of them."))
+                    .at_least(Severity::Warning)
+            } else {
+                let subject = Subject::shared(format!("{name} on {}", key.0), stacks);
+                (found.draft().about(subject).report(at, message))
+                    .note("No known service calls this name. A call would reach any of them.")
+            };
             finding.service = Some(service.name.value.clone());
-            finding
-                .note("No known service calls this name. A call would reach any of them.")
-                .help("call these services by their full names, `STACK_SERVICE`");
+            finding.help("call these services by their full names, `STACK_SERVICE`");
         }
     }
 }

@@ -52,7 +52,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::caddy::{is_label, proxies};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::reach::{Peer, is_called};
 use crate::rules::services::{command_line, named, networks, variable};
 use crate::rules::words::listed;
@@ -67,6 +67,8 @@ pub(crate) const RULE: Rule = Rule {
     is_of_absence: true,
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let mut labels = service.deploy.iter().flat_map(|it| &it.labels);

@@ -36,7 +36,7 @@ use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::known;
 use crate::rules::words::code;
 
@@ -50,6 +50,8 @@ pub(crate) const RULE: Rule = Rule {
     covered_by: &[super::address_filter_behind_mesh::RULE.id],
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     if known(service).is_none_or(|it| it.product.kind != Kind::Proxy) {

@@ -43,7 +43,7 @@ use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::{command_line, host_port, known, published_at};
 
 pub(crate) const RULE: Rule = Rule {
@@ -56,6 +56,8 @@ pub(crate) const RULE: Rule = Rule {
     covered_by: &[crate::rules::security::database_without_password::RULE.id],
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::EXPOSES;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for port in &service.ports {

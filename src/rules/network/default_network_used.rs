@@ -56,7 +56,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::USUAL };
+pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::STOPS_NOTHING };
 
 fn check(stack: &Stack, found: &mut Findings) {
     let mut open =

@@ -39,7 +39,7 @@ use swarm_plan_core::stack::{Network, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, Site};
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
@@ -51,6 +51,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Stack(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(stack: &Stack, found: &mut Findings) {
     for network in stack.networks.iter().filter(|it| is_true(&it.external)) {

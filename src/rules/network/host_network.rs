@@ -38,7 +38,7 @@ use swarm_plan_core::stack::model::is_true;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::network;
 use crate::rules::words::code;
 
@@ -51,6 +51,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::EXPOSES;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for attached in &service.networks {

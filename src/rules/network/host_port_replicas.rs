@@ -42,9 +42,9 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::nodes::ONE_NODE;
 use crate::rules::services::{has_one_node, host_port, replicas};
 use crate::rules::words::code;
 
@@ -58,8 +58,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits =
-    Traits { warns_of_failure: true, is_in_plan: true, ..Traits::STOPS_TASKS };
+pub(crate) const TRAITS: Traits = Traits { is_in_plan: true, ..Traits::STOPS_TASKS };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(count) = replicas(service).filter(|it| *it > 1) else { return };
@@ -67,7 +66,9 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 
     let is_confined = has_one_node(service) || stack.surroundings.nodes.probably_confine(service);
     if let (true, Field::Known(at)) = (is_confined, service.replicas()) {
-        let finding = found
+        found
+            .draft()
+            .assuming((!has_one_node(service)).then_some(Assumption::OneNode))
             .report(
                 at,
                 format!(
@@ -77,8 +78,5 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             )
             .help("run 1 replica, or allow more nodes")
             .note("Docker's message: no suitable node (host-mode port already in use on 1 node)");
-        if !has_one_node(service) {
-            finding.at_most(Severity::Warning).note(ONE_NODE);
-        }
     }
 }

@@ -43,7 +43,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::calls::{Call, Resolution};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::published_at;
 use crate::rules::words::code;
 
@@ -56,6 +56,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let setting = |ending: &str| {

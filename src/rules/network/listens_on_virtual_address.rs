@@ -39,7 +39,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::calls::{Answer, Role};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::{named, variable};
 use crate::rules::words::code;
 
@@ -52,6 +52,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for call in found.calls_of(service) {

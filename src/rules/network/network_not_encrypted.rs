@@ -37,10 +37,10 @@
 
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::{is_true, text};
+use swarm_plan_core::stack::nodes::Holds;
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::nodes::Holds;
 use crate::rules::services::users;
 use crate::rules::words::code;
 
@@ -54,7 +54,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::USUAL };
+pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::EXPOSES };
 
 fn check(stack: &Stack, found: &mut Findings) {
     if stack.surroundings.nodes.are_several() != Holds::Yes {

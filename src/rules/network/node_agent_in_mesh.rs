@@ -35,13 +35,13 @@
 use swarm_plan_core::image::quirks::relays_to_other_nodes;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::nodes::Holds;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::network::mesh::mesh_ports;
 use crate::rules::node_agent::speaks_for_node;
-use crate::rules::nodes::Holds;
 use crate::rules::services::{named, published_at};
 
 pub(crate) const RULE: Rule = Rule {
@@ -54,6 +54,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
+
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let is_mixed = |(port, target)| Some((port, speaks_for_node(service, Some(target))?));
     let Some((port, mount)) = mesh_ports(service).find_map(is_mixed) else { return };
@@ -64,8 +66,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let message =
         format!("the routing mesh sends requests for one node to {} on any node", named(service));
     found
-        .report(published_at(port), message)
         .given(moves)
+        .report(published_at(port), message)
         .related(mount.span(), "each task sees only its own node")
         .help("publish the port with `mode: host`");
 }

@@ -69,7 +69,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::USUAL };
+pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::BREAKS };
 
 /// The entry point that Traefik creates automatically for the dashboard, metrics and pings.
 const OWN: &str = "traefik";

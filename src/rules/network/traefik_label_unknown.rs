@@ -60,7 +60,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { suggests_spelling: true, ..Traits::USUAL };
+pub(crate) const TRAITS: Traits = Traits { suggests_spelling: true, ..Traits::BREAKS };
 
 /// The length of the prefix of every Traefik label.
 const PREFIX: usize = "traefik.".len();

@@ -71,7 +71,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::USUAL };
+pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::BREAKS };
 
 /// The options that set a default network, or may do so.
 const DEFAULTS: &[&str] = &["providers.swarm.network", "providers.docker.network", "configfile"];

@@ -81,7 +81,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::USUAL };
+pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::BREAKS };
 
 fn check(stack: &Stack, found: &mut Findings) {
     let proxies = swarm_proxies(stack);

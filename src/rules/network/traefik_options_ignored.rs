@@ -40,7 +40,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::files::config_path;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::texts;
 use crate::rules::traefik::{arguments, is_traefik, options, readers, variables, version};
 use crate::rules::words::code;
@@ -54,6 +54,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Several(&[Check::Service(check), Check::Service(check_provider)]),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 /// The default paths of Traefik's configuration file, without the extension.
 const FILES: &[&str] = &["/etc/traefik/traefik", "/traefik"];

@@ -41,7 +41,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::routing::definitions;
 use crate::rules::services::{known, named};
 use crate::rules::traefik::first_router;
@@ -55,6 +55,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 /// The protocols of known servers that are not based on HTTP.
 const NOT_HTTP: &[&str] = &[

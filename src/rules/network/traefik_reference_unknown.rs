@@ -67,7 +67,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits =
-    Traits { suggests_spelling: true, needs_all_files: true, ..Traits::USUAL };
+    Traits { suggests_spelling: true, needs_all_files: true, ..Traits::BREAKS };
 
 /// The objects that a stack's labels define, and the known facts about the Traefik that reads them.
 struct Scope<'a> {

@@ -85,7 +85,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { suggests_spelling: true, ..Traits::USUAL };
+pub(crate) const TRAITS: Traits = Traits { suggests_spelling: true, ..Traits::BREAKS };
 
 /// The matchers of HTTP routers, as `(name, in version 2, in version 3, maximum values in version
 /// 3)`.

@@ -50,7 +50,7 @@
 use swarm_plan_core::stack::Stack;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::reach::Peer;
 use crate::rules::services::named;
 use crate::rules::traefik::{Skipped, first_router, skipped, swarm_proxies};
@@ -66,6 +66,8 @@ pub(crate) const RULE: Rule = Rule {
     is_of_absence: true,
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(stack: &Stack, found: &mut Findings) {
     let proxies = swarm_proxies(stack);

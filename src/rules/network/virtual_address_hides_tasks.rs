@@ -55,13 +55,13 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::model::Text;
+use swarm_plan_core::stack::nodes::Holds;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::calls::{Answer, Balancing, Call, Program, Source, TASKS};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::node_agent::speaks_for_node;
-use crate::rules::nodes::Holds;
 use crate::rules::services::{may_skip_virtual_ip, mode, named, replicas};
 use crate::rules::traefik::{is_true, of_service};
 use crate::rules::words::code;
@@ -76,7 +76,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::USUAL };
+pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::BREAKS };
 
 fn check(stack: &Stack, found: &mut Findings) {
     for call in found.calls() {

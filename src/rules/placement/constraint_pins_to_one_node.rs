@@ -32,13 +32,13 @@
 //! SwarmKit, `manager/scheduler/filter.go`: `ConstraintFilter`.
 
 use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::nodes::Holds;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::constraint::{Key, Operator};
 
 use crate::rules::constraints::parsed_constraints;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::nodes::Holds;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
@@ -50,6 +50,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if stack.surroundings.nodes.are_several() == Holds::No {

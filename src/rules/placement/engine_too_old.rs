@@ -51,7 +51,7 @@ use swarm_plan_core::value::release::Version;
 
 use crate::rules::constraints::has_unknown_constraint;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::placement::placing::eligible;
 use crate::rules::services::head;
 use crate::rules::words::{code, listed};
@@ -65,6 +65,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Placement(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 /// The first version whose scheduler does not hang if nested preferences leave no node.
 const PLACES_NESTED: Version = Version(28, 3, 0);

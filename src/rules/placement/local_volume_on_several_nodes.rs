@@ -49,7 +49,7 @@ use swarm_plan_core::stack::Service;
 use crate::rules::amounts::nodes_named;
 use crate::rules::constraints::has_unknown_constraint;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::{data_mount, is_writable, local_volume};
 use crate::rules::placement::placing::eligible;
 use crate::rules::services::{known, replicas};
@@ -65,6 +65,8 @@ pub(crate) const RULE: Rule = Rule {
     covered_by: &[crate::rules::storage::volume_shared_by_services::RULE.id],
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
     // `local-volume-unpinned` reports services without a constraint.

@@ -46,9 +46,9 @@ use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::field::Field;
 
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
-use crate::rules::nodes::ONE_NODE;
 use crate::rules::placement::updating::report_blocked;
 use crate::rules::services::{named, replicas, start_first};
 
@@ -62,8 +62,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits =
-    Traits { is_in_plan: true, warns_of_failure: true, ..Traits::STOPS_TASKS };
+pub(crate) const TRAITS: Traits = Traits { is_in_plan: true, ..Traits::STOPS_TASKS };
 
 fn check(deployment: &Deployment, found: &mut Findings) {
     let is_meant = |it: &Named<Service>| {
@@ -85,6 +84,8 @@ fn on_one_node(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         && stack.surroundings.nodes.probably_confine(service)
     {
         found
+            .draft()
+            .assuming(Assumption::OneNode)
             .report(
                 order,
                 format!(
@@ -92,8 +93,6 @@ fn on_one_node(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
                     named(service)
                 ),
             )
-            .at_most(Severity::Warning)
-            .note(ONE_NODE)
             .help("use `order: stop-first`, or increase `max_replicas_per_node`");
     }
 }

@@ -61,7 +61,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { depends_on_capacity: true, ..Traits::USUAL };
+pub(crate) const TRAITS: Traits = Traits { depends_on_capacity: true, ..Traits::BREAKS };
 
 fn check(deployment: &Deployment, found: &mut Findings) {
     if let Some(plan) = found

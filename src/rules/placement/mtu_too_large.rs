@@ -47,7 +47,7 @@
 use swarm_plan_core::source::Spanned;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::inventory_facts::real_name;
 use crate::rules::words::code;
 
@@ -60,6 +60,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Cluster(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 /// The driver option for the MTU. It specifies the MTU of the nodes' network, not of the overlay.
 const MTU_OPTION: &str = "com.docker.network.driver.mtu";

@@ -49,7 +49,7 @@ use swarm_plan_core::stack::Service;
 use crate::rules::constraints::parsed_constraints;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::Deployment;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::placement::placing::eligible;
 use crate::rules::reach::{Peer, Proxy};
 use crate::rules::services::named;
@@ -64,6 +64,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Placement(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
     let Some(host) = service.environment.iter().find(|it| it.name.value == "VIRTUAL_HOST") else {

@@ -47,7 +47,7 @@ use swarm_plan_core::plan::{Lost, Plan};
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::Simulated;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::placement::unknown::has_unknown_placement;
 use crate::rules::services::{has_one_node, head};
 use crate::rules::words::code;
@@ -62,6 +62,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Cluster(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(deployment: &Deployment, found: &mut Findings) {
     if let Some(plan) = found.simulation.and_then(Simulated::plan) {

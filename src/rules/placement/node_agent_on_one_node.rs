@@ -30,13 +30,13 @@
 
 use swarm_plan_core::image::is_node_agent;
 use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::nodes::Holds;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::{bind_source, holds};
 use crate::rules::node_agent::node_mounts;
-use crate::rules::nodes::Holds;
 use crate::rules::services::{image, may_be_global};
 use crate::rules::words::code;
 
@@ -49,6 +49,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 /// Directories with the logs of a node.
 const LOGS: &[&str] = &["/var/lib/docker", "/var/log", "/run/log/journal"];
@@ -68,7 +70,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     }
     let name = code(&service.name.value);
     found
-        .report(image, format!("{name} only sees its own node, and does not run on every node"))
         .given(moves)
+        .report(image, format!("{name} only sees its own node, and does not run on every node"))
         .help("add `mode: global` under `deploy`");
 }

@@ -64,7 +64,7 @@ use swarm_plan_core::plan::Cause;
 use crate::rules::amounts::count;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::Simulated;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::placement::unknown::disturbs_others;
 use crate::rules::words::code;
 
@@ -77,6 +77,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Cluster(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 /// The maximum total of nodes and tasks for which different orders are simulated.
 const MAX_NODES_AND_TASKS: usize = 20_000;

@@ -39,7 +39,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Mark, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Mark, Preset, Rule, Traits};
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
@@ -52,6 +52,8 @@ pub(crate) const RULE: Rule = Rule {
     mark: Mark::Unnecessary,
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let preferences = service.deploy.iter().flat_map(|it| &it.placement.preferences).flatten();

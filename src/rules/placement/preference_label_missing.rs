@@ -62,7 +62,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { suggests_spelling: true, ..Traits::USUAL };
+pub(crate) const TRAITS: Traits = Traits { suggests_spelling: true, ..Traits::STOPS_NOTHING };
 
 fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
     let nodes = &deployment.cluster.nodes;

@@ -33,14 +33,14 @@
 use swarm_plan_core::image::repository;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::text;
+use swarm_plan_core::stack::nodes::Holds;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::constraint::{Constraint, Key, Operator};
 
 use crate::rules::constraints::parsed_constraints;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{New, Patch};
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
-use crate::rules::nodes::Holds;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::{has_unknown_option, head, image};
 use crate::rules::words::code;
 
@@ -53,6 +53,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 /// Images that need the manager's API regardless of their settings.
 const PROGRAMS: &[&str] = &[
@@ -109,11 +111,11 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let constraint = New::List(vec![New::text("node.role == manager")]);
     let patch = site.and_then(|it| it.insert(&["deploy", "placement", "constraints"], constraint));
     found
+        .given(has_worker)
         .report(
             head(service),
             format!("{} works only on a manager, but Swarm can start it on a worker", code(name)),
         )
-        .given(has_worker)
         .help("add the constraint `node.role == manager`")
         .fix(Patch::risky(patch, "add the constraint `node.role == manager`"));
 }

@@ -43,7 +43,7 @@ use swarm_plan_core::value::release::Version;
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::Deployment;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::inventory_facts::managers;
 use crate::rules::placement::placing::eligible;
 use crate::rules::services::head;
@@ -59,6 +59,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Placement(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 /// The first Docker that refuses version 1.24 of its API.
 const REFUSING_DOCKER: Version = Version(29, 0, 0);

@@ -37,7 +37,7 @@ use swarm_plan_core::value::constraint::{Key, Operator};
 
 use crate::rules::constraints::parsed_constraints;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
@@ -49,6 +49,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let mut sources = service.volumes.iter().filter_map(|it| it.source.as_ref());

@@ -77,7 +77,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::USUAL };
+pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::BREAKS };
 
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     let (names, stack) = (lost_names(diff), deployment.stack);

@@ -42,7 +42,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::rules::files::{config_path, secret_path};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::edit::{New, Patch, quoted};
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::{data_mount, ending, has_unknown_target, holds};
 use crate::rules::services::{command_line, image, known};
 use crate::rules::words::path;
@@ -56,6 +56,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Several(&[Check::Service(check), Check::Service(check_default_target)]),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(image) = image(service) else { return };

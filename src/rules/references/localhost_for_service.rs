@@ -41,7 +41,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::calls::{Call, Resolution, Role, Source};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::{known, named, program};
 use crate::rules::words::code;
 
@@ -54,6 +54,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 /// The schemes of URLs, and their default ports.
 const SCHEMES: &[(&str, u16)] =

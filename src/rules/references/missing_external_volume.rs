@@ -61,7 +61,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { suggests_spelling: true, ..Traits::USUAL };
+pub(crate) const TRAITS: Traits = Traits { suggests_spelling: true, ..Traits::BREAKS };
 
 fn check(problem: &Problem, found: &mut Findings) {
     let Fact::ExternalMissing { object: Object::Volume, name, known, scope: _ } = &problem.fact

@@ -62,7 +62,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::rules::calls::Resolution;
 use crate::rules::files::config_path;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::{image, named, replicas};
 use crate::rules::words::code;
 
@@ -76,6 +76,8 @@ pub(crate) const RULE: Rule = Rule {
     is_of_absence: true,
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 /// The images that run nginx with its usual configuration files.
 const IMAGES: &[&str] = &["nginx", "nginxinc/nginx-unprivileged", "openresty/openresty"];

@@ -55,7 +55,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits =
-    Traits { suggests_spelling: true, needs_all_files: true, ..Traits::USUAL };
+    Traits { suggests_spelling: true, needs_all_files: true, ..Traits::BREAKS };
 
 fn check(stack: &Stack, found: &mut Findings) {
     for call in found.calls().iter().filter(|it| it.resolution == Resolution::Missing) {

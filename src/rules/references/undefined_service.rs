@@ -51,7 +51,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits =
-    Traits { suggests_spelling: true, needs_all_files: true, ..Traits::USUAL };
+    Traits { suggests_spelling: true, needs_all_files: true, ..Traits::STOPS_NOTHING };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for it in known_items(service.depends_on.iter().chain(&service.links)) {

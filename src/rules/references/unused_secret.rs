@@ -39,7 +39,7 @@ use swarm_plan_core::stack::model::{Text, is_true};
 use swarm_plan_core::stack::problem::Object;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Mark, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Mark, Preset, Rule, Traits};
 use crate::rules::references::unused;
 
 pub(crate) const RULE: Rule = Rule {
@@ -53,6 +53,8 @@ pub(crate) const RULE: Rule = Rule {
     is_of_absence: true,
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(stack: &Stack, found: &mut Findings) {
     let references = stack.services.iter().flat_map(|it| &it.secrets);

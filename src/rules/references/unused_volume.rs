@@ -40,7 +40,7 @@ use swarm_plan_core::stack::model::{Text, is_true};
 use swarm_plan_core::stack::problem::Object;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Mark, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Mark, Preset, Rule, Traits};
 use crate::rules::mounts::drive;
 use crate::rules::references::unused;
 
@@ -55,6 +55,8 @@ pub(crate) const RULE: Rule = Rule {
     is_of_absence: true,
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(stack: &Stack, found: &mut Findings) {
     let mounts = stack.services.iter().flat_map(|it| &it.volumes);

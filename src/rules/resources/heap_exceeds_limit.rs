@@ -45,7 +45,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::amounts::bytes;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 
 /// Options that set the size of a heap or cache, each with its default unit in bytes.
 const OPTIONS: &[(&str, i64)] = &[
@@ -67,6 +67,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Field::Known(limit) = service.memory_limit() else { return };

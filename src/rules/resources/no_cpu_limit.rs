@@ -49,7 +49,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::USUAL };
+pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::STOPS_NOTHING };
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     if service.cpu_limit().is_absent() {

@@ -56,7 +56,7 @@ use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::Stack;
 
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::{head, may_be_job};
 use crate::rules::words::code;
 
@@ -70,6 +70,8 @@ pub(crate) const RULE: Rule = Rule {
     is_of_absence: true,
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(stack: &Stack, found: &mut Findings) {
     if !most_have_limits(stack) {

@@ -47,7 +47,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::USUAL };
+pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::STOPS_NOTHING };
 
 fn check(stack: &Stack, found: &mut Findings) {
     // `no-memory-limit` reports stacks in which most services have a limit.

@@ -48,7 +48,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::USUAL };
+pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::STOPS_NOTHING };
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let limits = service.deploy.as_ref().and_then(|it| it.resources.limits.as_ref());

@@ -42,7 +42,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::duration;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::{head, may_be_job, named};
 
 pub(crate) const RULE: Rule = Rule {
@@ -54,6 +54,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 /// The longest wait that is not reported, in nanoseconds.
 const MAX_WAIT: i64 = 120 * 1_000_000_000;

@@ -42,7 +42,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::health::{HealthCommand, health_calls};
 use crate::rules::services;
 
@@ -55,6 +55,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 /// Runtimes whose servers accept only IPv4 when they listen on `0.0.0.0`.
 const IPV4_RUNTIMES: &[&str] =

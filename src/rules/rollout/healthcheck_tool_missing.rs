@@ -38,7 +38,7 @@ use swarm_plan_core::stack::model::{Healthcheck, Text};
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::health::HealthCommand;
 use crate::rules::services::{command_line, head, image};
 use crate::rules::words::code;
@@ -52,6 +52,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(command) = HealthCommand::for_service(service, stack) else { return };

@@ -41,10 +41,10 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::nodes::ONE_NODE;
 use crate::rules::services::{has_one_node, host_port, mode, replicas, start_first};
 use crate::rules::words::code;
 
@@ -58,8 +58,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits =
-    Traits { is_in_plan: true, warns_of_failure: true, ..Traits::STOPS_TASKS };
+pub(crate) const TRAITS: Traits = Traits { is_in_plan: true, ..Traits::STOPS_TASKS };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let is_certain = blocked(service).is_some();
@@ -67,14 +66,17 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     else {
         return;
     };
-    if !(is_certain
-        || replicas(service).is_some_and(|it| it > 0)
-            && stack.surroundings.nodes.probably_confine(service))
-    {
-        return;
-    }
+    let nodes = &stack.surroundings.nodes;
+    let assumption = match replicas(service).filter(|it| *it > 0) {
+        _ if is_certain => None,
+        Some(_) if nodes.probably_confine(service) => Some(Assumption::OneNode),
+        Some(count) if nodes.probably_fill(service, count) => Some(Assumption::NoSpareNode),
+        _ => return,
+    };
     let patch = found.site(order.span()).and_then(|it| it.replace("stop-first"));
-    let finding = found
+    found
+        .draft()
+        .assuming(assumption)
         .report(
             order,
             format!(
@@ -88,9 +90,6 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
              does not roll back.",
         )
         .fix(Patch::safe(patch, "use `stop-first`"));
-    if !is_certain {
-        finding.at_most(Severity::Warning).note(ONE_NODE);
-    }
 }
 
 /// Returns the `order` setting and the host port if they block the next update on any cluster.

@@ -52,7 +52,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { is_in_diff: true, ..Traits::USUAL };
+pub(crate) const TRAITS: Traits = Traits { is_in_diff: true, ..Traits::STOPS_NOTHING };
 
 fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
     for it in diff.changes().filter(|it| it.remarks.contains(&Remark::RunsAgain)) {

@@ -44,7 +44,7 @@ use swarm_plan_core::yaml::{Entry, Node};
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{New, Patch};
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::may_be_job;
 use crate::rules::words::code;
 
@@ -57,6 +57,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Stack(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 /// Programs, each with the subcommands that run once and then exit.
 const ONE_SHOT_COMMANDS: &[(&str, &[&str])] = &[

@@ -70,7 +70,7 @@ use swarm_plan_core::value::constraint;
 
 use crate::rules::constraints::has_unknown_constraint;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::{code, together};
 
 pub(crate) const RULE: Rule = Rule {
@@ -82,6 +82,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Change(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     let deploy = &deployment.stack.images.deploy;

@@ -43,7 +43,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::rules::calls::{Call, ServiceId, Target, incoming};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::edit::{New, Patch};
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::{known, may_be_job, mode};
 use crate::rules::words::code;
 use crate::rules::{caddy, traefik};
@@ -57,6 +57,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Stack(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(stack: &Stack, found: &mut Findings) {
     for service in &stack.services {

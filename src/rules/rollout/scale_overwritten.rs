@@ -62,7 +62,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { is_in_diff: true, ..Traits::USUAL };
+pub(crate) const TRAITS: Traits = Traits { is_in_diff: true, ..Traits::STOPS_NOTHING };
 
 fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
     if !diff.running.is_whole {

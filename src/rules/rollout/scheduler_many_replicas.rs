@@ -36,7 +36,7 @@ use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::{command_line, named, replicas};
 
 pub(crate) const RULE: Rule = Rule {
@@ -48,6 +48,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Field::Known(count) = service.replicas() else { return };

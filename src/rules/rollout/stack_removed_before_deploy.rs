@@ -45,7 +45,7 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::is_true;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::{network, networks};
 use crate::rules::words::code;
 
@@ -58,6 +58,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Stack(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(stack: &Stack, found: &mut Findings) {
     let Some((script, line)) = &stack.tool.removed_just_before else { return };

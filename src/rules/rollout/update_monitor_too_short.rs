@@ -37,7 +37,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{New, Patch};
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::{image, is_checked, is_official, may_start_first, rolls_back, update};
 
 pub(crate) const RULE: Rule = Rule {
@@ -50,6 +50,8 @@ pub(crate) const RULE: Rule = Rule {
     is_of_absence: true,
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 /// The default of `update_config.monitor`, in nanoseconds.
 const MONITOR: i64 = 5_000_000_000;

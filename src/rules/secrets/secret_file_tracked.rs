@@ -48,7 +48,7 @@ use swarm_plan_core::stack::model::is_true;
 use swarm_plan_core::value::shell::argument;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::{advice, code};
 
 pub(crate) const RULE: Rule = Rule {
@@ -60,6 +60,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Stack(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::EXPOSES;
 
 fn check(stack: &Stack, found: &mut Findings) {
     for secret in stack.secrets.iter().filter(|it| !is_true(&it.external)) {

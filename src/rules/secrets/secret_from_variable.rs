@@ -41,7 +41,7 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::text;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::secrets::leak::GENERAL;
 use crate::rules::texts::{self, Item};
 use crate::rules::words::{advice, code};
@@ -55,6 +55,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Stack(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::EXPOSES;
 
 fn check(stack: &Stack, found: &mut Findings) {
     if !texts::hold(stack, b'$', found) {

@@ -47,7 +47,7 @@ use swarm_plan_core::stack::exposure::{Exposure, Section};
 use crate::rules::fixes::declare;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{New, Patch};
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::secrets::leak::{report, variable_help};
 use crate::rules::services::image;
 
@@ -60,6 +60,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Exposure(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::EXPOSES;
 
 fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
     if !matches!(exposure.section, Section::Environment | Section::Extension) {

@@ -31,7 +31,7 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::exposure::{Exposure, Section};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::secrets::leak::report;
 
 pub(crate) const RULE: Rule = Rule {
@@ -43,6 +43,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Exposure(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::EXPOSES;
 
 fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
     if !matches!(exposure.section, Section::Other | Section::Comment) {

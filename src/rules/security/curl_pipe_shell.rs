@@ -33,7 +33,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::named;
 
 pub(crate) const RULE: Rule = Rule {
@@ -45,6 +45,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::EXPOSES;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for word in service.entrypoint.iter().chain(&service.command).flatten() {

@@ -40,7 +40,7 @@ use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::security::routed_without_login::has_no_login;
 use crate::rules::services::{has_unknown_option, image, named, published_at};
 use crate::rules::texts;
@@ -122,6 +122,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Several(&[Check::Service(check), Check::Service(check_published_page)]),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::EXPOSES;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for it in service.environment.iter().filter(|it| it.env_file.is_none()) {

@@ -49,7 +49,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::USUAL };
+pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::EXPOSES };
 
 /// The capabilities that Docker gives to every container.
 const DEFAULT_CAPABILITIES: &[&str] = &[

@@ -46,7 +46,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::USUAL };
+pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::EXPOSES };
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     if !service.read_only().may_be(|it| *it) {

@@ -56,7 +56,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::USUAL };
+pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::EXPOSES };
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let labels = of_service(service);

@@ -34,7 +34,7 @@ use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::{head, named};
 
 pub(crate) const RULE: Rule = Rule {
@@ -46,6 +46,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::EXPOSES;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let (user, place) = match (service.user(), stack.images.config(service)) {

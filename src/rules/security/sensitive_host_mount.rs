@@ -35,7 +35,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::{holds, host_path, is_read_only, is_writable};
 use crate::rules::services::named;
 use crate::rules::words::code;
@@ -89,6 +89,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::EXPOSES;
 
 /// Returns whether write access to a host path gives control of the node.
 fn is_dangerous_to_write(path: &str) -> bool {

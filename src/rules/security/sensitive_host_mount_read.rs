@@ -34,7 +34,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::{host_path, is_read_only};
 use crate::rules::security::sensitive_host_mount::is_system;
 use crate::rules::services::named;
@@ -49,6 +49,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::EXPOSES;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for mount in service.volumes.iter().filter(|it| is_read_only(it, stack)) {

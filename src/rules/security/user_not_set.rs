@@ -45,7 +45,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::USUAL };
+pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::EXPOSES };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let config = stack.images.config(service);

@@ -40,7 +40,7 @@ use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::{could_mount, holds, volume};
 use crate::rules::services::{head, known};
 use crate::rules::words::{advice, code};
@@ -55,6 +55,8 @@ pub(crate) const RULE: Rule = Rule {
     covered_by: &[crate::rules::refusals::DUPLICATE_MOUNT_TARGET.rule.id],
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 /// Directories with packages that come with the image.
 const PACKAGES: &[&str] =

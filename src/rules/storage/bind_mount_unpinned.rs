@@ -37,12 +37,12 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::model::{Mount, Text, text};
+use swarm_plan_core::stack::nodes::Holds;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::{holds, host_path};
-use crate::rules::nodes::Holds;
 use crate::rules::services::{may_be_global, named};
 use crate::rules::words::path;
 
@@ -81,6 +81,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
+pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
+
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let moves = stack.surroundings.nodes.let_move(service);
     if moves == Holds::No || may_be_global(service) {
@@ -98,13 +100,13 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     }
     for (source, directory) in needed {
         found
+            .given(moves)
             .report_known_part(
                 source,
                 format!("every node that can run {} must have {}", named(service), path(directory)),
             )
             .note("Swarm does not create or copy it. Without it, the node rejects the task.")
             .note("If all nodes mount it, list it under `shared-paths` in `nodes.yml`.")
-            .given(moves)
             .help(format!(
                 "add a placement constraint for the nodes that have it, such as \
                  `node.labels.{} == true`",

@@ -34,12 +34,12 @@
 
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::is_true;
+use swarm_plan_core::stack::nodes::Holds;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::{bind_source, ending};
-use crate::rules::nodes::Holds;
 use crate::rules::services::named;
 use crate::rules::words::path;
 
@@ -56,6 +56,8 @@ pub(crate) const RULE: Rule = Rule {
     covered_by: &[super::relative_bind_mount::RULE.id],
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for mount in service.volumes.iter().filter(|it| is_true(&it.read_only)) {

@@ -43,7 +43,7 @@ use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::could_mount;
 use crate::rules::services::{has_unknown_option, has_unknown_variable, head, known, named};
 use crate::rules::words::code;
@@ -58,6 +58,8 @@ pub(crate) const RULE: Rule = Rule {
     is_of_absence: true,
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(known) = known(service).filter(Known::is_keeper) else { return };

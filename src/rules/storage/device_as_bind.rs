@@ -37,7 +37,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::{bind_source, holds};
 use crate::rules::services::named;
 use crate::rules::words::code;
@@ -78,6 +78,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for source in service.volumes.iter().filter_map(bind_source) {

@@ -39,12 +39,12 @@
 
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::{Mount, text};
+use swarm_plan_core::stack::nodes::Holds;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::{is_writable, local_volume};
-use crate::rules::nodes::Holds;
 use crate::rules::services::{may_have_one_per_node, named, replicas};
 use crate::rules::storage::single_writer_many_replicas::second_writer;
 use crate::rules::words::code;
@@ -60,6 +60,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
+
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(count) = replicas(service).filter(|it| *it > 1) else { return };
     let one_each = may_have_one_per_node(service);
@@ -71,6 +73,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let kept = written.filter(|it| !is_cache(it));
     for volume in kept.filter_map(|it| local_volume(it, stack)) {
         found
+            .given(moves)
             .report(
                 volume,
                 format!(
@@ -80,7 +83,6 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
                     code(&volume.value)
                 ),
             )
-            .given(moves)
             .help("use a volume that every node can reach, or run 1 replica");
     }
 }

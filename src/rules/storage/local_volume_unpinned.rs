@@ -39,13 +39,13 @@
 
 use swarm_plan_core::image::Kind;
 use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::nodes::Holds;
 use swarm_plan_core::stack::nodes::Nodes;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::{data_mount, is_writable, local_volume};
-use crate::rules::nodes::Holds;
 use crate::rules::services::{known, named, replicas};
 use crate::rules::words::code;
 
@@ -60,6 +60,8 @@ pub(crate) const RULE: Rule = Rule {
     is_of_absence: true,
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let nodes = &stack.surroundings.nodes;
@@ -77,7 +79,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     else {
         return;
     };
-    let finding = found.report(
+    let finding = found.given(moves).report(
         volume,
         format!(
             "if {} starts on another node, its volume {} is empty there",
@@ -91,5 +93,4 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if data.is_none() {
         finding.at_most(Severity::Info);
     }
-    finding.given(moves);
 }

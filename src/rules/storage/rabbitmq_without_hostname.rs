@@ -42,7 +42,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{New, Patch};
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::data_mount;
 use crate::rules::services::{known, named};
 use crate::rules::words::advice;
@@ -59,6 +59,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some(known) = known(service).filter(|it| it.product.names.contains(&"rabbitmq")) else {

@@ -40,12 +40,12 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::model::{Mount, Text, is_true, text};
+use swarm_plan_core::stack::nodes::Holds;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::{bound_directory, ending, holds};
-use crate::rules::nodes::Holds;
 use crate::rules::words::path;
 
 /// The extensions of files that services rarely write.
@@ -62,6 +62,8 @@ pub(crate) const RULE: Rule = Rule {
     is_of_absence: true,
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for mount in &service.volumes {
@@ -80,7 +82,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             "{} is a path of the machine that deploys, which every node must have",
             path(written)
         );
-        let finding = found.report(source, message);
+        let moves = stack.surroundings.nodes.let_move(service);
+        let finding = found.given(moves).report(source, message);
         finding
             .note("Docker resolves the path on the machine that runs the deploy, not on the node.");
         finding.help(if is_settings(mount) {
@@ -88,10 +91,9 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         } else {
             "use a named volume, or an absolute path that exists on every node"
         });
-        match stack.surroundings.nodes.let_move(service) {
-            Holds::No => finding.at_most(Severity::Info),
-            moves => finding.given(moves),
-        };
+        if moves == Holds::No {
+            finding.at_most(Severity::Info);
+        }
     }
 }
 

@@ -38,7 +38,7 @@ use swarm_plan_core::stack::model::Port;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::has_unknown_target;
 use crate::rules::services::{
     has_unknown_option, has_unknown_variable, head, known, may_skip_virtual_ip, mode, named,
@@ -55,6 +55,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 /// For each protocol, parts of the names of options and variables that configure clustering.
 /// Databases that are not listed have no such options.

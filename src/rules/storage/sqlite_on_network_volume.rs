@@ -42,7 +42,7 @@ use swarm_plan_core::stack::model::{Mount, text};
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::host_path;
 use crate::rules::mounts::{holds, is_writable, volume_option};
 use crate::rules::services::{image, named};
@@ -56,6 +56,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let file_system = |mount: &Mount| match text(volume_option(mount, stack, "type")) {

@@ -46,11 +46,11 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::{Mount, is_true};
+use swarm_plan_core::stack::nodes::Holds;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::{is_writable, local_volume};
-use crate::rules::nodes::Holds;
 use crate::rules::services::may_be_global;
 use crate::rules::words::{code, together};
 use std::collections::BTreeMap;
@@ -64,6 +64,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Stack(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 /// A service and how it mounts the volume.
 type VolumeUser<'a> = (&'a Named<Service>, &'a Mount);
@@ -104,8 +106,8 @@ fn check(stack: &Stack, found: &mut Findings) {
         let message =
             format!("{names} share the volume {} only if they run on the same node", code(volume));
         found
-            .report(mount.source.as_ref().map_or(mount.place, |it| it.place), message)
             .given(users.iter().map(moves).max().unwrap_or(Holds::No))
+            .report(mount.source.as_ref().map_or(mount.place, |it| it.place), message)
             .related(other.place.span, "also mounted here")
             .help(if users.iter().any(is_global) {
                 "use a volume that every node can reach; a global service runs on all nodes"

@@ -33,7 +33,7 @@ use swarm_plan_core::stack::Stack;
 
 use crate::rules::framework::diagnostic::{Fix, Severity};
 use crate::rules::framework::edit::{Patch, quoted};
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::texts::{self, Item};
 use crate::rules::words::code;
 
@@ -46,6 +46,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Stack(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(stack: &Stack, found: &mut Findings) {
     texts::each(stack, &mut |path, item| {

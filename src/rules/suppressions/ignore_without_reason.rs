@@ -28,7 +28,7 @@
 //! The comments that swarm-plan reads; see README.
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::framework::suppression::Directive;
 
 pub(crate) const RULE: Rule = Rule {
@@ -40,6 +40,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Suppression(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(directive: &Directive, found: &mut Findings) {
     if directive.malformed.is_none() && found.text(directive.reason).trim().is_empty() {

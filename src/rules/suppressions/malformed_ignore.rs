@@ -28,7 +28,7 @@
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::framework::suppression::{Directive, Malformed};
 use crate::rules::words::nearest;
 
@@ -41,6 +41,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Suppression(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(directive: &Directive, found: &mut Findings) {
     let Some(malformed) = directive.malformed else { return };

@@ -43,7 +43,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { suggests_spelling: true, ..Traits::USUAL };
+pub(crate) const TRAITS: Traits = Traits { suggests_spelling: true, ..Traits::STOPS_NOTHING };
 
 fn check(directive: &Directive, found: &mut Findings) {
     for name in directive.names.iter().filter(|it| it.standing == Standing::Unknown) {

@@ -31,7 +31,7 @@ use swarm_plan_core::source::Span;
 
 use crate::rules::framework::diagnostic::{Fix, Severity};
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Mark, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Mark, Preset, Rule, Traits};
 use crate::rules::framework::suppression::{Directive, Name, Standing};
 use crate::rules::words::code;
 
@@ -45,6 +45,8 @@ pub(crate) const RULE: Rule = Rule {
     mark: Mark::Unnecessary,
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 /// Returns whether a rule name in a comment has no effect.
 fn is_idle(name: &Name) -> bool {

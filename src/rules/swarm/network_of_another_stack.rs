@@ -48,7 +48,8 @@ use swarm_plan_core::stack::neighborhood::Key;
 use swarm_plan_core::stack::neighbors::{NeighborStack, Tie, created};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Stops, Traits};
+use crate::rules::framework::subject::Subject;
 use crate::rules::words::{code, second_is_refused};
 use std::collections::BTreeSet;
 
@@ -62,7 +63,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { warns_of_failure: true, ..Traits::STOPS_DEPLOY };
+pub(crate) const TRAITS: Traits = Traits::STOPS_DEPLOY;
 
 /// A use of a network by a stack. Each variant holds the network's name or key.
 #[derive(PartialEq, Eq, Hash)]
@@ -93,12 +94,13 @@ fn check(stack: &Stack, found: &mut Findings) {
     for name in created(stack) {
         let mut creators = stack.neighborhood().stacks(Use::Creates(name.value.clone()));
         let Some((other, tie)) = creators.next() else { continue };
-        let finding = found.report(
-            name,
-            format!("{} also creates the network {}", code(&other.file), code(&name.value)),
-        );
+        let stacks = [&*stack.surroundings.stack_name, &*other.name];
+        let subject = Subject::shared(name.value.clone(), stacks);
+        let message =
+            format!("{} also creates the network {}", code(&other.file), code(&name.value));
+        let finding = second_is_refused(found, subject, tie > Tie::Named, name, message);
         finding.help("add `external: true` in one of the stacks, and deploy the other stack first");
-        second_is_refused(finding, tie > Tie::Named);
+
         finding.note(format!(
             "Docker's error: failed to create network {0}: Error response from daemon: network with name \
              {0} already exists",
@@ -118,8 +120,7 @@ fn check_prefixes(stack: &Stack, found: &mut Findings) {
             continue;
         }
         let (file, real) = (code(&other.file), format!("{}_{}", other.name, name.value));
-        found
-            .report(network.name.place, format!("{file} creates {}, not {}", code(&real), code(name)))
+        found.draft().stopping(Stops::Deploy).report(network.name.place, format!("{file} creates {}, not {}", code(&real), code(name)))
             .at_most(Severity::Warning)
             .note("Docker puts the name of the stack before the name of each network that it creates.")
             .help(format!("add `name: {real}`"));

@@ -37,7 +37,7 @@ use swarm_plan_core::source::Place;
 use swarm_plan_core::stack::{Stack, VariableUse};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
@@ -49,6 +49,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Stack(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(stack: &Stack, found: &mut Findings) {
     let is_lost = |it: &&VariableUse| {

@@ -36,7 +36,7 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::value::interpolation::{ErrorKind, substitute};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::texts::{self, Item};
 use crate::rules::words::code;
 
@@ -49,6 +49,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Stack(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(stack: &Stack, found: &mut Findings) {
     if !texts::hold(stack, b'$', found) {

@@ -41,7 +41,7 @@ use swarm_plan_core::value::interpolation::substitute;
 use crate::rules::dollars::{Hash, doubled, is_meant_for_container};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
@@ -53,6 +53,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Stack(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(stack: &Stack, found: &mut Findings) {
     let mut reported = FxHashSet::default();

@@ -36,7 +36,7 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::value::interpolation::{Operator, VariableUse};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::texts;
 use crate::rules::words::code;
 
@@ -49,6 +49,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Stack(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(stack: &Stack, found: &mut Findings) {
     texts::each_variable(stack, found, look);

@@ -40,7 +40,7 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::loader::Loss;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
@@ -52,6 +52,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Stack(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(stack: &Stack, found: &mut Findings) {
     for lost in &stack.tool.lost_variables {

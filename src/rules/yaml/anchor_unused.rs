@@ -32,7 +32,7 @@ use swarm_plan_core::stack::Stack;
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Mark, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Mark, Preset, Rule, Traits};
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
@@ -45,6 +45,8 @@ pub(crate) const RULE: Rule = Rule {
     mark: Mark::Unnecessary,
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(stack: &Stack, found: &mut Findings) {
     let anchors = stack.files.iter().flat_map(|it| &it.document.anchors);

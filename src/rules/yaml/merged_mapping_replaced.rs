@@ -45,7 +45,7 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::yaml::{Map, Node, Value};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::{code, together};
 
 pub(crate) const RULE: Rule = Rule {
@@ -57,6 +57,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Stack(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 /// The maximum nesting depth that is searched.
 const DEPTH: usize = 64;

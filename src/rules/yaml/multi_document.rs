@@ -37,7 +37,7 @@ use swarm_plan_core::stack::fact::Fact;
 use swarm_plan_core::stack::problem::Problem;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 
 pub(crate) const RULE: Rule = Rule {
     id: "multi-document",
@@ -48,6 +48,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Problem(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(problem: &Problem, found: &mut Findings) {
     if !matches!(problem.fact, Fact::SecondDocument) {

@@ -3,7 +3,7 @@
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::value::shlex;
 
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::{Findings, Stops};
 use crate::rules::texts::{self, Item};
 
 pub(super) fn check(stack: &Stack, found: &mut Findings) {
@@ -28,6 +28,8 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
         });
         if let Some((at, _)) = cut.filter(|_| !ends_in_comments(found.text(node.span()))) {
             found
+                .draft()
+                .stopping(Stops::Nothing)
                 .report(
                     node.place.part(at, text.len()),
                     "Docker ignores everything after `#` in this command",

@@ -104,7 +104,7 @@ mod script;
 mod syntax;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
 
 pub(crate) use syntax::shell;
 
@@ -123,3 +123,5 @@ pub(crate) const RULE: Rule = Rule {
     formerly: &["command-comment", "shell-runs-one-word", "shell-syntax-in-command"],
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;

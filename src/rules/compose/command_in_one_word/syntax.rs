@@ -5,7 +5,7 @@ use swarm_plan_core::stack::field::known_start;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::{Findings, Stops};
 use crate::rules::words::code;
 
 const OPERATORS: &[&str] = &["&&", "||", "|", ">", ">>", "2>&1"];
@@ -15,6 +15,8 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for words in [&service.entrypoint, &service.command].into_iter().flatten() {
         if let Some(place) = words.iter().find_map(|it| line_end(it, found)) {
             found
+                .draft()
+                .stopping(Stops::Nothing)
                 .report(
                     place,
                     "`\\\\` at the end of a line does not join lines, because no shell reads the \
@@ -26,6 +28,8 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         }
         if let Some(place) = words.iter().find_map(|it| lost_backslash(it, found)) {
             found
+                .draft()
+                .stopping(Stops::Nothing)
                 .report(
                     place,
                     "Docker removes `\\\\`, so the shell reads each line as a separate command",
@@ -41,6 +45,8 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         let Some(word) = words.iter().find(|it| is_syntax(&it.value)) else { continue };
         let sign = if word.value.contains("$(") { "$(…)" } else { word.value.as_str() };
         found
+            .draft()
+            .stopping(Stops::Nothing)
             .report(
                 word,
                 format!(

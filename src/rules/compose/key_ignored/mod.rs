@@ -51,7 +51,7 @@ mod silent;
 use swarm_plan_core::yaml::{Node, Value};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Mark, Preset, Rule};
+use crate::rules::framework::rule::{Check, Group, Mark, Preset, Rule, Traits};
 
 pub(crate) const RULE: Rule = Rule {
     id: "key-ignored",
@@ -64,6 +64,8 @@ pub(crate) const RULE: Rule = Rule {
     mark: Mark::Unnecessary,
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 /// Returns whether a value is empty, zero or false, so that ignoring it changes nothing.
 fn is_default(value: &Node) -> bool {

@@ -114,7 +114,7 @@ mod items;
 mod values;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
 
 pub(crate) const RULE: Rule = Rule {
     id: "merge-loses-entry",
@@ -137,3 +137,5 @@ pub(crate) const RULE: Rule = Rule {
     ],
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;

@@ -137,4 +137,4 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { suggests_spelling: true, ..Traits::USUAL };
+pub(crate) const TRAITS: Traits = Traits { suggests_spelling: true, ..Traits::STOPS_NOTHING };

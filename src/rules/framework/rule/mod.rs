@@ -2,6 +2,7 @@
 
 mod correction;
 mod deployment;
+mod draft;
 mod group;
 mod refusal;
 mod subject;
@@ -11,7 +12,7 @@ pub use deployment::Deployment;
 pub(crate) use deployment::Simulated;
 pub use group::{Group, Preset};
 pub use subject::Subjects;
-pub(crate) use traits::{Stops, Traits};
+pub(crate) use traits::{Harm, Stops, Traits};
 
 use std::ops::Range;
 use std::sync::OnceLock;
@@ -26,10 +27,15 @@ use swarm_plan_core::stack::problem::Problem;
 use swarm_plan_core::stack::unknown::UnknownValues;
 use swarm_plan_core::stack::{File, Search, Service, Stack};
 
+use crate::rules;
 use crate::rules::calls::{Call, Calls};
+use crate::rules::framework::assumption::decide;
+use crate::rules::framework::collected::Collected;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity, Spot};
 use crate::rules::framework::edit::Site;
+use crate::rules::framework::finding::{Finding, Origin};
 use crate::rules::framework::found::{Found, MOST};
+use crate::rules::framework::rule::draft::Facts;
 use crate::rules::framework::rule::refusal::docker_note;
 use crate::rules::framework::suppression::Directive;
 
@@ -130,7 +136,9 @@ pub struct Findings<'a> {
     service: Option<&'a str>,
     /// The problem that is being checked. Docker's error for it is added to each finding as a note.
     problem: Option<&'a Problem>,
-    out: &'a mut Found,
+    out: Sink<'a>,
+    /// How the running check comes to its findings.
+    origin: Origin,
     /// The number of findings that `out` listed before this rule started.
     before: usize,
     /// Whether the rule has reached its limit of listed findings.
@@ -145,6 +153,45 @@ pub struct Findings<'a> {
     pub(crate) simulation: Option<&'a dyn Simulated>,
 }
 
+/// Where the findings of a rule go.
+#[derive(Debug)]
+enum Sink<'a> {
+    Collected(&'a mut Collected),
+    /// A program calls a check itself, and reads the findings without asking for them.
+    Found(&'a mut Found),
+}
+
+impl Sink<'_> {
+    fn len(&self) -> usize {
+        match self {
+            Self::Collected(it) => it.listed.len(),
+            Self::Found(it) => it.listed().len(),
+        }
+    }
+
+    fn settle(&mut self, from: usize) {
+        match self {
+            Self::Collected(it) => it.settle(from),
+            Self::Found(it) => it.settle(from),
+        }
+    }
+
+    fn push(&mut self, mut finding: Finding) -> &mut Diagnostic {
+        let index = self.len();
+        match self {
+            Self::Collected(it) => {
+                it.listed.push(finding);
+                &mut it.listed[index]
+            }
+            Self::Found(it) => {
+                decide(&mut finding, |_, level| Some(level));
+                it.listed_mut().push(finding.diagnostic);
+                &mut it.listed_mut()[index]
+            }
+        }
+    }
+}
+
 impl<'a> Findings<'a> {
     pub fn of(
         rule: &'static Rule,
@@ -152,7 +199,11 @@ impl<'a> Findings<'a> {
         options: &'a Options,
         out: &'a mut Found,
     ) -> Self {
-        let before = out.listed().len();
+        Self::new(rule, sources, options, Sink::Found(out))
+    }
+
+    fn new(rule: &'static Rule, sources: &'a Sources, options: &'a Options, out: Sink<'a>) -> Self {
+        let before = out.len();
         let (files, service, problem) = (&[][..], None, None);
         Self {
             rule,
@@ -162,6 +213,7 @@ impl<'a> Findings<'a> {
             service,
             problem,
             out,
+            origin: Origin::State,
             before,
             is_full: false,
             unknown: None,
@@ -232,18 +284,7 @@ impl<'a> Findings<'a> {
     ///
     /// A finding that points at an unknown value is discarded, because the rule saw only a stand-in.
     pub fn report(&mut self, at: impl Into<Spot>, message: impl Into<String>) -> &mut Diagnostic {
-        let (at, message) = (at.into(), Sentence::new(message));
-        // The loader keeps only the problems that no value resolves.
-        if self.problem.is_none() && self.unknown.is_some_and(|it| it.touches(at.span)) {
-            let Rule { id, severity, .. } = *self.rule;
-            return self.discarded.insert(Diagnostic::new(
-                id,
-                severity,
-                at.span,
-                message.shortened(),
-            ));
-        }
-        self.add(at, message)
+        self.draft().report(at, message)
     }
 
     /// Like [`Self::report`], for a finding about a call. Names the line if the host is in a config.
@@ -252,13 +293,7 @@ impl<'a> Findings<'a> {
         call: &Call,
         message: impl Into<String>,
     ) -> &mut Diagnostic {
-        let finding = self.report(call, message);
-        finding.service = Some(call.caller.service.clone());
-        if let Some(file) = &call.file {
-            let name = file.path.rsplit(['/', '\\']).next().unwrap_or_default();
-            finding.note(format!("The host is in line {} of `{name}`.", file.line));
-        }
-        finding
+        self.draft().report_call(call, message)
     }
 
     /// Like [`Self::report`], for a finding that follows from the known part of a value, such as the
@@ -268,23 +303,26 @@ impl<'a> Findings<'a> {
         at: impl Into<Spot>,
         message: impl Into<String>,
     ) -> &mut Diagnostic {
-        self.add(at.into(), Sentence::new(message))
+        self.draft().report_known_part(at, message)
     }
 
-    fn add(&mut self, at: Spot, message: Sentence) -> &mut Diagnostic {
-        if self.out.listed().len() - self.before >= 2 * MOST {
+    fn add(&mut self, at: Spot, message: Sentence, facts: Facts) -> &mut Diagnostic {
+        if self.out.len() - self.before >= 2 * MOST {
             self.out.settle(self.before);
-            self.is_full |= self.out.listed().len() - self.before >= MOST;
+            self.is_full |= self.out.len() - self.before >= MOST;
         }
-        let index = self.out.listed().len();
         let Rule { id, severity, .. } = *self.rule;
-        let mut finding = Diagnostic::new(id, severity, at.span, message.shortened());
+        let diagnostic = Diagnostic::new(id, severity, at.span, message.shortened());
+        let mut finding = Finding::new(diagnostic, rules::traits(id));
+        finding.subjects.extend(facts.subject);
+        finding.assumptions = facts.assumptions;
+        finding.stated_stops = facts.stops;
+        finding.origin = facts.origin.unwrap_or(self.origin);
         finding.service = self.service.map(str::to_owned);
         if let Some(note) = self.problem.and_then(docker_note) {
             finding.note(note);
         }
-        self.out.listed_mut().push(finding);
-        let diagnostic = &mut self.out.listed_mut()[index];
+        let diagnostic = self.out.push(finding);
         if let Some(via) = at.via {
             diagnostic.related(via, "used here");
         }
@@ -362,7 +400,7 @@ impl Rule {
         options: &Options,
         out: &mut Found,
     ) {
-        self.run_with(stack, &OnceLock::new(), sources, options, out);
+        Collected::fill(out, |out| self.run_with(stack, &OnceLock::new(), sources, options, out));
     }
 
     /// Like [`Self::run`], with a table of calls that several rules share.
@@ -372,9 +410,10 @@ impl Rule {
         calls: &OnceLock<Calls>,
         sources: &Sources,
         options: &Options,
-        out: &mut Found,
+        out: &mut Collected,
     ) {
-        let found = &mut Findings::of(self, sources, options, out).with_files(stack, calls);
+        let found = Findings::new(self, sources, options, Sink::Collected(out));
+        let found = &mut found.with_files(stack, calls);
         for check in self.checks() {
             match check {
                 Check::Problem(check) => {
@@ -415,7 +454,18 @@ impl Rule {
         options: &Options,
         out: &mut Found,
     ) {
-        let found = &mut Findings::of(self, sources, options, out);
+        Collected::fill(out, |out| self.check_inventory(problems, sources, options, out));
+    }
+
+    /// Like [`Self::run_over_inventory`], and keeps the facts of the findings.
+    pub(crate) fn check_inventory(
+        &'static self,
+        problems: &[cluster::Problem],
+        sources: &Sources,
+        options: &Options,
+        out: &mut Collected,
+    ) {
+        let found = &mut Findings::new(self, sources, options, Sink::Collected(out));
         for check in self.checks() {
             if let Check::Inventory(check) = check {
                 found.each(problems, check);
@@ -431,10 +481,10 @@ impl Rule {
         calls: &OnceLock<Calls>,
         sources: &Sources,
         options: &Options,
-        out: &mut Found,
+        out: &mut Collected,
     ) {
-        let found =
-            &mut Findings::of(self, sources, options, out).with_files(deployment.stack, calls);
+        let found = Findings::new(self, sources, options, Sink::Collected(out));
+        let found = &mut found.with_files(deployment.stack, calls);
         found.simulation = simulation;
         for check in self.checks() {
             match check {
@@ -443,7 +493,9 @@ impl Rule {
                     found.each([deployment], check);
                 }
                 Check::Change(check) => {
+                    found.origin = Origin::Change;
                     found.each(deployment.diff, |diff, found| check(diff, deployment, found));
+                    found.origin = Origin::State;
                 }
                 Check::Placement(check) if deployment.diff.is_none() => {
                     found.each(&deployment.stack.services, |service, found| {
@@ -464,7 +516,18 @@ impl Rule {
         options: &Options,
         out: &mut Found,
     ) {
-        let found = &mut Findings::of(self, sources, options, out);
+        Collected::fill(out, |out| self.check_comments(directives, sources, options, out));
+    }
+
+    /// Like [`Self::run_over`], and keeps the facts of the findings.
+    pub(crate) fn check_comments(
+        &'static self,
+        directives: &[Directive],
+        sources: &Sources,
+        options: &Options,
+        out: &mut Collected,
+    ) {
+        let found = &mut Findings::new(self, sources, options, Sink::Collected(out));
         for check in self.checks() {
             if let Check::Suppression(check) = check {
                 found.each(directives, check);

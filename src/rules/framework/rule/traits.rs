@@ -2,11 +2,13 @@
 
 /// What the commands know about a rule besides its [`Rule`](super::Rule), which cannot gain fields.
 ///
-/// A rule's file defines `TRAITS` next to `RULE` if they differ from [`Traits::USUAL`].
+/// Each rule's file defines `TRAITS` next to `RULE`, starting from the constant that says what it stops.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Traits {
-    /// What an error of the rule stops. A warning says that this may happen.
+    /// What its findings stop. A finding that the rule lowers stops nothing, unless the rule says otherwise.
     pub(crate) stops: Stops,
+    /// What those of its findings cost that stop nothing.
+    pub(crate) harm: Harm,
     /// Whether the table of `diff` shows the same as the findings.
     pub(crate) is_in_diff: bool,
     /// Whether `plan` explains the same problem. This is implied for the rules that place tasks.
@@ -21,29 +23,47 @@ pub(crate) struct Traits {
     /// Whether the rule reports a lack that another file of the stack could make up for. This is
     /// implied by [`Rule::is_of_absence`](super::Rule::is_of_absence).
     pub(crate) needs_all_files: bool,
-    /// Whether a warning is an error that rests on an assumption, such as that two stacks share a swarm.
-    pub(crate) warns_of_failure: bool,
     /// Whether the findings depend on how much room the other stacks of the swarm take.
     pub(crate) depends_on_capacity: bool,
 }
 
 impl Traits {
-    /// Default values for struct update syntax.
-    pub(crate) const USUAL: Self = Self {
+    /// The traits of a rule whose findings neither stop, break nor expose anything.
+    pub(crate) const STOPS_NOTHING: Self = Self {
         stops: Stops::Nothing,
+        harm: Harm::Other,
         is_in_diff: false,
         is_in_plan: false,
         is_of_pending: false,
         has_one_cause: false,
         suggests_spelling: false,
         needs_all_files: false,
-        warns_of_failure: false,
+
         depends_on_capacity: false,
     };
-    /// The traits of a rule whose errors stop the deploy.
-    pub(crate) const STOPS_DEPLOY: Self = Self { stops: Stops::Deploy, ..Self::USUAL };
-    /// The traits of a rule whose errors keep tasks from running.
-    pub(crate) const STOPS_TASKS: Self = Self { stops: Stops::Tasks, ..Self::USUAL };
+    /// The traits of a rule whose findings leave a port, a page, a secret or a node open.
+    pub(crate) const EXPOSES: Self = Self { harm: Harm::Exposure, ..Self::STOPS_NOTHING };
+
+    /// The traits of a rule whose findings let the tasks run, but make requests fail or lose data.
+    pub(crate) const BREAKS: Self = Self { harm: Harm::Failure, ..Self::STOPS_NOTHING };
+
+    /// The traits of a rule whose findings keep tasks from running.
+    pub(crate) const STOPS_TASKS: Self = Self { stops: Stops::Tasks, ..Self::BREAKS };
+
+    /// The traits of a rule whose findings stop the deploy.
+    pub(crate) const STOPS_DEPLOY: Self = Self { stops: Stops::Deploy, ..Self::BREAKS };
+}
+
+/// What a finding costs, from least to most. Reports are in the reverse order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Harm {
+    Other,
+    /// Something is open to people who should not have it.
+    Exposure,
+    /// Something does not work, or data is lost.
+    Failure,
+    /// The deploy stops.
+    Refusal,
 }
 
 /// The part of a deploy that does not work because of a finding.
@@ -55,4 +75,22 @@ pub(crate) enum Stops {
     Deploy,
     /// Tasks do not start, do not stay up, or cannot be replaced.
     Tasks,
+}
+
+impl Stops {
+    /// Returns the harm of a finding that stops this, if it stops anything.
+    pub(crate) fn harm(self) -> Option<Harm> {
+        match self {
+            Self::Deploy => Some(Harm::Refusal),
+            Self::Tasks => Some(Harm::Failure),
+            Self::Nothing => None,
+        }
+    }
+}
+
+impl Traits {
+    /// Returns the harm of a finding at the usual level of its rule.
+    pub(crate) fn usual_harm(self) -> Harm {
+        self.stops.harm().unwrap_or(self.harm)
+    }
 }

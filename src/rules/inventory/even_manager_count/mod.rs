@@ -63,7 +63,7 @@ mod managers;
 mod members;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
 
 pub(crate) const RULE: Rule = Rule {
     id: "even-manager-count",
@@ -75,3 +75,5 @@ pub(crate) const RULE: Rule = Rule {
     formerly: &["even-quorum"],
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;

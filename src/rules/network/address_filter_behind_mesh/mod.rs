@@ -71,7 +71,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::USUAL };
+pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::BREAKS };
 
 /// The ports of the dashboard of Traefik and of the admin API of Caddy.
 const ADMIN_PORTS: &[u32] = &[2019, 8080];

@@ -52,7 +52,7 @@ mod programs;
 mod traefik;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
 
 pub(crate) const RULE: Rule = Rule {
     id: "service-labels-wrong-level",
@@ -68,3 +68,5 @@ pub(crate) const RULE: Rule = Rule {
     formerly: &["traefik-labels-wrong-level"],
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;

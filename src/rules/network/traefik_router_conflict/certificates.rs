@@ -1,10 +1,10 @@
 //! Reports Traefik instances that each request the same certificates.
 
 use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::nodes::Holds;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::rule::Findings;
-use crate::rules::nodes::Holds;
 use crate::rules::services::{mode, replicas};
 use crate::rules::texts;
 use crate::rules::traefik::{options, version};

@@ -87,7 +87,7 @@ mod neighbors;
 mod routers;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-router-conflict",
@@ -103,3 +103,5 @@ pub(crate) const RULE: Rule = Rule {
     formerly: &["traefik-acme-replicas"],
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;

@@ -10,6 +10,7 @@ use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack, is_certa
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::rule::Findings;
+use crate::rules::framework::subject::Subject;
 use crate::rules::traefik::{of_service, router};
 use crate::rules::words::code;
 
@@ -54,6 +55,17 @@ fn claims<'a>(
     found
 }
 
+impl Claim {
+    /// Returns a text that tells it from other claims.
+    fn name(&self) -> String {
+        match self {
+            Self::Router(protocol, name) => format!("router {protocol} {name}"),
+            Self::Service(protocol, name) => format!("service {protocol} {name}"),
+            Self::Rule(parts) => format!("rule {}", parts.join(" ")),
+        }
+    }
+}
+
 impl Key for Claim {
     fn of_service(_: &NeighborStack, it: &NeighborService) -> Vec<Self> {
         claims(&it.service, &|it| !it.is_interpolated()).into_iter().map(|it| it.0).collect()
@@ -87,7 +99,10 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
                     "Only one of the stacks gets the requests.",
                 ),
             };
+            let subject = Subject::shared(claim.name(), [&*stack.surroundings.stack_name, other]);
             let finding = found
+                .draft()
+                .about(subject)
                 .report(label.name.place, format!("the stack {} also defines {what}", code(other)));
             finding.service = Some(service.name.value.clone());
             finding.note(effect).help("give each stack its own routers, services and hosts");

@@ -61,7 +61,7 @@ use swarm_plan_core::value::release::Version;
 
 use crate::rules::engines::{described, running};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::placement::engine_fault::table::{FAULTS, Fault, Feature};
 use crate::rules::placement::placing::{eligible, ready_nodes};
 use crate::rules::services::{head, image, network, networks, published_at, replicas, start_first};
@@ -76,6 +76,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Cluster(check),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 type Nodes<'a> = Vec<&'a Named<Node>>;
 

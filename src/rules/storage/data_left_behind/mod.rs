@@ -58,15 +58,15 @@ use swarm_plan_core::source::{Named, Spanned};
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::neighborhood::StackName;
+use swarm_plan_core::stack::nodes::Holds;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 use swarm_plan_core::swarm::spec::{Mode, Mount, ServiceSpec};
 use swarm_plan_core::value::constraint::{self, Constraint, Operator};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::{data_mount, host_path, local_volume};
-use crate::rules::nodes::Holds;
 use crate::rules::services;
 use crate::rules::words::code;
 
@@ -79,6 +79,8 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Several(&[Check::Change(check), Check::Placement(restart::of_listed_tasks)]),
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     for change in diff.changes().filter(|it| it.object == Object::Service) {

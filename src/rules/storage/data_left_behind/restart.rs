@@ -8,10 +8,10 @@ use swarm_plan_core::plan::{local_volumes, replaces_all_tasks};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::model::text;
+use swarm_plan_core::stack::nodes::Holds;
 use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 
 use crate::rules::framework::rule::{Deployment, Findings};
-use crate::rules::nodes::Holds;
 use crate::rules::services::named;
 use crate::rules::words::code;
 
@@ -72,7 +72,7 @@ fn check(
         return;
     }
     let written = service.volumes.iter().find(|it| text(it.target.as_ref()) == volume.target);
-    let finding = found.report(
+    let finding = found.given(can_move).report(
         written.map_or(service.name.place, |it| it.place),
         format!(
             "this {} can move {} to another node, where its volume {} is empty",
@@ -84,7 +84,7 @@ fn check(
     finding.service = Some(service.name.value.clone());
     finding
         .note("Swarm does not keep a task on its node, and each node has its own local volumes.");
-    finding.given(can_move);
+
     // The tasks of earlier stack files are only simulated, so their nodes are a guess.
     let is_real = cluster.running.as_ref().is_none_or(|it| it.is_whole);
     let hosts: Vec<&str> =

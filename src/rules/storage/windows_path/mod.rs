@@ -59,7 +59,7 @@ mod drive;
 mod path;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
 
 pub(crate) const RULE: Rule = Rule {
     id: "windows-path",
@@ -71,3 +71,5 @@ pub(crate) const RULE: Rule = Rule {
     formerly: &["one-letter-volume"],
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;

@@ -61,5 +61,4 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits =
-    Traits { is_in_diff: true, warns_of_failure: true, ..Traits::STOPS_DEPLOY };
+pub(crate) const TRAITS: Traits = Traits { is_in_diff: true, ..Traits::STOPS_DEPLOY };

@@ -9,6 +9,7 @@ use swarm_plan_core::stack::neighbors::{NeighborStack, Tie};
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::rule::{Deployment, Findings};
+use crate::rules::framework::subject::Subject;
 use crate::rules::placement::placing::eligible;
 use crate::rules::services::{mode, replicas};
 use crate::rules::words::{code, second_is_refused};
@@ -75,11 +76,11 @@ fn check(stack: &Stack, cluster: Option<&Cluster>, found: &mut Findings) {
                 (Some(user), _) => {
                     // The deploy of the other stack may set a variable to another value.
                     let is_sure = user.tie > Tie::Named && !user.port.at.is_interpolated();
-                    refused(service, port, user, is_sure, found);
+                    refused(service, port, user, user.conflict(stack), is_sure, found);
                 }
                 (None, Some(cluster)) => {
                     if let Some(user) = users(true).find(|it| are_crowded(service, it, cluster)) {
-                        pending(service, port, &user, found);
+                        pending(service, port, &user, user.conflict(stack), found);
                     }
                 }
                 (None, None) => {}
@@ -107,6 +108,12 @@ fn users<'a>(
 }
 
 impl PortOwner<'_> {
+    /// Returns the subject of its conflict with a service of `stack`.
+    fn conflict(&self, stack: &Stack) -> Subject {
+        let claim = format!("{}/{}", self.port.number, self.port.transport);
+        Subject::shared(claim, [&*stack.surroundings.stack_name, &*self.stack.name])
+    }
+
     /// Returns the service's full name in the swarm.
     fn name(&self) -> String {
         format!("{}_{}", self.stack.name, self.service.name.value)
@@ -127,18 +134,18 @@ fn refused(
     service: &Named<Service>,
     port: PublishedPort,
     user: &PortOwner,
+    subject: Subject,
     is_sure: bool,
     found: &mut Findings,
 ) {
     let PublishedPort { number, transport, at, .. } = port;
     let (name, file) = (user.name(), code(&user.stack.file));
-    let finding = found.report(
-        at,
-        format!("port {number}/{transport} is also published by {} of {file}", code(&name)),
-    );
+    let message =
+        format!("port {number}/{transport} is also published by {} of {file}", code(&name));
+    let finding = second_is_refused(found, subject, is_sure, at, message);
     finding.service = Some(service.name.value.clone());
     finding.help("publish a different port in one of the stacks");
-    second_is_refused(finding, is_sure);
+
     let how = if user.port.is_host { "a host-published port" } else { "an ingress port" };
     finding.note(format!(
         "Docker's error: port '{number}' is already in use by service '{name}' (ID) as {how}"
@@ -162,11 +169,19 @@ fn are_crowded(service: &Named<Service>, user: &PortOwner, cluster: &Cluster) ->
     own_tasks + other_tasks > own.len() + others.len() - shared.count()
 }
 
-fn pending(service: &Named<Service>, port: PublishedPort, user: &PortOwner, found: &mut Findings) {
+fn pending(
+    service: &Named<Service>,
+    port: PublishedPort,
+    user: &PortOwner,
+    subject: Subject,
+    found: &mut Findings,
+) {
     let (name, file) = (code(&user.name()), code(&user.stack.file));
     let number = port.number;
-    let finding =
-        found.report(port.at, format!("{name} of {file} needs port {number} of the same nodes"));
+    let finding = found
+        .draft()
+        .about(subject)
+        .report(port.at, format!("{name} of {file} needs port {number} of the same nodes"));
     finding.service = Some(service.name.value.clone());
     finding
         .note("Some tasks stay pending. Docker's message: host-mode port already in use")

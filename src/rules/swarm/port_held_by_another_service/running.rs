@@ -3,7 +3,7 @@
 use swarm_plan_core::plan::diff::{Diff, Remark};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Deployment, Findings};
+use crate::rules::framework::rule::{Deployment, Findings, Stops};
 use crate::rules::words::code;
 
 pub(super) fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
@@ -25,7 +25,7 @@ pub(super) fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) 
         };
         let port = it.fields.iter().find(|it| it.path.contains("Ports[") && it.new.is_some());
         let Some(span) = port.and_then(|it| it.span).or(it.span) else { continue };
-        let finding = found.report(span, message);
+        let finding = found.draft().stopping(Stops::Deploy).report(span, message);
         finding.service.clone_from(&it.key);
         finding.help("publish a different port, or free the port in an earlier deploy");
         // Docker may update the other service first.

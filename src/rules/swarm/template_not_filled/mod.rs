@@ -60,7 +60,7 @@ mod config;
 mod service;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
 
 pub(crate) const RULE: Rule = Rule {
     id: "template-not-filled",
@@ -72,3 +72,5 @@ pub(crate) const RULE: Rule = Rule {
     formerly: &["config-template-driver"],
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;

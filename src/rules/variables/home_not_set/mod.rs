@@ -48,7 +48,7 @@ mod unset;
 mod user;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
 
 pub(crate) const RULE: Rule = Rule {
     id: "home-not-set",
@@ -60,3 +60,5 @@ pub(crate) const RULE: Rule = Rule {
     formerly: &["home-of-other-user"],
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;

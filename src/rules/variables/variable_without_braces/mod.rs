@@ -100,7 +100,7 @@ mod message;
 mod operator;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Preset, Rule};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
 
 pub(crate) const RULE: Rule = Rule {
     id: "variable-without-braces",
@@ -117,3 +117,5 @@ pub(crate) const RULE: Rule = Rule {
     formerly: &["empty-variable-filled", "required-variable-with-hyphen", "variable-in-key"],
     ..Rule::USUAL
 };
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;

@@ -1,0 +1,95 @@
+//! Matches the findings of two states: a change adds, keeps or repairs each of them.
+
+use rustc_hash::FxHashMap;
+use swarm_plan_core::source::Sources;
+use swarm_plan_core::stack::Stack;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Finding;
+use crate::rules::framework::subject::{Subject, step};
+
+/// The findings of the state before a change.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Tally {
+    findings: Vec<Earlier>,
+    /// The indexes of the findings with each rule and subject.
+    by_identity: FxHashMap<(&'static str, Subject), Vec<usize>>,
+}
+
+#[derive(Clone, Debug)]
+struct Earlier {
+    severity: Severity,
+    /// A hash of the text that it marks, which tells several findings with one subject apart.
+    text: u64,
+}
+
+fn marked_text(finding: &Finding, sources: &Sources) -> u64 {
+    let span = finding.span;
+    step(0, sources.get(span.source).text.get(span.range()).unwrap_or_default())
+}
+
+impl Tally {
+    /// Takes findings with the sources of their stack.
+    pub(crate) fn of(findings: &[Finding], sources: &Sources) -> Self {
+        let mut tally = Self::default();
+        for (at, finding) in findings.iter().enumerate() {
+            let text = marked_text(finding, sources);
+            tally.findings.push(Earlier { severity: finding.severity, text });
+            for subject in &finding.subjects {
+                tally.by_identity.entry((finding.rule, subject.clone())).or_default().push(at);
+            }
+        }
+        tally
+    }
+
+    /// Marks the findings of `stack` as new that the earlier state lacks, or has at a lower level. Returns the
+    /// number of its errors and warnings that are gone.
+    pub(crate) fn mark_new(
+        &self,
+        findings: &mut [Finding],
+        stack: &Stack,
+        sources: &Sources,
+    ) -> usize {
+        // A finding follows a service that got another name, if it marks the same text.
+        let mut departed: FxHashMap<_, Vec<usize>> = FxHashMap::default();
+        let mut identities: Vec<_> = self.by_identity.iter().collect();
+        identities.sort_by_key(|it| it.1);
+        for ((rule, subject), indexes) in identities {
+            if let Subject::Key { service: Some(service), path } = subject
+                && stack.service(service).is_none()
+            {
+                departed.entry((*rule, *path)).or_default().extend(indexes);
+            }
+        }
+        let mut is_taken = vec![false; self.findings.len()];
+        findings.iter_mut().for_each(|it| it.is_new = true);
+        // Findings whose text is the same are matched first.
+        for needs_same_text in [true, false] {
+            for finding in findings.iter_mut().filter(|it| it.is_new) {
+                let text = marked_text(finding, sources);
+                let candidates = finding.subjects.iter().flat_map(|subject| {
+                    let renamed = match subject {
+                        Subject::Key { path, .. } if needs_same_text => {
+                            departed.get(&(finding.rule, *path))
+                        }
+                        _ => None,
+                    };
+                    self.by_identity
+                        .get(&(finding.rule, subject.clone()))
+                        .into_iter()
+                        .chain(renamed)
+                });
+                let earlier = candidates.flatten().copied().find(|at| {
+                    let earlier = &self.findings[*at];
+                    !is_taken[*at] && (!needs_same_text || earlier.text == text)
+                });
+                if let Some(at) = earlier {
+                    is_taken[at] = true;
+                    finding.is_new = self.findings[at].severity < finding.severity;
+                }
+            }
+        }
+        let gone = self.findings.iter().zip(is_taken).filter(|it| !it.1);
+        gone.filter(|it| it.0.severity >= Severity::Warning).count()
+    }
+}

@@ -1,0 +1,69 @@
+//! The patch of `check --diff`. It has each file once, however many stacks use it.
+
+use std::io;
+use std::path::{Path, PathBuf};
+
+use indexmap::IndexMap;
+use swarm_plan_core::source::{SourceId, Sources};
+use termcolor::{NoColor, WriteColor};
+
+use crate::cli::error::shown;
+use crate::deploy;
+use crate::output;
+use crate::repository::disk;
+use crate::secrecy::redact;
+
+/// The text of a file, and the same with its secrets masked.
+#[derive(Debug)]
+pub(super) struct Version {
+    pub text: String,
+    pub starred: String,
+}
+
+/// The first and the latest version of each file that fixes change.
+#[derive(Debug, Default)]
+pub(super) struct Patch(IndexMap<PathBuf, [Version; 2]>);
+
+/// Returns the path that a patch has for the source with this name.
+pub(super) fn path_of(name: &str) -> PathBuf {
+    let path = Path::new(name);
+    disk::absolute(path).map_or_else(|_| path.to_owned(), |it| deploy::relative(disk::clean(&it)))
+}
+
+impl Patch {
+    /// Returns the sources of a stack as the fixes of the earlier stacks leave its `files`.
+    pub(super) fn applied_to(&self, mut sources: Sources, files: &[SourceId]) -> Sources {
+        for file in files {
+            if let Some([_, latest]) = self.0.get(&path_of(&sources.get(*file).name)) {
+                sources.replace(*file, latest.text.clone());
+            }
+        }
+        sources
+    }
+
+    /// Records that fixes turn the source `name` from `old` into `new`.
+    pub(super) fn add(&mut self, name: &str, old: Version, new: Version) {
+        let path = path_of(name);
+        match self.0.get_mut(&path) {
+            Some([_, latest]) => *latest = new,
+            None => drop(self.0.insert(path, [old, new])),
+        }
+    }
+
+    /// Writes the patch. Returns whether it has a masked secret, so that it does not apply.
+    pub(super) fn write(&self, out: &mut dyn WriteColor) -> io::Result<bool> {
+        let mut is_masked = false;
+        for (path, [old, new]) in &self.0 {
+            let (name, texts) = (shown(path), [&*old.text, &*new.text]);
+            let starred = [&*old.starred, &*new.starred];
+            let plain = |shown: [&str; 2]| {
+                let mut out = NoColor::new(Vec::new());
+                output::write_starred_diff(&name, texts, shown, &mut out)?;
+                io::Result::Ok(String::from_utf8_lossy(out.get_ref()).into_owned())
+            };
+            is_masked |= redact::without_secrets(&plain(starred)?) != plain(texts)?;
+            output::write_starred_diff(&name, texts, starred, out)?;
+        }
+        Ok(is_masked)
+    }
+}

@@ -1,0 +1,60 @@
+//! The facts about a finding that a report needs, and for which the released [`Diagnostic`] has no fields.
+
+use std::cmp::Reverse;
+
+use crate::output::{CheckExtras, CheckView, Checked, fingerprint};
+use crate::rules;
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::finding::Finding;
+use crate::rules::framework::rule::Harm;
+
+/// The facts that go with one finding of a report.
+#[derive(Clone, Debug)]
+pub(crate) struct Mark {
+    pub harm: Harm,
+    /// Whether the change adds it.
+    pub is_new: bool,
+    /// The fingerprint of its conflict between stacks, which is the same on each side.
+    pub conflict: Option<String>,
+    /// The names of the stacks that have it.
+    pub stacks: Vec<String>,
+}
+
+impl Mark {
+    /// Returns the facts about a finding that these stacks have.
+    pub(crate) fn of(finding: &Finding, stacks: Vec<String>) -> Self {
+        let conflict = finding.conflict().map(|it| fingerprint::of_conflict(finding.rule, it));
+        Self { harm: finding.harm(), is_new: finding.is_new, conflict, stacks }
+    }
+}
+
+/// A finding with its place in a report.
+#[derive(Clone, Copy)]
+pub(super) struct Ranked<'a> {
+    pub stack: &'a Checked<'a>,
+    /// The index of its stack, and its own index there.
+    pub at: (usize, usize),
+    pub finding: &'a Diagnostic,
+    pub harm: Harm,
+    pub is_new: bool,
+}
+
+/// Returns all findings of a report, the worst first: errors and warnings before the others, those that a change
+/// adds before older ones, and then by harm and by level.
+pub(super) fn ranked<'a>(report: CheckView<'a>, extras: Option<CheckExtras>) -> Vec<Ranked<'a>> {
+    let mut all = Vec::new();
+    for (index, stack) in report.stacks.iter().enumerate() {
+        let marks = extras.and_then(|it| it.marks.get(index).copied()).unwrap_or_default();
+        all.extend(stack.diagnostics.iter().enumerate().map(|(at, finding)| {
+            let of_rule = || rules::traits(finding.rule).usual_harm();
+            let harm = marks.get(at).map_or_else(of_rule, |it| it.harm);
+            let is_new = marks.get(at).is_some_and(|it| it.is_new);
+            Ranked { stack, at: (index, at), finding, harm, is_new }
+        }));
+    }
+    all.sort_by_key(|it| {
+        let severity = it.finding.severity;
+        Reverse((severity.min(Severity::Warning), it.is_new, it.harm, severity))
+    });
+    all
+}

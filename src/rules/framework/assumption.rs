@@ -1,0 +1,161 @@
+//! What must be true for a finding to hold, and the one function that decides its level from that.
+
+use swarm_plan_core::stack::nodes::Holds;
+
+use crate::rules;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Finding;
+use crate::rules::framework::rule::{Group, Stops};
+
+/// Something that a finding rests on, and that the files do not prove.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Assumption {
+    /// The swarm has more nodes than are assumed without an inventory. Holds what is assumed, such as `one node`.
+    MoreNodes(&'static str),
+    /// Only one node can run the service.
+    OneNode,
+    /// The swarm has no node to spare for the service.
+    NoSpareNode,
+    /// Two stacks run in the same swarm.
+    SameSwarm,
+    /// A stack that nothing deploys runs next to the deployed ones.
+    WeakStack,
+    /// The commit that the files are compared with is what runs.
+    BaseRuns,
+    /// The deploy does not replace a value that looks like a placeholder.
+    NoPlaceholder,
+    /// The deploy does not set this variable, so that it has its default, or its value from `.env`.
+    Default { name: String, is_from_file: bool },
+    /// The files are the whole stack, although `reason` speaks against that. If a file `is_unseen`, it can
+    /// have anything that these lack.
+    WholeStack { reason: String, is_unseen: bool },
+    /// An override file that is checked alone has no base file.
+    NoBaseFile,
+    /// The stand-in for an unknown value is that value.
+    StandIn,
+    /// The lines that the YAML parser cannot read have nothing to do with it.
+    UnreadLinesDoNotMatter,
+}
+
+/// Whether a finding is reported.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Decision {
+    Shown,
+    /// It rests on too much, or the settings turn its rule off.
+    Hidden,
+}
+
+impl Assumption {
+    /// Returns what a finding assumes whose condition `holds` in this way.
+    pub(crate) fn of_nodes(holds: Holds) -> Option<Self> {
+        match holds {
+            Holds::WithMoreNodes(assumed) => Some(Self::MoreNodes(assumed)),
+            Holds::No | Holds::Yes => None,
+        }
+    }
+
+    /// Returns the highest level of a finding that assumes this, or `None` if it is not worth reporting.
+    fn limit(&self, finding: &Finding) -> Option<Severity> {
+        match self {
+            Self::MoreNodes(_) => Some(Severity::Info),
+            Self::NoBaseFile | Self::StandIn | Self::UnreadLinesDoNotMatter => None,
+            Self::WholeStack { is_unseen: true, .. } => {
+                let rule = rules::find(finding.rule)?.rule;
+                // No other file takes a secret back.
+                let can_be_repaired =
+                    finding.severity == Severity::Error && rule.group != Group::Secrets;
+                (!rules::is_of_absence(rule) && !can_be_repaired).then_some(Severity::Warning)
+            }
+            _ => Some(Severity::Warning),
+        }
+    }
+
+    /// Whether it is about the values in the files, so that a fix could be wrong.
+    fn doubts_text(&self) -> bool {
+        matches!(self, Self::NoPlaceholder | Self::Default { .. } | Self::WholeStack { .. })
+    }
+
+    /// Returns the note that tells the user of it.
+    fn note(&self, stops: Stops) -> Option<String> {
+        let note = match self {
+            Self::MoreNodes(assumed) => {
+                return Some(format!(
+                    "Without an inventory, swarm-plan assumes {assumed}. This applies once there are more."
+                ));
+            }
+            Self::Default { name, is_from_file } => {
+                let from = if *is_from_file { "the value in `.env`" } else { "the default" };
+                return Some(format!(
+                    "This assumes {from} for `{name}`. The deploy may set another value."
+                ));
+            }
+            Self::WholeStack { reason, .. } => {
+                return Some(format!("The deployed stack may differ: {reason}."));
+            }
+            Self::OneNode => {
+                "This assumes that only one node can run it. If there are more, list them in `nodes.yml`."
+            }
+            Self::NoSpareNode => {
+                "This assumes that no node is spare. If one is, list the nodes in `nodes.yml`."
+            }
+            Self::SameSwarm => {
+                "In the same swarm, Docker refuses the stack that is deployed second."
+            }
+            Self::WeakStack => "This assumes that the stack runs next to the deployed ones.",
+            Self::BaseRuns if stops == Stops::Deploy => {
+                "This stops the deploy if the last commit is what runs."
+            }
+            Self::BaseRuns => "This applies if the last commit is what runs.",
+            Self::NoPlaceholder => "This looks like a placeholder, which the deploy may replace.",
+            Self::NoBaseFile | Self::StandIn | Self::UnreadLinesDoNotMatter => return None,
+        };
+        Some(note.to_owned())
+    }
+}
+
+/// Sets the level of a finding from its assumptions and the settings, and adds a note for each assumption.
+///
+/// `configured` takes the usual level of the rule and that of the finding. It returns the level that the
+/// settings give it, or `None` if they turn the rule off.
+pub(crate) fn decide(
+    finding: &mut Finding,
+    configured: impl FnOnce(Severity, Severity) -> Option<Severity>,
+) -> Decision {
+    let mut usual = rules::find(finding.rule).map_or(finding.severity, |it| it.rule.severity);
+    // A finding that its rule has lowered is a milder case. One that is only less certain has an assumption.
+    let stops = if finding.severity < usual { Stops::Nothing } else { finding.stops };
+    finding.stops = finding.stated_stops.unwrap_or(stops);
+    let mut assumptions = std::mem::take(&mut finding.assumptions);
+    let mut is_hidden = false;
+    assumptions.retain(|assumption| {
+        let Some(limit) = assumption.limit(finding) else {
+            is_hidden = true;
+            return true;
+        };
+        let lowers = finding.severity > limit;
+        // A finding that is mild anyway does not need to explain why it is.
+        let matters = lowers || limit == Severity::Warning && !assumption.doubts_text();
+        if matters {
+            finding.at_most(limit);
+            let note = assumption.note(finding.stops);
+            finding.notes.extend(note);
+        }
+        if lowers && assumption.doubts_text() {
+            finding.fix = None;
+        }
+        // A team that knows what runs may make these findings errors again.
+        if *assumption == Assumption::BaseRuns {
+            usual = usual.min(limit);
+        }
+        matters
+    });
+    finding.assumptions = assumptions;
+    finding.is_certain = finding.severity == Severity::Error;
+    match configured(usual, finding.severity).filter(|_| !is_hidden) {
+        Some(level) => {
+            finding.severity = level;
+            Decision::Shown
+        }
+        None => Decision::Hidden,
+    }
+}

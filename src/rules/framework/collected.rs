@@ -1,0 +1,145 @@
+//! The findings of a stack while its rules run, and the list that is left of them.
+
+use std::collections::hash_map::Entry;
+
+use rustc_hash::FxHashMap;
+
+use crate::rules;
+use crate::rules::framework::assumption::decide;
+use crate::rules::framework::diagnostic::{ALSO_HERE, Diagnostic, Label};
+use crate::rules::framework::finding::Finding;
+use crate::rules::framework::found::{self, Found, MOST, Unlisted, place};
+
+/// The maximum number of related locations that a finding collects when duplicates are merged.
+const MAX_RELATED: usize = 5;
+
+/// The findings that rules have reported about one stack.
+#[derive(Debug, Default)]
+pub(crate) struct Collected {
+    pub listed: Vec<Finding>,
+    /// The findings beyond the limit of their rule.
+    unlisted: Vec<Finding>,
+}
+
+impl Collected {
+    /// Limits the findings from index `from` on, which must all belong to one rule, to the first [`MOST`] by
+    /// location.
+    pub(crate) fn settle(&mut self, from: usize) {
+        if self.listed.len() - from > MOST {
+            let mut merged = merged(self.listed.split_off(from));
+            self.unlisted.extend(merged.drain(MOST.min(merged.len())..).map(Finding::counted));
+            self.listed.append(&mut merged);
+        }
+    }
+
+    /// Returns all findings, the unlisted ones last.
+    pub(crate) fn into_vec(mut self) -> Vec<Finding> {
+        self.listed.append(&mut self.unlisted);
+        self.listed
+    }
+
+    /// Runs `work`, and adds its findings to the released type, at the levels that no settings have changed.
+    pub(crate) fn fill(found: &mut Found, work: impl FnOnce(&mut Self)) {
+        let mut collected = Self::default();
+        work(&mut collected);
+        for mut finding in collected.into_vec() {
+            decide(&mut finding, |_, level| Some(level));
+            match finding.unlisted {
+                Some(_) => found.unlisted_mut().push(finding.as_unlisted()),
+                None => found.listed_mut().push(finding.diagnostic),
+            }
+        }
+    }
+}
+
+impl Finding {
+    /// Takes a finding of the released type, which has no facts but those of its rule.
+    pub(crate) fn plain(diagnostic: Diagnostic) -> Self {
+        let traits = rules::traits(diagnostic.rule);
+        Self::new(diagnostic, traits)
+    }
+
+    /// Drops the details of a finding that is only counted.
+    pub(crate) fn counted(mut self) -> Self {
+        self.unlisted.get_or_insert(1);
+        let Diagnostic { related, help, notes, fix, .. } = &mut self.diagnostic;
+        (*related, *help, *notes, *fix) = Default::default();
+        self
+    }
+
+    /// Returns it as the released type for findings that are only counted.
+    pub(crate) fn as_unlisted(&self) -> Unlisted {
+        let mut unlisted = Unlisted::from(&self.diagnostic);
+        unlisted.count = self.unlisted.unwrap_or(1);
+        unlisted
+    }
+}
+
+/// Returns the findings sorted by location, with duplicates merged. The unlisted ones become one summary for each
+/// rule and file.
+pub(crate) fn listed(findings: Vec<Finding>) -> Vec<Finding> {
+    let (unlisted, mut listed): (Vec<_>, Vec<_>) =
+        findings.into_iter().partition(|it| it.unlisted.is_some());
+    let summaries = found::summaries(unlisted.iter().map(Finding::as_unlisted).collect());
+    listed.extend(summaries.into_iter().filter_map(|diagnostic| {
+        let is_first = |it: &&Finding| (it.rule, it.span) == (diagnostic.rule, diagnostic.span);
+        let mut summary = unlisted.iter().find(is_first)?.clone();
+        (summary.diagnostic, summary.unlisted) = (diagnostic, None);
+        Some(summary)
+    }));
+    merged(listed)
+}
+
+/// Sorts findings by location and merges exact duplicates, which occur if several services use one anchor.
+pub(crate) fn merged(mut findings: Vec<Finding>) -> Vec<Finding> {
+    findings.sort_by(|a, b| place(a).cmp(&place(b)));
+    findings.dedup_by(|other, first| {
+        if place(first) != place(other) {
+            return false;
+        }
+        share_fix(first, other);
+        first.subjects.append(&mut other.subjects);
+        for label in std::mem::take(&mut other.related) {
+            if !first.related.contains(&label) && first.related.len() < MAX_RELATED {
+                first.related.push(label);
+            }
+        }
+        true
+    });
+    findings
+}
+
+/// Keeps the fix of a merged finding only if both duplicates propose the same edits.
+fn share_fix(first: &mut Diagnostic, other: &Diagnostic) {
+    match (&mut first.fix, &other.fix) {
+        (Some(fix), Some(other)) if fix.edits == other.edits => {
+            fix.services.extend(other.services.iter().cloned());
+        }
+        _ => first.fix = None,
+    }
+}
+
+/// Combines the findings of `rules` that say the same and have no fix. The first one is kept, with the locations
+/// of the others as labels.
+pub(crate) fn joined(findings: Vec<Finding>, rules: &[&str]) -> Vec<Finding> {
+    let mut first = FxHashMap::default();
+    let mut joined: Vec<Finding> = Vec::with_capacity(findings.len());
+    for mut finding in findings {
+        if !rules.contains(&finding.rule) || finding.fix.is_some() {
+            joined.push(finding);
+            continue;
+        }
+        match first.entry((finding.rule, finding.message.clone())) {
+            Entry::Vacant(entry) => {
+                entry.insert(joined.len());
+                joined.push(finding);
+            }
+            Entry::Occupied(entry) => {
+                let first = &mut joined[*entry.get()];
+                first.related.push(Label::new(finding.span, ALSO_HERE));
+                first.subjects.append(&mut finding.subjects);
+            }
+        }
+    }
+    joined
+}

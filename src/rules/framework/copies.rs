@@ -1,0 +1,45 @@
+//! Recognizes the copies of a finding in several stacks: those from a shared file, and the sides of a conflict.
+
+use std::ops::Range;
+
+use rustc_hash::FxHashMap;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::subject::Subject;
+
+/// The keys that a finding shares with its copies in other stacks.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct Copies {
+    /// Stacks that use the same file have the finding at the same place.
+    pub in_file: (&'static str, Severity, Option<Subject>, String, Range<usize>),
+    /// Each side of a conflict has it in its own file.
+    pub conflict: Option<(&'static str, Severity, Subject)>,
+}
+
+/// Returns, for each finding, the index of the copy that stands for it. That is the first, unless it is only the
+/// other side of a conflict.
+///
+/// Each finding comes with the index of its stack, and whether it is such another side. The findings of one stack
+/// are never copies of each other.
+pub(crate) fn first_holders<'a>(
+    findings: impl Iterator<Item = (usize, &'a Copies, bool)>,
+) -> Vec<usize> {
+    let mut findings: Vec<_> = findings.enumerate().collect();
+    findings.sort_by_key(|(_, (_, _, is_other_side))| *is_other_side);
+    let mut holders = vec![0; findings.len()];
+    let (mut counts, mut in_file, mut conflicts) =
+        (FxHashMap::default(), FxHashMap::default(), FxHashMap::default());
+    for (at, (stack, copies, _)) in findings {
+        let count: &mut usize = counts.entry((stack, &copies.in_file)).or_default();
+        *count += 1;
+        let first = *in_file.entry((&copies.in_file, *count)).or_insert(at);
+        holders[at] = if first == at { at } else { holders[first] };
+        if let Some(conflict) = copies.conflict.as_ref().filter(|_| first == at) {
+            let (reporter, first) = *conflicts.entry(conflict).or_insert((stack, at));
+            if reporter != stack {
+                holders[at] = first;
+            }
+        }
+    }
+    holders
+}

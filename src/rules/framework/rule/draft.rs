@@ -1,0 +1,100 @@
+//! States the facts of a finding before it is reported.
+
+use swarm_plan_core::sentence::Sentence;
+use swarm_plan_core::stack::nodes::Holds;
+
+use crate::rules::calls::Call;
+use crate::rules::framework::assumption::Assumption;
+use crate::rules::framework::diagnostic::{Diagnostic, Spot};
+use crate::rules::framework::finding::Origin;
+use crate::rules::framework::rule::{Findings, Stops};
+use crate::rules::framework::subject::Subject;
+
+/// The facts of a finding that differ from those of its rule.
+#[derive(Debug, Default)]
+pub(super) struct Facts {
+    pub(super) subject: Option<Subject>,
+    pub(super) assumptions: Vec<Assumption>,
+    pub(super) stops: Option<Stops>,
+    pub(super) origin: Option<Origin>,
+}
+
+/// A finding that is not reported yet.
+#[must_use]
+pub(crate) struct Draft<'f, 'a> {
+    found: &'f mut Findings<'a>,
+    facts: Facts,
+}
+
+impl<'a> Findings<'a> {
+    /// Starts a finding that has an assumption, a subject other than its key, or another effect than its rule.
+    pub(crate) fn draft(&mut self) -> Draft<'_, 'a> {
+        Draft { found: self, facts: Facts::default() }
+    }
+
+    /// Starts a finding whose condition may hold only with more nodes than are assumed.
+    pub(crate) fn given(&mut self, condition: Holds) -> Draft<'_, 'a> {
+        self.draft().assuming(Assumption::of_nodes(condition))
+    }
+}
+
+impl<'f> Draft<'f, '_> {
+    pub(crate) fn assuming(mut self, assumption: impl Into<Option<Assumption>>) -> Self {
+        self.facts.assumptions.extend(assumption.into());
+        self
+    }
+
+    pub(crate) fn about(mut self, subject: impl Into<Option<Subject>>) -> Self {
+        self.facts.subject = subject.into();
+        self
+    }
+
+    /// States what the finding stops, at whatever level the rule reports it.
+    pub(crate) fn stopping(mut self, stops: Stops) -> Self {
+        self.facts.stops = Some(stops);
+        self
+    }
+
+    /// Says that another stack reports the same conflict at a better place.
+    pub(crate) fn as_other_side(mut self) -> Self {
+        self.facts.origin = Some(Origin::OtherSide);
+        self
+    }
+
+    /// Like [`Findings::report`].
+    pub(crate) fn report(
+        self,
+        at: impl Into<Spot>,
+        message: impl Into<String>,
+    ) -> &'f mut Diagnostic {
+        let (at, message) = (at.into(), Sentence::new(message));
+        // The loader keeps only the problems that no value resolves.
+        if self.found.problem.is_none() && self.found.unknown.is_some_and(|it| it.touches(at.span))
+        {
+            let rule = self.found.rule;
+            let discarded = Diagnostic::new(rule.id, rule.severity, at.span, message.shortened());
+            return self.found.discarded.insert(discarded);
+        }
+        self.found.add(at, message, self.facts)
+    }
+
+    /// Like [`Findings::report_known_part`].
+    pub(crate) fn report_known_part(
+        self,
+        at: impl Into<Spot>,
+        message: impl Into<String>,
+    ) -> &'f mut Diagnostic {
+        self.found.add(at.into(), Sentence::new(message), self.facts)
+    }
+
+    /// Like [`Findings::report_call`].
+    pub(crate) fn report_call(self, call: &Call, message: impl Into<String>) -> &'f mut Diagnostic {
+        let finding = self.report(call, message);
+        finding.service = Some(call.caller.service.clone());
+        if let Some(file) = &call.file {
+            let name = file.path.rsplit(['/', '\\']).next().unwrap_or_default();
+            finding.note(format!("The host is in line {} of `{name}`.", file.line));
+        }
+        finding
+    }
+}
