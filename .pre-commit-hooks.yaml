@@ -2,8 +2,10 @@
 - id: swarm-plan
   name: swarm-plan
   description: Check the Docker Swarm stacks that a commit changes.
-  entry: swarm-plan check --changed
+  entry: swarm-plan check --new --changed
   language: python
+  stages: [pre-commit, pre-merge-commit, pre-push, manual]
+  minimum_pre_commit_version: "3.2.0"
   always_run: true
   # One run gets all files, so that each stack is checked once.
   require_serial: true
@@ -12,8 +14,10 @@
 - id: swarm-plan-system
   name: swarm-plan
   description: Check the Docker Swarm stacks that a commit changes, with the installed program.
-  entry: swarm-plan check --changed
+  entry: swarm-plan check --new --changed
   language: system
+  stages: [pre-commit, pre-merge-commit, pre-push, manual]
+  minimum_pre_commit_version: "3.2.0"
   always_run: true
   require_serial: true
   verbose: true

@@ -8,7 +8,9 @@ use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_core::stack::Stack;
 
 use crate::analysis::certainty::Uncertainty;
-use crate::analysis::filters::{drop_covered, explain_invisible, limit_syntax_errors};
+use crate::analysis::filters::{
+    drop_covered, explain_invisible, explain_merges, limit_syntax_errors,
+};
 use crate::analysis::outcome::{Judgment, Report};
 use crate::analysis::policy;
 use crate::analysis::settings::Levels;
@@ -188,6 +190,7 @@ impl<'a> Trial<'a, '_> {
         }
         if stack.is_broken() {
             limit_syntax_errors(&mut findings, stack);
+            explain_merges(&mut findings, stack, sources);
         }
         decide_all(&mut findings, levels);
         explain_invisible(&mut findings, sources);

@@ -53,6 +53,10 @@ pub(crate) enum Kind {
     ChangedFiles,
     /// The parts of scripts, env files and mounts that a reader gave up. The names are places, each with the reason.
     UnreadParts,
+    /// The files that a changed stack needs, and that Git neither tracks nor ignores.
+    UntrackedFiles,
+    /// The stack files that a change removes, each with the place that still deploys it.
+    RemovedFiles,
 }
 
 impl Kind {
@@ -79,6 +83,8 @@ impl Kind {
             Self::ConfigCalls => "check the host or the syntax there",
             Self::ChangedFiles => "check by hand which services need it",
             Self::UnreadParts => "check it by hand",
+            Self::UntrackedFiles => "add it with `git add`, or ignore it",
+            Self::RemovedFiles => "change or remove that command",
             Self::Ports => "set the values, or use --env-file",
         }
     }
@@ -176,6 +182,19 @@ impl NotChecked {
     /// Forgets the gaps that nearly every report has.
     pub(crate) fn remove_usual(&mut self) {
         self.0.retain(|kind, _| !kind.is_usual());
+    }
+
+    /// Forgets the gaps that `earlier` has too.
+    pub(crate) fn subtract(&mut self, earlier: &Self) {
+        self.0.retain(|kind, gaps| {
+            gaps.retain(|gap| earlier.0.get(kind).is_none_or(|it| !it.contains(gap)));
+            !gaps.is_empty()
+        });
+    }
+
+    /// Whether a commit cannot be deployed from a clone, because it lacks a file.
+    pub(crate) fn has_incomplete_commit(&self) -> bool {
+        [Kind::UntrackedFiles, Kind::RemovedFiles].iter().any(|it| self.0.contains_key(it))
     }
 
     /// Forgets all kinds but one.

@@ -2,7 +2,6 @@
 
 use rustc_hash::FxHashMap;
 use swarm_plan_core::source::Sources;
-use swarm_plan_core::stack::Stack;
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
@@ -18,10 +17,15 @@ pub(crate) struct Tally {
 
 #[derive(Clone, Debug)]
 struct Earlier {
+    rule: &'static str,
+    subject: Option<Subject>,
     severity: Severity,
     /// A hash of the text that it marks, which tells several findings with one subject apart.
     text: u64,
 }
+
+/// A finding that a change has repaired: its rule, its subject and a hash of its text. Its copies are equal.
+pub(crate) type Repaired = (&'static str, Option<Subject>, u64);
 
 fn marked_text(finding: &Finding, sources: &Sources) -> u64 {
     let span = finding.span;
@@ -34,7 +38,12 @@ impl Tally {
         let mut tally = Self::default();
         for (at, finding) in findings.iter().enumerate() {
             let text = marked_text(finding, sources);
-            tally.findings.push(Earlier { severity: finding.severity, text });
+            tally.findings.push(Earlier {
+                rule: finding.rule,
+                subject: finding.subjects.first().cloned(),
+                severity: finding.severity,
+                text,
+            });
             for subject in &finding.subjects {
                 tally.by_identity.entry((finding.rule, subject.clone())).or_default().push(at);
             }
@@ -42,21 +51,21 @@ impl Tally {
         tally
     }
 
-    /// Marks the findings of `stack` as new that the earlier state lacks, or has at a lower level. Returns the
-    /// number of its errors and warnings that are gone.
+    /// Marks the findings of a stack as new that the earlier state lacks, or has at a lower level. `has_service`
+    /// tells whether the stack still has a service. Returns the errors and warnings that are gone.
     pub(crate) fn mark_new(
         &self,
         findings: &mut [Finding],
-        stack: &Stack,
+        has_service: impl Fn(&str) -> bool,
         sources: &Sources,
-    ) -> usize {
+    ) -> Vec<Repaired> {
         // A finding follows a service that got another name, if it marks the same text.
         let mut departed: FxHashMap<_, Vec<usize>> = FxHashMap::default();
         let mut identities: Vec<_> = self.by_identity.iter().collect();
         identities.sort_by_key(|it| it.1);
         for ((rule, subject), indexes) in identities {
             if let Subject::Key { service: Some(service), path } = subject
-                && stack.service(service).is_none()
+                && !has_service(service)
             {
                 departed.entry((*rule, *path)).or_default().extend(indexes);
             }
@@ -90,6 +99,8 @@ impl Tally {
             }
         }
         let gone = self.findings.iter().zip(is_taken).filter(|it| !it.1);
-        gone.filter(|it| it.0.severity >= Severity::Warning).count()
+        gone.filter(|it| it.0.severity >= Severity::Warning)
+            .map(|(it, _)| (it.rule, it.subject.clone(), it.text))
+            .collect()
     }
 }

@@ -74,7 +74,7 @@ fn run(arguments: Arguments) -> ExitCode {
         Command::Config(args) => config::run(&args, global, &mut terminal),
         Command::Specs(args) => specs::run(&args, global, &mut terminal),
         Command::Plan(args) => plan::run(&args, global, &mut terminal),
-        Command::Diff(args) => diff::run(&args, global, &mut terminal),
+        Command::Diff(args) => diff::run(args, global, &mut terminal),
         Command::Nodes(args) => nodes::run(&args, global, &mut terminal),
         Command::Watch(args) => watch::run(&args, global, &mut terminal),
         Command::Unused(args) => unused::run(&args, global, &mut terminal),

@@ -17,6 +17,7 @@ use crate::deploy::old_state::OldState;
 use crate::deploy::{Inputs, lookups, review};
 use crate::remote::engine::may_hide_objects;
 use crate::rules;
+use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::Stops;
 
 /// Stack files that Docker refuses before it changes anything.
@@ -42,7 +43,8 @@ impl Refused {
     }
 }
 
-/// Judges a deploy that follows an old state, and passes the outcome to `work`.
+/// Judges a deploy that follows an old state, and passes the outcome to `work`. With a level in `marks_from`, the
+/// findings from that level on are compared with those of the old state.
 ///
 /// # Errors
 ///
@@ -50,7 +52,8 @@ impl Refused {
 pub(crate) fn judge_after<T>(
     inputs: &Inputs,
     old: &OldState,
-    simulation: Option<PlanRequest>,
+    scope: Scope,
+    marks_from: Option<Severity>,
     work: impl FnOnce(&Prepared, &Judgment, &Sources) -> T,
 ) -> Result<T, Box<Refused>> {
     let mut sources = inputs.sources.clone();
@@ -58,9 +61,10 @@ pub(crate) fn judge_after<T>(
     let context =
         Context { earlier: old.facts(), is_swarm_current, ..inputs.context_on(old.on(inputs)) };
     let prepared = Refused::unless(analysis::prepare(&mut sources, context), &sources)?;
-    let mut outcome =
-        analysis::judge(&prepared, &sources, Scope { simulation, ..Scope::default() });
-    review::mark_new(&mut outcome, old, &prepared.stack, &sources, inputs);
+    let mut outcome = analysis::judge(&prepared, &sources, scope);
+    if let Some(least) = marks_from {
+        review::mark_new(&mut outcome, old, &prepared.stack, &sources, inputs, least);
+    }
     Ok(work(&prepared, &outcome, &sources))
 }
 

@@ -9,6 +9,7 @@ use swarm_plan_core::stack::unknown::Unknown;
 
 use crate::deploy::departed;
 use crate::deploy::{Error, StackDeploy, Texts};
+use crate::repository::disk::history;
 use crate::repository::disk::revision::Revision;
 use crate::repository::project::Origin;
 use crate::repository::project::{Deployment, Project, Tree, name_of};
@@ -71,12 +72,11 @@ impl EarlierProject {
     /// If Git cannot run, does not know the revision, or the settings cannot be read.
     pub(crate) fn open(root: &Path, name: &str, settings: Option<PathBuf>) -> Result<Self, Error> {
         let failed = |error| Error::Invalid(format!("cannot run git: {error}"));
-        let unknown = || Error::Invalid(format!("git does not know the revision `{name}`"));
+        let unknown = || Error::Invalid(history::why_unknown(root, name));
         let revision = Revision::open(root, name).map_err(failed)?.ok_or_else(unknown)?;
-        let mut files = revision.files().map_err(failed)?;
+        let files = revision.files_with_submodules().map_err(failed)?;
         let project =
             Project::open(&Tree::new(root.to_owned(), files.clone(), &revision), settings)?;
-        files.sort_unstable();
         let unmatched = (0..project.stacks.len()).collect();
         Ok(Self { revision: Arc::new(revision), project, files, unmatched })
     }
@@ -84,6 +84,41 @@ impl EarlierProject {
     /// The files of the revision.
     pub(crate) fn texts(&self) -> Texts {
         self.revision.clone()
+    }
+
+    /// The revision itself.
+    pub(super) fn revision(&self) -> &Revision {
+        &self.revision
+    }
+
+    /// The deploys of all stacks of the revision, except those whose settings cannot be read.
+    pub(super) fn deploys(&mut self) -> Vec<StackDeploy> {
+        (0..self.project.stacks.len()).filter_map(|it| self.deploy(it).ok()).collect()
+    }
+
+    /// The deploy of a stack that had one of the files of `new`.
+    pub(super) fn sharing_a_file(&mut self, new: &StackDeploy) -> Option<StackDeploy> {
+        let files = self.old_paths(new);
+        let shared = |it: &Deployment| it.files.iter().filter(|it| files.contains(it)).count();
+        let (index, _) = self
+            .project
+            .stacks
+            .iter()
+            .map(shared)
+            .enumerate()
+            .filter(|it| it.1 > 0)
+            .max_by_key(|it| it.1)?;
+        self.deploy(index).ok()
+    }
+
+    /// The paths from the root that the stack files of a deploy had in the revision.
+    fn old_paths(&self, deploy: &StackDeploy) -> Vec<String> {
+        let absolute = deploy.files.iter().filter_map(|it| std::path::absolute(it).ok());
+        let old = |path: String| match self.files.binary_search(&path) {
+            Ok(_) => path,
+            Err(_) => self.revision.staged().renamed.get(&path).cloned().unwrap_or(path),
+        };
+        absolute.map(|it| old(self.project.relative(&it))).collect()
     }
 
     /// The earlier version of each of today's deploys; `None` if the stack is new. If the user
@@ -99,10 +134,20 @@ impl EarlierProject {
         deploys: &mut [StackDeploy],
         names_stacks: bool,
     ) -> Result<Vec<Option<StackDeploy>>, Error> {
-        let identity = |deploy: &StackDeploy| {
-            let absolute = deploy.files.iter().filter_map(|it| std::path::absolute(it).ok());
-            let files = absolute.map(|it| self.project.relative(&it)).collect();
-            Identity { name: deploy.stack_name(), is_guess: deploy.name.is_none(), files }
+        let olds = self.as_they_were(deploys, names_stacks)?.into_iter().zip(&*deploys);
+        Ok(olds.map(|(old, new)| Some(old?.before(new, &new.stack_name()))).collect())
+    }
+
+    /// Like [`Self::versions_of`], but the earlier versions keep their own rules, and have no nodes or neighbors.
+    pub(super) fn as_they_were(
+        &mut self,
+        deploys: &mut [StackDeploy],
+        names_stacks: bool,
+    ) -> Result<Vec<Option<StackDeploy>>, Error> {
+        let identity = |deploy: &StackDeploy| Identity {
+            name: deploy.stack_name(),
+            is_guess: deploy.name.is_none(),
+            files: self.old_paths(deploy),
         };
         let identities: Vec<Identity> = deploys.iter().map(identity).collect();
         let matches = self.pair(&identities);
@@ -111,12 +156,15 @@ impl EarlierProject {
             let existed = identity.files.iter().all(|it| self.files.binary_search(it).is_ok());
             let old = match index {
                 Some(index) => Some(self.deploy(index)?),
-                None => (names_stacks && existed).then(|| new.clone()),
+                None => (names_stacks && existed).then(|| {
+                    let files = identity.files.iter().map(|it| self.project.path(it)).collect();
+                    StackDeploy { files, ..new.clone() }
+                }),
             };
             if new.name.is_none() {
                 new.name = old.as_ref().and_then(|it| it.name.clone());
             }
-            versions.push(old.map(|it| it.described_like(new).before(new, &new.stack_name())));
+            versions.push(old.map(|it| it.described_like(new)));
         }
         self.add_departed(deploys);
         Ok(versions)
@@ -233,6 +281,18 @@ impl StackDeploy {
             in_swarm: new.in_swarm.clone(),
             node_signs: new.node_signs,
             created_earlier: Arc::clone(&new.created_earlier),
+            ..self
+        }
+    }
+
+    /// Gives this earlier version the swarm and the neighbors that `new` has learned of since [`Self::before`].
+    pub(crate) fn among_neighbors_of(self, new: &Self) -> Self {
+        Self {
+            neighbors: new.neighbors.clone(),
+            in_swarm: new.in_swarm.clone(),
+            created_earlier: Arc::clone(&new.created_earlier),
+            live: new.live.clone(),
+            lookups: new.lookups.clone(),
             ..self
         }
     }

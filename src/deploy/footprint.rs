@@ -27,7 +27,7 @@ pub(crate) struct Created {
 
 impl Created {
     /// Returns the objects of a stack called `name` that are external, or else those that it creates.
-    fn of(stack: &Stack, name: &str, external: bool) -> Self {
+    pub(super) fn of(stack: &Stack, name: &str, external: bool) -> Self {
         let real = |key: &str, own: Option<&Text>| match text(own) {
             "" => format!("{name}_{key}"),
             own => own.to_owned(),

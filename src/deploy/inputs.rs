@@ -15,7 +15,7 @@ use swarm_plan_core::swarm::convert::Existing;
 use crate::analysis::not_checked::GivenUp;
 use crate::analysis::{self, Analysis, Analyzed, Contents, Context, Request};
 use crate::deploy::{StackDeploy, Texts};
-use crate::repository::disk::{Disk, clean};
+use crate::repository::disk::{self, Disk, clean};
 
 /// The file system of a deploy: the disk, a revision, or the buffers of an editor.
 #[derive(Clone)]
@@ -165,6 +165,13 @@ impl Inputs {
         // A deploy tool can have a working directory of its own.
         let directory = self.working_dir.join(&stack.working_dir);
         files.map(|file| clean(&directory.join(&file.value))).collect()
+    }
+
+    /// The absolute paths of the files without which a stack cannot be deployed.
+    pub(crate) fn needed_files(&self, stack: &Stack) -> BTreeSet<PathBuf> {
+        let own = self.deploy.files.iter().chain(self.deploy.all_env_files());
+        let own = own.filter_map(|it| disk::absolute(it).ok()).map(|it| clean(&it));
+        own.chain(self.object_files(stack)).chain(self.service_env_files(stack)).collect()
     }
 
     /// Lends the sources mutably while the other fields stay readable.

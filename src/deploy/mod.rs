@@ -7,6 +7,7 @@
 //! A [`StackDeploy`] names all inputs, but does not read them. Commands have no defaults of their own,
 //! so they cannot disagree.
 
+pub(crate) mod change;
 pub(crate) mod chosen;
 pub(crate) mod compare;
 mod departed;

@@ -40,7 +40,7 @@ impl Exports {
         let (sources, mut new) = analyze_export(running(diff.name, diff.specs), inputs);
         Tally::of(&old.report.findings, &old_sources).mark_new(
             &mut new.report.findings,
-            &new.stack,
+            |it| new.stack.service(it).is_some(),
             &sources,
         );
         let mut exports = Self::default();
@@ -54,23 +54,24 @@ impl Exports {
     }
 }
 
-/// Records which errors and warnings of `stack` the old state does not have.
+/// Records which findings of `stack` the old state does not have, at least for those from the level `least` on.
 pub(super) fn mark_new(
     outcome: &mut Judgment,
     old: &OldState,
     stack: &Stack,
     sources: &Sources,
     inputs: &Inputs,
+    least: Severity,
 ) {
     let Judgment { diff: Some(diff), report, .. } = outcome else { return };
-    if report.findings.iter().all(|it| it.severity < Severity::Warning) {
+    if report.findings.iter().all(|it| it.severity < least) {
         return;
     }
     if let Some(old) = &old.stack {
-        old.findings().mark_new(&mut report.findings, stack, sources);
+        old.findings().mark_new(&mut report.findings, |it| stack.service(it).is_some(), sources);
     } else {
         let mut is_caused = caused_by(diff, sources, inputs);
-        for finding in report.findings.iter_mut().filter(|it| it.severity >= Severity::Warning) {
+        for finding in report.findings.iter_mut().filter(|it| it.severity >= least) {
             finding.is_new |= is_caused(finding);
         }
     }

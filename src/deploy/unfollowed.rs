@@ -17,7 +17,8 @@ const MAX_FILES: usize = 2000;
 
 impl Inputs {
     /// Returns the paths of the files that differ from the commit `old`, and that a service of `stack` mounts
-    /// or that can set one of its variables. The mounts of services that `restarts` accepts are left out.
+    /// or that can set one of its variables, or whose old content a Git filter hides.
+    /// The mounts of services that `restarts` accepts are left out.
     pub(crate) fn unfollowed_changes(
         &self,
         stack: &Stack,
@@ -25,7 +26,12 @@ impl Inputs {
         restarts: &dyn Fn(&str) -> bool,
     ) -> Vec<String> {
         let mounted = mounted(stack, restarts).into_iter().filter_map(|it| first_change(it, old));
-        mounted.chain(self.changed_env_files(stack, old)).map(|it| self.shown_path(it)).collect()
+        let filtered = self.needed_files(stack).into_iter().filter(|it| old.hides_change(it));
+        mounted
+            .chain(filtered)
+            .chain(self.changed_env_files(stack, old))
+            .map(|it| self.shown_path(it))
+            .collect()
     }
 
     /// Returns the mounts that have too many files for [`Self::unfollowed_changes`].
@@ -79,14 +85,14 @@ impl Inputs {
 }
 
 /// Returns the sources of the bind mounts, except those of the services that `restarts` accepts.
-fn mounted<'a>(stack: &'a Stack, restarts: &dyn Fn(&str) -> bool) -> BTreeSet<&'a Path> {
+pub(super) fn mounted<'a>(stack: &'a Stack, restarts: &dyn Fn(&str) -> bool) -> BTreeSet<&'a Path> {
     let services = stack.services.iter().filter(|it| !restarts(&it.name.value));
     let binds = services.flat_map(|it| &it.volumes).filter(|it| text(it.kind.as_ref()) == "bind");
     binds.flat_map(|it| known_items(&it.source)).map(|it| Path::new(&it.value)).collect()
 }
 
 /// Returns a file at or below `source` that was changed, added or removed since the commit `old`.
-fn first_change(source: &Path, old: &dyn Files) -> Option<PathBuf> {
+pub(super) fn first_change(source: &Path, old: &dyn Files) -> Option<PathBuf> {
     let committed: BTreeSet<PathBuf> = old.committed(source).into_iter().collect();
     if committed.len() > MAX_FILES {
         return None;

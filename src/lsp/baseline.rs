@@ -17,12 +17,13 @@ use std::time::{Duration, Instant};
 use swarm_plan_core::cluster::{Cluster, inventory};
 use swarm_plan_core::source::SourceId;
 
-use crate::deploy::earlier::EarlierProject;
+use crate::deploy::change::Change;
 use crate::deploy::old_state::OldState;
 use crate::deploy::{StackDeploy, Workspace};
 use crate::lsp::check::Snapshot;
 use crate::lsp::project::Key;
 use crate::remote::engine::{self, Surroundings, Target};
+use crate::repository::disk;
 use crate::repository::disk::{Disk, Head};
 use crate::repository::project::root_of;
 use crate::rules::framework::found::digest;
@@ -137,6 +138,16 @@ impl BaselineCache {
         baseline
     }
 
+    /// Returns the stack at the last commit without running Git. The outer `None` means that it is not loaded yet.
+    #[expect(clippy::option_option, reason = "a failed load is cached too")]
+    pub(super) fn loaded_commit(&self, snapshot: &Snapshot) -> Option<Option<Arc<Baseline>>> {
+        if has_saved_swarm(snapshot) || snapshot.files.is_empty() {
+            return Some(None);
+        }
+        let cached = lock(&self.commits).get(&snapshot.job.key).cloned();
+        cached.filter(|it| it.0 == current_version(snapshot)).map(|it| it.1)
+    }
+
     /// Queries the swarm again if the last query is at least [`SWARM_QUERY_INTERVAL`] old. Returns
     /// whether the swarm has changed.
     pub(super) fn refresh_swarm(&self, is_live: bool) -> bool {
@@ -204,11 +215,14 @@ fn read_swarm() -> Result<(String, Baseline), String> {
 /// deployed. Returns `None` if there is no commit or it cannot be read.
 fn read_last_commit(snapshot: &Snapshot, context: &BaselineContext) -> Option<OldState> {
     let root = root_of(&snapshot.working_dir, &Disk);
-    let mut earlier = EarlierProject::open(&root, "HEAD", context.settings.clone()).ok()?;
+    let mut change = Change::since(&root, "HEAD", context.settings.clone()).ok()?;
     let today = StackDeploy { name: Some(snapshot.name.clone()), ..snapshot.deploy.clone() };
-    let Some(deploy) = earlier.versions_of(&mut [today], true).ok()?.pop().flatten() else {
+    let Some(old) = change.versions_of(&mut [today], true, &[]).ok()?.pop().flatten() else {
         return Some(OldState::absent("HEAD"));
     };
-    let inputs = deploy.read_from(&context.workspace.with_files(earlier.texts())).ok()?;
+    let old = old
+        .before(&snapshot.deploy, &snapshot.name)
+        .map_paths(|it| disk::absolute(&it).map_or(it, |it| disk::clean(&it)));
+    let inputs = old.read_from(&context.workspace.with_files(change.files())).ok()?;
     Some(OldState::revision(inputs, "HEAD"))
 }

@@ -11,6 +11,8 @@ use swarm_plan_core::stack::environment::Environment;
 
 use crate::analysis::Analysis;
 use crate::deploy::Inputs;
+use crate::deploy::change::consequences;
+use crate::lsp::baseline::{Baseline, BaselineCache};
 use crate::lsp::convert::clean;
 use crate::lsp::files::Overlay;
 use crate::lsp::neighbors::Related;
@@ -32,6 +34,8 @@ pub(super) struct Snapshot {
     pub hidden: Hidden,
     /// The findings in source order, with secrets removed so that the editor can show them.
     pub findings: Vec<Diagnostic>,
+    /// The findings about the change since the last commit, also without secrets.
+    pub consequences: Vec<Diagnostic>,
     /// Every path that the check tried to read, including missing files.
     depends: BTreeSet<PathBuf>,
     related: Arc<Related>,
@@ -61,7 +65,18 @@ pub(super) fn check(job: Job, projects: &Projects, base: &Environment, disk: &Ov
     let mut depends = disk.take_accessed();
     depends.extend(job.settings.clone());
     let placements = OnceLock::new();
-    Snapshot { job, inputs, sources, analysis, hidden, findings, depends, related, placements }
+    Snapshot {
+        job,
+        inputs,
+        sources,
+        analysis,
+        hidden,
+        findings,
+        consequences: Vec::new(),
+        depends,
+        related,
+        placements,
+    }
 }
 
 impl Deref for Snapshot {
@@ -73,6 +88,31 @@ impl Deref for Snapshot {
 }
 
 impl Snapshot {
+    /// Adds the findings about the change since the last commit, if that has been loaded.
+    pub(super) fn compared_with(mut self, baselines: &BaselineCache) -> Self {
+        self.consequences = baselines
+            .loaded_commit(&self)
+            .flatten()
+            .map(|it| self.changes_since(&it))
+            .unwrap_or_default();
+        self
+    }
+
+    /// Returns the findings about the change since a commit that the check has not found too.
+    pub(super) fn changes_since(&self, baseline: &Baseline) -> Vec<Diagnostic> {
+        let Baseline::Commit(old) = baseline else { return Vec::new() };
+        let found =
+            consequences(&self.with_unknown_variables(), old).into_iter().filter(|it| it.is_new);
+        let mut found: Vec<_> = found.map(|it| it.diagnostic).collect();
+        found.retain(|new| {
+            !self.findings.iter().any(|it| (it.rule, it.span) == (new.rule, new.span))
+        });
+        output::without_secrets(&Checked {
+            hidden: &self.hidden,
+            ..Checked::new(&self.sources, &found)
+        })
+    }
+
     /// Returns whether a change to the file at `path` makes the snapshot stale.
     pub(super) fn depends_on(&self, path: &Path) -> bool {
         self.depends.contains(path) || self.related.depends.contains(path)

@@ -32,7 +32,8 @@ pub(super) fn of(snapshot: &Snapshot, client: &Client) -> ByFile {
     let mut converter = Converter { snapshot, client, lines: BTreeMap::new() };
     let mut found: ByFile =
         snapshot.files.iter().map(|it| (snapshot.path(*it), Vec::new())).collect();
-    for it in &VariableNames::of(&snapshot.analysis.stack).merge_unset(&snapshot.findings) {
+    let findings = VariableNames::of(&snapshot.analysis.stack).merge_unset(&snapshot.findings);
+    for it in findings.iter().chain(&snapshot.consequences) {
         let path = snapshot.path(it.span.source);
         let diagnostic = converter.diagnostic(it);
         found.entry(path).or_default().push(diagnostic);

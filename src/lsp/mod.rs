@@ -87,6 +87,8 @@ enum Event {
     PreviewReady(Box<PreviewResult>),
     /// The running swarm has changed since it was last queried.
     SwarmChanged,
+    /// The last commit of a stack has been loaded. The flag is whether the snapshot has findings about its change.
+    CommitLoaded(check::SharedSnapshot, bool),
     /// The client has disconnected.
     Disconnected,
 }
@@ -149,6 +151,7 @@ fn run(
                 Event::Checked(it) => server.checked(*it)?,
                 Event::PreviewReady(it) => server.handle_preview_result(*it)?,
                 Event::SwarmChanged => server.refresh_hints()?,
+                Event::CommitLoaded(it, has_findings) => server.commit_loaded(&it, has_findings)?,
                 Event::Disconnected => return Ok(Ending::Abrupt),
             }
         }

@@ -89,7 +89,7 @@ fn compare_with_baseline(
         }
     };
     let simulation = Some(PlanRequest { is_brief: true, ..PlanRequest::default() });
-    let options = Options { simulation, show_secrets: false };
+    let options = Options { simulation, show_secrets: false, fail_on: None };
     // The deploy may set the variables that the editor lacks.
     let inputs = &inputs.with_unknown_variables();
     let preview = compare(inputs, old, options, |comparison| DeployPreview {

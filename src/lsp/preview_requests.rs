@@ -127,7 +127,7 @@ impl CachedPreview {
 pub(super) struct PreviewState {
     cache: BTreeMap<Key, CachedPreview>,
     pending: Vec<PendingRequest>,
-    baselines: Arc<BaselineCache>,
+    pub baselines: Arc<BaselineCache>,
     /// Whether a computation has started whose result the main loop has not handled yet.
     is_computing: bool,
     /// Whether a request was answered without a current preview, so the client must refresh.

@@ -9,6 +9,7 @@ use std::time::Instant;
 use gen_lsp_types::{Diagnostic, PublishDiagnosticsParams};
 use serde_json::Value;
 
+use crate::lsp::baseline::BaselineContext;
 use crate::lsp::check::{self, SharedSnapshot};
 use crate::lsp::client::Client;
 use crate::lsp::diagnostics::{self, ByFile};
@@ -29,6 +30,8 @@ pub(super) struct DiagnosticStore {
     last_intact: BTreeMap<Key, SharedSnapshot>,
     /// The stacks that the worker is checking.
     checking: BTreeSet<Key>,
+    /// The stacks whose last commit is being loaded.
+    loading: BTreeSet<Key>,
     /// The document version and the diagnostics that were last published for each file.
     sent: BTreeMap<PathBuf, (Option<i32>, Vec<Diagnostic>)>,
 }
@@ -104,6 +107,7 @@ impl Server {
                 files,
                 projects,
                 environment,
+                baselines: Arc::clone(&self.previews.baselines),
             });
         }
         if shows {
@@ -168,6 +172,28 @@ impl Server {
         Ok(())
     }
 
+    /// Checks a stack again after its last commit was loaded, if it `has_findings` about its change or was edited
+    /// meanwhile.
+    pub(super) fn commit_loaded(
+        &mut self,
+        snapshot: &SharedSnapshot,
+        has_findings: bool,
+    ) -> io::Result<()> {
+        let key = &snapshot.job.key;
+        self.diagnostic_store.loading.remove(key);
+        let Some(latest) = self.snapshots.get(key) else { return Ok(()) };
+        let baseline = self.previews.baselines.loaded_commit(latest).flatten();
+        let is_edited = !Arc::ptr_eq(latest, snapshot);
+        if has_findings
+            || is_edited && baseline.is_some_and(|it| !latest.changes_since(&it).is_empty())
+        {
+            self.stale.insert(key.clone());
+            self.dependencies_changed = true;
+            return self.check();
+        }
+        Ok(())
+    }
+
     /// Stores a snapshot and its diagnostics. Returns the snapshot that it replaces.
     fn store_snapshot(&mut self, snapshot: SharedSnapshot) -> Option<SharedSnapshot> {
         // Reuse the parsed files for other requests.
@@ -179,6 +205,21 @@ impl Server {
             }
         }
         let key = snapshot.job.key.clone();
+        if self.previews.baselines.loaded_commit(&snapshot).is_none()
+            && self.diagnostic_store.loading.insert(key.clone())
+        {
+            let workspace = self.projects.workspace(&self.files(), &self.environment);
+            let context = BaselineContext {
+                workspace,
+                settings: self.projects.settings.clone(),
+                is_live: false,
+            };
+            self.worker.load_commit(
+                Arc::clone(&snapshot),
+                Arc::clone(&self.previews.baselines),
+                context,
+            );
+        }
         let mut found = diagnostics::of(&snapshot, &self.client);
         let is_saved = self.previews.is_saved(&snapshot);
         let last_intact = self.diagnostic_store.last_intact.get(&key);
@@ -254,7 +295,7 @@ impl Server {
             return Arc::clone(known);
         }
         let snapshot = check::check(job, &self.projects, &self.environment, files);
-        let snapshot = Arc::new(snapshot);
+        let snapshot = Arc::new(snapshot.compared_with(&self.previews.baselines));
         self.store_snapshot(Arc::clone(&snapshot));
         snapshot
     }

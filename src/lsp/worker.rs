@@ -24,6 +24,7 @@ pub(super) struct CheckRequest {
     pub files: Overlay,
     pub projects: Projects,
     pub environment: Environment,
+    pub baselines: Arc<BaselineCache>,
 }
 
 /// The result of checking one stack. `snapshot` is `None` if the check panicked.
@@ -71,13 +72,14 @@ pub(super) fn start(events: Sender<Event>) -> Worker {
     let preview_events = events.clone();
     let run = move || {
         for work in receive {
-            let CheckRequest { round, jobs, files, projects, environment } = work;
+            let CheckRequest { round, jobs, files, projects, environment, baselines } = work;
             for job in jobs {
                 if wanted.load(Ordering::Relaxed) != round {
                     break;
                 }
                 let key = job.key.clone();
-                let check_job = || check::check(job, &projects, &environment, &files);
+                let check_job =
+                    || check::check(job, &projects, &environment, &files).compared_with(&baselines);
                 // The panic hook has already printed the error. Continue with the other stacks.
                 let snapshot = catch_unwind(AssertUnwindSafe(check_job)).ok().map(Arc::new);
                 let checked = Box::new(Checked { round, key, snapshot });
@@ -129,6 +131,29 @@ impl Worker {
         };
         // If the thread cannot start, no preview arrives and requests are answered at their
         // deadlines.
+        let _ = thread::Builder::new().stack_size(THREAD_STACK_BYTES).spawn(run);
+    }
+
+    /// Loads the last commit of a stack on a new thread, and reports whether the stack has findings about its change.
+    pub(super) fn load_commit(
+        &self,
+        snapshot: SharedSnapshot,
+        baselines: Arc<BaselineCache>,
+        context: BaselineContext,
+    ) {
+        let events = self.events.clone();
+        let run = move || {
+            let load = || {
+                baselines
+                    .get_or_load(&snapshot, &context)
+                    .is_some_and(|it| !snapshot.changes_since(&it).is_empty())
+            };
+            // The panic hook has already printed the error.
+            let has_findings = catch_unwind(AssertUnwindSafe(load)).unwrap_or_default();
+            // Sending fails if the main loop has ended.
+            let _ = events.send(Event::CommitLoaded(snapshot, has_findings));
+        };
+        // If the thread cannot start, only the findings about the change are lost.
         let _ = thread::Builder::new().stack_size(THREAD_STACK_BYTES).spawn(run);
     }
 

@@ -11,6 +11,7 @@ use termcolor::WriteColor;
 use crate::analysis::not_checked::NotChecked;
 use crate::deployers::Tool;
 use crate::output::Mark;
+use crate::output::Novelty;
 use crate::output::{
     Checked, WIDTH, checkstyle, from_folder, github, gitlab, human, json, junit, mask, not_checked,
     pull_request, sarif, short,
@@ -52,6 +53,8 @@ pub(crate) struct CheckExtras<'a> {
     pub not_checked: &'a NotChecked,
     /// The facts about the findings of each stack, in their order.
     pub marks: &'a [&'a [Mark]],
+    /// What the report leaves out, if it lists only the findings that a change adds.
+    pub novelty: Option<&'a Novelty>,
 }
 
 /// The optional sections of text output.

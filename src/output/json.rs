@@ -143,6 +143,12 @@ struct Summary {
     hints: usize,
     /// The number of findings that comments silence.
     silenced: usize,
+    /// With `--new`, the number of errors and warnings that were there before the change.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    kept: Option<usize>,
+    /// With `--new`, the number of errors and warnings that the change repairs.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    repaired: Option<usize>,
 }
 
 pub(super) fn write(
@@ -151,7 +157,9 @@ pub(super) fn write(
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
     let mut findings = Vec::new();
-    let mut summary = Summary { stacks: report.stacks.len(), ..Summary::default() };
+    let (kept, repaired) =
+        extras.and_then(|it| it.novelty).map(|it| (it.kept.len(), it.repaired)).unzip();
+    let mut summary = Summary { kept, repaired, stacks: report.stacks.len(), ..Summary::default() };
     for (index, (stack, prints)) in report.stacks.iter().zip(fingerprints(report)).enumerate() {
         let mut marks =
             extras.and_then(|it| it.marks.get(index).copied()).unwrap_or_default().iter();

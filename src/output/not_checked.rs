@@ -78,7 +78,9 @@ fn lines(not_checked: &NotChecked) -> Vec<Line<'_>> {
 /// at last details.
 fn rank(kind: Kind) -> u8 {
     match kind {
-        Kind::SkippedFiles
+        Kind::UntrackedFiles
+        | Kind::RemovedFiles
+        | Kind::SkippedFiles
         | Kind::RefusedStacks
         | Kind::PartialStack
         | Kind::RunningState
@@ -129,6 +131,8 @@ impl Line<'_> {
             Kind::ConfigCalls => format!("calls in {names}"),
             Kind::UnreadParts => names.to_owned(),
             Kind::ChangedFiles => noun("changed file"),
+            Kind::UntrackedFiles => noun("untracked file"),
+            Kind::RemovedFiles => format!("the deploy of the {}", noun("removed file")),
             Kind::Ports => format!("ports that depend on {names}"),
         }
     }

@@ -7,6 +7,7 @@ use termcolor::{NoColor, WriteColor};
 
 use crate::analysis::not_checked::NotChecked;
 use crate::output::CheckExtras;
+use crate::output::Sign;
 use crate::output::human::{causes, findings, names, sentence};
 use crate::output::mark::ranked;
 use crate::output::markdown::{Comment, block, code, folded, with_code};
@@ -32,18 +33,30 @@ pub(super) fn write(
     let (reported, mild): (Vec<StackFinding>, Vec<_>) =
         all.partition(|it| it.1.severity >= report.least);
     let (reported, mild) = (&reported[..], &mild[..]);
-    let sign = match reported.iter().map(|it| it.1.severity).max() {
-        Some(Severity::Error) => "❌",
-        Some(_) => "⚠️",
-        None => "✅",
+    let (sign, verdict) = extras.and_then(|it| it.novelty).map_or_else(
+        || {
+            let sign = match reported.iter().map(|it| it.1.severity).max() {
+                Some(Severity::Error) => Sign::Fails,
+                Some(_) => Sign::Risk,
+                None => Sign::Works,
+            };
+            (sign, sentence(report, gaps))
+        },
+        |it| it.verdict(report, gaps),
+    );
+    let sign = match sign {
+        Sign::Fails => "❌",
+        Sign::Risk => "⚠️",
+        _ => "✅",
     };
     let mut comment = Comment::default();
-    comment.close(&format!("### {sign} {}\n", with_code(&sentence(report, gaps))));
+    comment.close(&format!("### {sign} {}\n", with_code(&verdict)));
     if reported.len() > MOST {
         table(&by_cause(report), &mut comment);
         fold("All errors and warnings", &rows(report, reported), &mut comment);
     } else if !reported.is_empty() {
-        table(&rows(report, reported), &mut comment);
+        let has_help = extras.is_some_and(|it| it.novelty.is_some());
+        table(&rows_with(report, reported, has_help), &mut comment);
     }
     if !reported.is_empty() {
         let mut page = NoColor::new(Vec::new());
@@ -81,9 +94,19 @@ fn fold(title: &str, lines: &[String], comment: &mut Comment) {
 
 /// A row for each finding.
 fn rows(report: CheckView, found: &[StackFinding]) -> Vec<String> {
+    rows_with(report, found, false)
+}
+
+/// Like [`rows`]. If they `have_help`, it follows the message.
+fn rows_with(report: CheckView, found: &[StackFinding], have_help: bool) -> Vec<String> {
     let row = |(stack, it): &StackFinding| {
         let (severity, message) = (it.severity, with_code(it.message()));
-        format!("| {severity} | {message} | {} |\n", code(&line(report, stack, it)))
+        let help = it.advice().filter(|_| have_help).map(|it| format!("<br>{}", with_code(it)));
+        format!(
+            "| {severity} | {message}{} | {} |\n",
+            help.unwrap_or_default(),
+            code(&line(report, stack, it))
+        )
     };
     found.iter().map(row).collect()
 }

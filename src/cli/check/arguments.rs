@@ -18,6 +18,10 @@ pub(in crate::cli) struct Arguments {
     /// Treat the paths as changed files, and check only the stacks that use them
     #[arg(long, conflicts_with = "files")]
     pub changed: bool,
+
+    /// Report only what the files add to the last commit, or to where the branch left this revision
+    #[arg(long, value_name = "REVISION", num_args = 0..=1, require_equals = true, default_missing_value = "")]
+    pub new: Option<String>,
     #[command(flatten)]
     pub stack: Stack,
     #[command(flatten)]

@@ -2,6 +2,7 @@
 
 use std::sync::OnceLock;
 
+use rustc_hash::FxHashSet;
 use swarm_plan_core::hidden::{Clues, Hidden};
 use swarm_plan_core::source::{Sources, Span};
 
@@ -26,6 +27,8 @@ pub(super) struct CheckedStack {
     pub(super) tool: Tool,
     pub(super) evidence: Evidence,
     pub(super) not_checked: NotChecked,
+    /// The keys of its services.
+    pub(super) services: FxHashSet<String>,
     pub(super) sources: Sources,
     /// The findings, until [`Self::list`] turns them into `diagnostics` and `marks`.
     pub(super) findings: Vec<Finding>,
@@ -82,6 +85,7 @@ impl CheckedStack {
             tool: inputs.deploy.method.tool(),
             evidence: inputs.deploy.evidence,
             not_checked,
+            services: analysis.stack.services.iter().map(|it| it.name.value.clone()).collect(),
             sources,
             findings,
             diagnostics: Vec::new(),
@@ -103,6 +107,7 @@ impl CheckedStack {
         });
         self.findings.retain(|old| !findings.iter().any(|it| is_same(it, old)));
         // The other analysis has added the same env files to its sources, in the same order.
+        findings.iter_mut().for_each(|it| it.is_new = true);
         self.findings.extend(findings);
         self.findings.sort_by(|a, b| place(a).cmp(&place(b)));
     }

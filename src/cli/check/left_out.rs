@@ -23,12 +23,17 @@ pub(in crate::cli) fn not_checked(left_out: &[LeftOut]) -> NotChecked {
     let skipped = left_out.iter().filter(|it| it.reason != Reason::Excluded);
     let mut gaps = NotChecked::default();
     let gap = |file: &LeftOut| Gap {
-        is_minor: matches!(file.reason, Reason::Development | Reason::Sample | Reason::NoServices),
+        is_minor: is_minor(file),
         name: file.path.clone(),
         reason: Some(describe_reason(&file.reason).into_owned()),
     };
     gaps.add(Kind::SkippedFiles, skipped.map(gap));
     gaps
+}
+
+/// Whether a skipped file is unlikely to be deployed to a swarm.
+pub(in crate::cli) fn is_minor(file: &LeftOut) -> bool {
+    matches!(file.reason, Reason::Development | Reason::Sample | Reason::NoServices)
 }
 
 /// Returns the line that `-v` prints for a stack: its name, its files and its origin.

@@ -2,20 +2,22 @@
 
 mod arguments;
 mod batch;
-mod changed_files;
+
 mod checked_stack;
-mod deleted;
+
 mod fix;
 mod ineffective_overrides;
 mod left_out;
 mod patch;
 mod repeated_findings;
 mod repeated_options;
-mod since_head;
+
+mod novelty;
 mod stack_selection;
+mod touched;
 
 pub(super) use arguments::{Arguments, Section};
-pub(super) use left_out::not_checked as skipped_files;
+pub(super) use left_out::{is_minor as is_minor_file, not_checked as skipped_files};
 
 use std::path::Path;
 
@@ -36,6 +38,7 @@ use crate::cli::terminal::{self, Terminal};
 use crate::deploy::footprint::Loaded;
 use crate::deploy::lookups;
 use crate::deploy::{self, StackDeploy, Workspace, neighbors};
+use crate::output::Novelty;
 use crate::output::{CheckExtras, CheckFormat, CheckView, Checked, Show};
 use crate::output::{Mark, is_quoted};
 use crate::remote::progress::Bar;
@@ -71,22 +74,26 @@ pub(super) fn run(
     let least = if shows(Section::All) { Severity::Hint } else { fail_on.min(Severity::Warning) };
     let least_listed = if shows(Section::Info) { Severity::Hint } else { least };
     let mut fixer = Fixer::from_args(args, global, least_listed);
-    let changed =
-        if args.changed && fixer.is_none() { selection.deploys.clone() } else { Vec::new() };
+    let changed = selection.touched.map(|it| (it, selection.deploys.clone()));
     let deploys = selection.deploys.into_iter().zip(0..).map(|(it, at)| (it, loaded.remove(&at)));
     let (mut checked, has_errors) =
         check_all(deploys.collect(), &workspace, args, fixer.as_mut(), &bar, terminal);
     drop(bar);
-    let settings = global.settings.as_ref().map(std::path::absolute).transpose()?;
-    since_head::add_concerns(changed, &mut checked, &folder, settings);
+    let mut skipped = left_out::not_checked(&selection.left_out);
+    skipped.extend(&selection.given_up);
+    let novelty = changed.and_then(|(touched, deploys)| {
+        skipped.extend(&touched.gaps);
+        novelty::mark(touched, &deploys, &mut checked, args)
+    });
+    let mut novelty = novelty.filter(|_| args.new.is_some());
     let failed = has_errors || selection.failed;
     repeated_findings::list_once(&mut checked);
 
-    for baseline in baselines {
-        let refused = apply_baseline(&baseline, &mut checked, &folder);
-        if refused > 0 && !global.quiet {
-            ineffective_overrides::warn_about_baseline(refused);
-        }
+    let refused: usize = baselines.iter().map(|it| apply_baseline(it, &mut checked, &folder)).sum();
+    if let Some(novelty) = &mut novelty {
+        novelty::hide_kept(&mut checked, novelty);
+    } else if refused > 0 && !global.quiet {
+        ineffective_overrides::warn_about_baseline(refused);
     }
     if global.quiet {
         for stack in &mut checked {
@@ -110,11 +117,21 @@ pub(super) fn run(
         again: (!global.quiet && fixer.is_none()).then_some(&again),
         ..CheckView::of(&stacks)
     };
-    let mut skipped = left_out::not_checked(&selection.left_out);
-    skipped.extend(&selection.given_up);
-    let silent = stacks.is_empty() || (global.quiet && !fails);
-    if !silent || (!failed && CheckFormat::from(args.format).is_document()) {
-        write(report, &checked, &skipped, args, fixer.as_ref(), global, terminal)?;
+    // A hook says nothing about a commit that has nothing to do with the stacks.
+    let has_news = !stacks.is_empty()
+        || !failed && (skipped.iter().next().is_some() || !args.changed && novelty.is_some());
+    if has_news && (fails || !global.quiet)
+        || (!failed && CheckFormat::from(args.format).is_document())
+    {
+        write(
+            report,
+            &checked,
+            (&skipped, novelty.as_ref()),
+            args,
+            fixer.as_ref(),
+            global,
+            terminal,
+        )?;
     }
     let fails = fails || fixer.as_ref().is_some_and(Fixer::has_pending_fixes);
     if let Some(fixer) = fixer {
@@ -155,7 +172,7 @@ fn check_all(
         let options = BatchOptions {
             is_only_stack: deploys.len() == 1,
             show_secrets: args.stack.show_secrets,
-            may_gain_findings: args.changed,
+            may_gain_findings: args.changed || args.new.is_some(),
         };
         let results = parallel::in_parallel(parallel::groups(deploys), |deploys| {
             let count = deploys.len();
@@ -180,7 +197,7 @@ fn check_all(
 fn write(
     report: CheckView,
     checked: &[CheckedStack],
-    skipped: &NotChecked,
+    (skipped, novelty): (&NotChecked, Option<&Novelty>),
     args: &Arguments,
     fixer: Option<&Fixer>,
     global: &Global,
@@ -192,11 +209,11 @@ fn write(
     let gaps = checked.iter().map(|it| &it.not_checked).chain([skipped]).filter(|_| !is_brief);
     let mut gaps: NotChecked = gaps.collect();
     // A hook would repeat these at every commit.
-    if format == CheckFormat::Human && args.changed {
+    if format == CheckFormat::Human && args.changed || novelty.is_some() {
         gaps.remove_usual();
     }
     let marks = marks(checked);
-    let extras = CheckExtras { tools: &tools, not_checked: &gaps, marks: &marks };
+    let extras = CheckExtras { tools: &tools, not_checked: &gaps, marks: &marks, novelty };
     let write = |out: &mut dyn WriteColor| {
         let stacks = redacted_views(checked, format.sums_up(report));
         format.write_with(CheckView { stacks: &stacks, ..report }, Some(extras), out)

@@ -36,5 +36,10 @@ pub(super) fn collect(args: &Arguments, global: &Global) -> Again {
     let flags =
         [("--live", args.live.live), ("--changed", args.changed), ("--strict", global.strict)];
     options.extend(flags.iter().filter(|(_, is_set)| *is_set).map(|(name, _)| (*name).to_owned()));
+    options.extend(
+        args.new
+            .iter()
+            .map(|it| if it.is_empty() { "--new".to_owned() } else { format!("--new={it}") }),
+    );
     Again { options, paths: args.paths.iter().map(|it| path(it)).collect() }
 }

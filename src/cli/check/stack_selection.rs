@@ -10,8 +10,8 @@ use rustc_hash::FxHashSet;
 use crate::analysis::not_checked::NotChecked;
 use crate::cli::args::Global;
 use crate::cli::check::arguments::Arguments;
-use crate::cli::check::deleted::staged_deletions;
-use crate::cli::check::{changed_files, ineffective_overrides, left_out};
+use crate::cli::check::touched::{self, Touched};
+use crate::cli::check::{ineffective_overrides, left_out};
 use crate::cli::choose;
 use crate::cli::error::Error;
 use crate::cli::error::shown;
@@ -19,7 +19,7 @@ use crate::cli::project::{Projects, Reach};
 use crate::cli::{running_stacks, terminal};
 use crate::deploy::{self, StackDeploy};
 use crate::repository::disk::{self, ReadAhead};
-use crate::repository::project::{Deployment, LeftOut};
+use crate::repository::project::LeftOut;
 use crate::rules::framework::diagnostic::Severity;
 
 /// Identifies a stack by the absolute paths of its files and env files, and by its name.
@@ -42,6 +42,8 @@ pub(super) struct StackSelection {
     pub left_out: Vec<LeftOut>,
     /// The scripts and deploy commands that the search did not follow.
     pub given_up: NotChecked,
+    /// With `--changed` or `--new`, what the change does to each of `deploys`.
+    pub touched: Option<Touched>,
     /// The stacks that were already added, to avoid checking one twice.
     added: FxHashSet<StackKey>,
 }
@@ -57,7 +59,9 @@ pub(super) fn select(args: &Arguments, global: &Global) -> Result<StackSelection
     if !args.stack.files.is_empty() {
         selection.deploys.push(choose::of_files(&options, &mut projects)?);
     } else if args.changed {
-        selection.add_affected(&args.paths, &mut projects)?;
+        let here = projects.here.clone();
+        let root = projects.around(&here, Reach::Whole)?.root.clone();
+        selection.add_directory(&root, None, &mut projects)?;
     } else if args.paths.is_empty() {
         let here = projects.here.clone();
         selection.add_directory(&here, name, &mut projects)?;
@@ -95,10 +99,6 @@ pub(super) fn select(args: &Arguments, global: &Global) -> Result<StackSelection
     if selection.deploys.is_empty() && !args.changed {
         return Err(Error::usage(left_out::no_stacks_message(&selection.left_out)));
     }
-    if global.verbose {
-        left_out::report(&selection.left_out);
-    }
-    let (mut settings_files, mut inventories) = (BTreeSet::new(), BTreeSet::new());
     args.rules.apply(&mut selection.deploys)?;
     for deploy in &mut selection.deploys {
         choose::with_options(deploy, &options);
@@ -107,6 +107,15 @@ pub(super) fn select(args: &Arguments, global: &Global) -> Result<StackSelection
             deploy.read_shared_paths(&deploy::Workspace::disk());
             deploy.nodes = None;
         }
+    }
+    if args.changed || args.new.is_some() {
+        selection.touched = Some(touched::narrow(&mut selection, args, global, &mut projects)?);
+    }
+    if global.verbose {
+        left_out::report(&selection.left_out);
+    }
+    let (mut settings_files, mut inventories) = (BTreeSet::new(), BTreeSet::new());
+    for deploy in &selection.deploys {
         if global.verbose {
             terminal::complain(&left_out::describe_checked(&deploy.about()));
             if let Some(nodes) =
@@ -169,34 +178,6 @@ impl StackSelection {
             return Ok(());
         }
         choose::using_file(path, reach, projects)?.into_iter().for_each(|it| self.push(it));
-        Ok(())
-    }
-
-    /// Adds the stacks that depend on one of the changed `paths` or on a file staged for deletion.
-    fn add_affected(&mut self, paths: &[PathBuf], projects: &mut Projects) -> Result<(), Error> {
-        let here = projects.here.clone();
-        let project = projects.around(&here, Reach::Whole)?;
-        let root = project.root.clone();
-        let stacks = project.stacks.clone();
-        let mut changed = BTreeSet::from_iter(staged_deletions(&root));
-        for path in paths {
-            changed.insert(project.path(&project.relative(&disk::absolute(path)?)));
-        }
-        for stack in &stacks {
-            if changed_files::affects_stack(&root, stack, &changed, projects)? {
-                self.add(&root, stack, projects)?;
-            }
-        }
-        Ok(())
-    }
-
-    fn add(
-        &mut self,
-        root: &Path,
-        stack: &Deployment,
-        projects: &mut Projects,
-    ) -> Result<(), Error> {
-        self.push(projects.deploy(root, stack)?);
         Ok(())
     }
 

@@ -11,7 +11,8 @@ use crate::output::View;
 
 #[derive(Debug, Args)]
 pub(in crate::cli) struct Arguments {
-    /// The deployed stack file and the new one; or one stack file, directory or name of a stack.
+    /// The deployed stack file and the new one; or one stack file, directory, name of a stack or Git
+    /// revision.
     /// After `-c`, the name of the stack
     #[arg(value_names = ["OLD", "NEW"], num_args = 1..=2)]
     pub sides: Vec<PathBuf>,
@@ -21,7 +22,7 @@ pub(in crate::cli) struct Arguments {
     #[arg(long, value_name = "REVISION", group = "old")]
     pub git: Option<String>,
     /// With `--git`, leave out the stacks whose files have not changed, even if they have errors
-    #[arg(long, requires = "git")]
+    #[arg(long)]
     pub changed: bool,
     /// Compare with a swarm that `swarm-plan snapshot` saved to this file
     #[arg(long, value_name = "FILE", group = "old")]
@@ -38,6 +39,10 @@ pub(in crate::cli) struct Arguments {
     /// Exit with code 1 if the deploy changes anything
     #[arg(long)]
     pub exit_code: bool,
+    /// Exit with code 1 if the change adds a finding of at least this severity
+    #[arg(long, value_name = "SEVERITY")]
+    pub fail_on: Option<args::Level>,
+
     /// Save the changes and the version of each service, for a later `--check`
     #[arg(short, long, value_name = "FILE")]
     pub output: Option<PathBuf>,

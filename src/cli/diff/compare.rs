@@ -17,6 +17,7 @@ use crate::cli::diff::sides::{Old, Pair};
 use crate::cli::error::Error;
 use crate::cli::plan as planning;
 use crate::cli::{refusal, terminal};
+use crate::deploy::change;
 use crate::deploy::compare::Refused;
 use crate::deploy::old_state::OldState;
 use crate::deploy::{Inputs, StackDeploy, Workspace};
@@ -71,7 +72,11 @@ pub(super) fn compare<T>(
     }
     let assumptions = planning::assumptions(&args.assume)?;
     let simulation = Some(PlanRequest { assumptions, is_brief: false });
-    let options = Options { simulation, show_secrets: args.stack.show_secrets };
+    let options = Options {
+        simulation,
+        show_secrets: args.stack.show_secrets,
+        fail_on: args.fail_on.map(Into::into),
+    };
     let mut show = |reviewed: &Reviewed| {
         if !(global.quiet && args.is_for_people()) {
             return show(reviewed).map(Compared::Shown);
@@ -84,12 +89,8 @@ pub(super) fn compare<T>(
     {
         let answer = OnceCell::new();
         let ask = |stack: &Stack| {
-            *answer.get_or_init(|| {
-                earlier.has_same_inputs(&inputs.deploy)
-                    && files.are_same_in(&**old_files)
-                    && inputs.unfollowed_changes(stack, &**old_files, &|_| false).is_empty()
-                    && inputs.large_mounts(stack, &**old_files, &|_| false).is_empty()
-            })
+            *answer
+                .get_or_init(|| change::is_untouched(&inputs, stack, &files, (earlier, old_files)))
         };
         let is_shown = if_same != IfSame::Count;
         let options = Options { simulation: simulation.filter(|_| is_shown), ..options };

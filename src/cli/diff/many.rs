@@ -1,8 +1,11 @@
 //! `diff` for several stacks: prints one line for each stack, and the details of those that change.
 //! With `--live`, prints a summary of how the swarm differs from the repository.
 
+use std::borrow::Cow;
+
 use termcolor::Buffer;
 
+use crate::analysis::not_checked::NotChecked;
 use crate::analysis::outcome::DeploySign;
 use crate::cli::args::Global;
 use crate::cli::diff::arguments::Arguments;
@@ -20,6 +23,7 @@ use crate::output::{
 
 pub(super) fn run(
     pairs: Vec<Pair>,
+    gaps: &NotChecked,
     args: &Arguments,
     global: &Global,
     terminal: &mut Terminal,
@@ -38,7 +42,8 @@ pub(super) fn run(
     let undeclared = is_swarm.then(|| undeclared(&pairs));
     let colors = terminal.out().supports_color();
     let view = args.view(global, terminal.columns());
-    let is_shown = format == PlanFormat::Json || pairs.len() == 1;
+    let is_only = pairs.len() == 1;
+    let is_shown = format == PlanFormat::Json || is_only;
     let if_same = match () {
         () if is_saved => IfSame::Compare,
         () if is_shown => IfSame::Show,
@@ -58,6 +63,11 @@ pub(super) fn run(
             continue;
         }
         let mut show = |it: &Reviewed| {
+            let mut review = Cow::Borrowed(it.review);
+            if is_only {
+                review.to_mut().not_checked.extend(gaps);
+            }
+            let it = &Reviewed { review: &review, ..*it };
             let out = if colors { Buffer::ansi() } else { Buffer::no_color() };
             clean &= it.succeeds() && (!args.exit_code || it.diff.is_empty());
             let about = about.clone();
@@ -87,6 +97,7 @@ pub(super) fn run(
     if !(global.quiet && clean && format == PlanFormat::Human) {
         let is_human = format == PlanFormat::Human;
         let out = if is_human { terminal.text() } else { terminal.out() };
+        stacks.iter_mut().take(1).for_each(|it| it.add_gaps(gaps));
         let overview = Overview { stacks: &stacks };
         match undeclared {
             None => overview.write(format, view, out)?,

@@ -19,14 +19,16 @@ use crate::cli::terminal::Terminal;
 use crate::output::{PlanFormat, Reviewed};
 
 pub(super) fn run(
-    args: &Arguments,
+    mut args: Arguments,
     global: &Global,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
     let mut projects = Projects::new(global)?;
+    sides::take_revision(&mut args, &mut projects)?;
+    let args = &args;
     let mut sides = sides(args, &mut projects, global)?;
     if !sides.one {
-        return many::run(sides.pairs, args, global, terminal);
+        return many::run(sides.pairs, &sides.gaps, args, global, terminal);
     }
     let Some(pair) = sides.pairs.pop() else { return Ok(Outcome::Clean) };
     let format = PlanFormat::from(args.format);

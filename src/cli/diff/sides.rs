@@ -6,16 +6,21 @@ use std::sync::Arc;
 use swarm_plan_core::cluster::running::Running;
 use swarm_plan_core::cluster::snapshot::Snapshot;
 
+use crate::analysis::not_checked::NotChecked;
 use crate::cli::args::Global;
+use crate::cli::check;
 use crate::cli::diff::arguments::Arguments;
 use crate::cli::error::Error;
 use crate::cli::project::{Projects, Reach};
 use crate::cli::{choose, live};
-use crate::deploy::earlier::EarlierProject;
+use crate::deploy::change::Change;
 use crate::deploy::footprint::Loaded;
 use crate::deploy::lookups;
 use crate::deploy::{self, LiveSwarm, StackDeploy, Texts, Workspace, neighbors};
+use crate::repository::disk::Disk;
+use crate::repository::disk::history;
 use crate::repository::disk::shown;
+use crate::repository::project::root_of;
 
 /// One stack, before and after.
 pub(super) struct Pair {
@@ -47,6 +52,37 @@ pub(super) struct Sides {
     pub pairs: Vec<Pair>,
     /// Whether the report is about one stack, and not an overview.
     pub one: bool,
+    /// The changed files that belong to no stack, and the removed ones that a script still deploys.
+    pub gaps: NotChecked,
+}
+
+/// Moves the first argument to `--git` if it names a revision, and no file or stack.
+///
+/// # Errors
+///
+/// If `--changed` has no revision.
+pub(super) fn take_revision(args: &mut Arguments, projects: &mut Projects) -> Result<(), Error> {
+    let has_old = args.git.is_some()
+        || args.snapshot.is_some()
+        || args.live.live
+        || !args.stack.files.is_empty();
+    if let Some(word) =
+        args.sides.first().filter(|it| !has_old && !it.exists() && !deploy::is_stdin(it))
+    {
+        let (name, root) = (word.to_string_lossy().into_owned(), root_of(&projects.here, &Disk));
+        let is_known = |it: &str| history::commit_of(&root, it).is_some();
+        let is_revision = name.starts_with("HEAD")
+            || is_known(&name)
+            || is_known(&format!("refs/remotes/origin/{name}"));
+        if is_revision && choose::named(word, projects)?.is_empty() {
+            args.git = Some(name);
+            args.sides.remove(0);
+        }
+    }
+    if args.changed && args.git.is_none() {
+        return Err(Error::usage("`--changed` needs `--git REVISION`"));
+    }
+    Ok(())
 }
 
 /// Finds the sides. Without a stack on the command line, all stacks below the current directory
@@ -68,14 +104,14 @@ pub(super) fn sides(
     lookups::enable(&mut deploys, args.deploy.images, None, global.quiet);
     if let Some(path) = old_file {
         let pair = Pair { old: Old::File(path.to_owned()), new: deploys.pop(), loaded: None };
-        return Ok(Sides { pairs: vec![pair], one: true });
+        return Ok(Sides { pairs: vec![pair], one: true, gaps: NotChecked::default() });
     }
     let others = projects.others(&deploys, args.stack.nodes.as_ref());
     let workspace = Workspace::of(projects.texts.clone());
     let is_named = !(words.is_empty() && args.stack.files.is_empty() && args.stack.name.is_none());
     if let Some(revision) = &args.git {
         let loaded = neighbors::link(&mut deploys, &others, &workspace);
-        let mut pairs = at_revision(revision, deploys, is_named, args, projects)?;
+        let (mut pairs, gaps) = at_revision(revision, deploys, is_named, args, projects)?;
         for (at, mut loaded) in loaded {
             // A stack can have got its name from the revision.
             if let Some(new) =
@@ -88,7 +124,7 @@ pub(super) fn sides(
         if pairs.is_empty() {
             return Err(choose::none(&args.stack));
         }
-        return Ok(Sides { one: is_named && pairs.len() == 1, pairs });
+        return Ok(Sides { one: is_named && pairs.len() == 1, pairs, gaps });
     }
     if deploys.is_empty() {
         return Err(choose::none(&args.stack));
@@ -102,7 +138,7 @@ pub(super) fn sides(
     let is_overview = args.is_whole() && args.is_for_people();
     let one = deploys.len() == 1 && !is_overview;
     let pair = |new| Pair { old: old.clone(), new: Some(new), loaded: None };
-    Ok(Sides { pairs: deploys.into_iter().map(pair).collect(), one })
+    Ok(Sides { pairs: deploys.into_iter().map(pair).collect(), one, gaps: NotChecked::default() })
 }
 
 /// Splits the arguments into the old stack file, if there is one, and the words for the new side.
@@ -134,7 +170,14 @@ fn swarm(deploys: &mut [StackDeploy], args: &Arguments, global: &Global) -> Resu
         }
         return Ok(Old::Snapshot(Arc::new(snapshot), path.clone()));
     }
-    let mut snapshot = live::snapshot(&args.live.engine, global)?;
+    let mut snapshot = match live::snapshot(&args.live.engine, global) {
+        Err(Error::Engine(error)) if !args.live.live => {
+            return Err(Error::usage(format!(
+                "{error}\nTo compare with the last commit instead, add `--git HEAD`."
+            )));
+        }
+        snapshot => snapshot?,
+    };
     if !args.stack.show_secrets {
         snapshot = snapshot.without_secrets();
     }
@@ -147,35 +190,41 @@ fn swarm(deploys: &mut [StackDeploy], args: &Arguments, global: &Global) -> Resu
 }
 
 /// Pairs each deploy with its version at a revision. Unless the user names the stacks, the stacks
-/// that were removed since are added.
+/// that were removed since are added, and so are the gaps of the whole change.
 fn at_revision(
     name: &str,
     mut deploys: Vec<StackDeploy>,
     is_named: bool,
     args: &Arguments,
     projects: &mut Projects,
-) -> Result<Vec<Pair>, Error> {
+) -> Result<(Vec<Pair>, NotChecked), Error> {
     let directory = match deploys.first().filter(|_| is_named) {
         Some(first) => first.directory()?,
         None => projects.here.clone(),
     };
     let root = projects.around(&directory, Reach::Near)?.root.clone();
-    let mut earlier = EarlierProject::open(&root, name, projects.named_settings.clone())?;
-    let olds = earlier.versions_of(&mut deploys, is_named)?;
-    let mut versions: Vec<_> = olds.into_iter().zip(deploys.into_iter().map(Some)).collect();
-    if !is_named {
-        versions.extend(earlier.removed(&directory)?.into_iter().map(|old| (Some(old), None)));
-    }
-    let pair = |(old, new): (Option<StackDeploy>, Option<StackDeploy>)| {
-        let deploy = old.map(|mut old| {
-            old.env_files.extend(args.stack.env_files.iter().cloned());
-            Box::new(old.map_paths(deploy::relative))
-        });
-        Pair {
-            old: Old::Revision { deploy, files: earlier.texts(), name: name.to_owned() },
-            new,
-            loaded: None,
-        }
+    let mut change = Change::since(&root, name, projects.named_settings.clone())?;
+    let olds = change.versions_of(&mut deploys, is_named, &args.stack.env_files)?;
+    let version = |(old, new): (Option<StackDeploy>, StackDeploy)| {
+        (old.map(|it| it.before(&new, &new.stack_name())), Some(new))
     };
-    Ok(versions.into_iter().map(pair).collect())
+    let mut versions: Vec<_> = olds.into_iter().zip(deploys).map(version).collect();
+    let mut gaps = NotChecked::default();
+    if !is_named {
+        versions.extend(change.removed(&directory)?.into_iter().map(|old| (Some(old), None)));
+        let mut skipped = projects.left_out(&directory)?;
+        skipped.retain(|it| !check::is_minor_file(it) && change.has(Path::new(&it.path)));
+        gaps = check::skipped_files(&skipped);
+        gaps.extend(&change.removed_files());
+    }
+    let pair = |(old, new): (Option<StackDeploy>, Option<StackDeploy>)| Pair {
+        old: Old::Revision {
+            deploy: old.map(Box::new),
+            files: change.files(),
+            name: name.to_owned(),
+        },
+        new,
+        loaded: None,
+    };
+    Ok((versions.into_iter().map(pair).collect(), gaps))
 }

@@ -24,6 +24,12 @@ pub trait Files {
         Vec::new()
     }
 
+    /// If these are the files of a commit, whether a file has changed since, although its old content is unknown.
+    #[doc(hidden)]
+    fn hides_change(&self, _path: &Path) -> bool {
+        false
+    }
+
     /// Whether the file is committed to a repository in its current form.
     fn is_tracked(&self, _path: &Path) -> bool {
         false

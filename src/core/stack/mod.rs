@@ -158,6 +158,7 @@ impl Stack {
             }
             problems.retain(|problem| match &problem.fact {
                 Fact::ExternalMissing { name, .. } if name.contains("${") => false,
+                Fact::PortAddressIgnored { .. } => true,
                 _ if self.unknown_values.keys.contains(&problem.span) => false,
                 _ => !problem.lacks_variable || !self.is_unknown(problem.span),
             });

@@ -8,7 +8,9 @@ use crate::output::changes::{Reviewed, left, words};
 use crate::output::concern::ShownConcern;
 use crate::output::connections::Dependents;
 use crate::output::signs::Sign;
+use crate::output::text::few;
 
+use rustc_hash::FxHashSet;
 use serde_json::Value;
 use swarm_plan_core::plan::diff::{self, Object, Outcome, Reach};
 use swarm_plan_core::plan::effect::Unit;
@@ -39,6 +41,8 @@ pub(super) struct Answer {
     pub(super) not_checked: NotChecked,
     /// The objects that are no longer in the stack file, but stay in the swarm.
     pub(super) left: Vec<left::Group>,
+    /// The secrets and configs whose content cannot be compared.
+    pub(super) unread: Vec<String>,
     /// The names of the unchanged objects, by kind.
     pub(super) unchanged: Vec<(Object, Vec<String>)>,
     /// Whether the deploy adds or removes tasks, or gives them a reason to run on other nodes.
@@ -103,9 +107,11 @@ impl Answer {
             possible: Vec::new(),
             ahead: Vec::new(),
             left: left::groups(diff),
+            unread: Vec::new(),
             unchanged: Vec::new(),
             moves_tasks: diff.changes().any(moves_tasks),
         };
+        let (mut unread, mut fixes) = (Vec::new(), FxHashSet::default());
         for (step, shown) in diff.steps.iter().zip(&document.steps) {
             let reach = diff.reach(step.stage);
             for (change, shown) in step.changes.iter().zip(&shown.changes) {
@@ -113,7 +119,12 @@ impl Answer {
                     answer.add_unchanged(change.object, &change.name);
                     continue;
                 }
-                let row = builder.row(change, shown);
+                if change.is_unread() && change.fields.len() == 1 {
+                    unread.push(change);
+                    continue;
+                }
+                let is_first = shown.advice.as_ref().is_some_and(|it| fixes.insert(it));
+                let row = builder.row(change, shown, is_first);
                 let stops = diff.halt.is_some_and(|it| it.stage == step.stage);
                 match reach {
                     _ if stops && change.outcome == Outcome::Fails => answer.changes.push(row),
@@ -123,7 +134,20 @@ impl Answer {
                 }
             }
         }
+        answer.unread =
+            unread.iter().map(|it| format!("{} {}", it.object.word(), it.name)).collect();
+        let mut helps = FxHashSet::default();
+        for finding in &mut answer.findings {
+            finding.help.take_if(|it| !helps.insert((finding.rule, it.clone())));
+        }
         answer
+    }
+
+    /// Returns the sentence about the secrets and configs whose content is not known, if there are any.
+    pub(super) fn unread(&self) -> Option<String> {
+        (!self.unread.is_empty()).then(|| {
+            format!("Cannot compare the content of {}. Docker stops the deploy unless it is the same content.", few(&self.unread))
+        })
     }
 
     pub(super) fn add_unchanged(&mut self, object: Object, name: &str) {
@@ -218,7 +242,8 @@ struct RowBuilder<'w, 'a> {
 }
 
 impl RowBuilder<'_, '_> {
-    fn row(&self, change: &diff::Change, shown: &document::Change) -> Row {
+    /// Returns the row of an object. It `has_fix` unless an earlier row has the same.
+    fn row(&self, change: &diff::Change, shown: &document::Change, has_fix: bool) -> Row {
         let (sign, word) = words::sign(change);
         let mut text = self.text(change);
         let mut fields = self.entries(shown);
@@ -251,7 +276,7 @@ impl RowBuilder<'_, '_> {
         }
         let is_sure = if change.outcome == Outcome::Fails { "error" } else { "possible error" };
         let error = error.map(|it| format!("Docker's {is_sure}: {it}"));
-        let fix = shown.advice.as_ref().map(|it| format!("Fix: {it}"));
+        let fix = shown.advice.as_ref().filter(|_| has_fix).map(|it| format!("Fix: {it}"));
         let affected = self.is_down(change).then(|| self.dependents.of(&change.name).sentence());
         let notes = error.into_iter().chain(notes).chain(affected.flatten()).chain(fix).collect();
         let name = change.name.clone();
@@ -425,6 +450,11 @@ fn value(field: &document::Field) -> String {
     {
         return text;
     }
+    if let (Some(Value::Array(old)), Some(Value::Array(new))) = (&field.old, &field.new)
+        && let Some(text) = items(old, new, field.unit)
+    {
+        return text;
+    }
     match (&field.old, &field.new) {
         (Some(old), Some(new)) => {
             let (old, new) = pair(old, new, field.unit);
@@ -441,6 +471,31 @@ fn value(field: &document::Field) -> String {
         (None, Some(new)) => part("added", new, field.unit),
         (Some(old), None) => part("removed", old, field.unit),
         (None, None) => "changed".to_owned(),
+    }
+}
+
+/// Lists the items that a list loses and gains, such as `- a, + b`. Returns `None` if the lists are short enough to
+/// be shown whole, share no item, or have the same ones.
+fn items(old: &[Value], new: &[Value], unit: Unit) -> Option<String> {
+    const SHORT: usize = 4;
+    let only = |own: &[Value], other: &[Value]| -> Vec<Value> {
+        own.iter().filter(|it| !other.contains(it)).cloned().collect()
+    };
+    let (removed, added) = (only(old, new), only(new, old));
+    let length = |list: &[Value]| list.iter().map(|it| it.to_string().len()).sum::<usize>();
+    let is_short = old.len().max(new.len()) < SHORT && length(old) + length(new) < 80;
+    match (&removed[..], &added[..]) {
+        _ if is_short || removed.len() == old.len() => None,
+        ([], []) => None,
+        ([old], [new]) => {
+            let (old, new) = pair(old, new, unit);
+            (old != new).then(|| format!("{old} → {new}"))
+        }
+        _ => {
+            let removed = removed.iter().map(|it| format!("- {}", written(it, unit)));
+            let added = added.iter().map(|it| format!("+ {}", written(it, unit)));
+            Some(removed.chain(added).collect::<Vec<_>>().join(", "))
+        }
     }
 }
 

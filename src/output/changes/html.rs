@@ -111,6 +111,9 @@ fn fill(it: &Comparison, answer: &Answer, page: &mut String) -> std::fmt::Result
         writeln!(page, "<h2>{}</h2>", title.trim_end_matches(':'))?;
         findings.iter().try_for_each(|it| finding(it, page))?;
     }
+    if let Some(text) = answer.unread() {
+        writeln!(page, "<p class=\"soft\">{}</p>", shown(&text))?;
+    }
     if !answer.left.is_empty() {
         writeln!(page, "<h2>Not removed</h2>\n<ul>")?;
         for group in &answer.left {

@@ -98,6 +98,9 @@ pub(super) fn body(answer: &Answer, view: View, out: &mut dyn WriteColor) -> io:
         }
     }
     answer.findings().try_for_each(|(title, all)| findings(title, &all, view, out))?;
+    if let Some(text) = answer.unread() {
+        writeln!(out, "\n{}", wrap(&escaped(&text), 0, 0, width))?;
+    }
     if !answer.left.is_empty() {
         writeln!(out, "\nNot removed:")?;
     }

@@ -56,6 +56,9 @@ pub(super) fn body(
     }
     table(Some(POSSIBLE), &answer.possible, lists_fields, comment);
     table(Some(AHEAD), &answer.ahead, lists_fields, comment);
+    if let Some(text) = answer.unread() {
+        comment.add(&format!("\n{}\n", plain(&text)));
+    }
     if !answer.left.is_empty() {
         let line = |it| format!("- {}\n", with_code(&left::sentence(it, false)));
         let left: Vec<String> = answer.left.iter().map(line).collect();

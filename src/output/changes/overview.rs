@@ -22,7 +22,7 @@ use crate::output::schema;
 use swarm_plan_core::plural::count;
 
 use crate::output::signs::Sign;
-use crate::output::text::{listed, padded};
+use crate::output::text::{few, listed, padded};
 use crate::output::{About, PlanFormat, escaped, not_checked};
 use crate::secrecy::escape::write_json;
 
@@ -84,7 +84,10 @@ impl Section<'_> {
 
     fn human(&self, view: View, has_colors: bool) -> io::Result<Vec<u8>> {
         let mut out = if has_colors { Buffer::ansi() } else { Buffer::no_color() };
-        human::body(&self.answer(), view, &mut out)?;
+        let mut answer = self.answer();
+        // The last line of the overview counts what is unchanged.
+        answer.unchanged.retain(|_| view.unchanged);
+        human::body(&answer, view, &mut out)?;
         self.details.iter().try_for_each(|it| out.write_all(&it.problems))?;
         Ok(out.into_inner())
     }
@@ -207,9 +210,11 @@ impl StackChange {
     /// Like [`Self::refused`], for a stack whose files have not changed. `error` has its place.
     pub(crate) fn still_refused(about: About, error: &str) -> Self {
         let error = escaped(error.lines().next().unwrap_or_default());
-        let verdict =
-            format!("its files are untouched, but refused ({error}); `--changed` leaves it out");
-        Self::without_details(about, State::Refused, verdict, Vec::new())
+        let verdict = format!("Docker refuses it: {error}");
+        Self {
+            is_untouched: true,
+            ..Self::without_details(about, State::Refused, verdict, Vec::new())
+        }
     }
 
     /// Creates the entry for a stack that Docker refuses before it changes anything.
@@ -253,6 +258,11 @@ impl StackChange {
             left,
             not_checked: NotChecked::default(),
         }
+    }
+
+    /// Adds the gaps of the whole change.
+    pub(crate) fn add_gaps(&mut self, gaps: &NotChecked) {
+        self.not_checked.extend(gaps);
     }
 
     pub fn is_gone(&self) -> bool {
@@ -341,8 +351,16 @@ fn untouched(it: &Reviewed, answer: &Answer, verdict: &str) -> String {
         ))
     };
     let problem = refusal.or_else(pending).or_else(finding).unwrap_or_else(|| rest().to_owned());
-    let way_out = if it.succeeds() { "" } else { "; `--changed` leaves it out" };
-    format!("its files are untouched, but {problem}{way_out}")
+    if problem.is_empty() { "see `--show all`".to_owned() } else { problem }
+}
+
+/// Writes a sign and a bold line.
+fn headline(sign: Sign, text: &str, view: View, out: &mut dyn WriteColor) -> io::Result<()> {
+    sign.write(out)?;
+    out.set_color(ColorSpec::new().set_bold(true))?;
+    write!(out, " {}", wrap(&escaped(text), 2, 2, view.width))?;
+    out.reset()?;
+    writeln!(out)
 }
 
 fn needs(stacks: usize) -> String {
@@ -364,12 +382,12 @@ impl Overview<'_> {
             PlanFormat::Json => self.json_of_swarm(&[], out),
             PlanFormat::Markdown => self.markdown(view, out),
             PlanFormat::Html => {
-                let changed = self.changed().into_iter();
+                let changed = self.remarkable().into_iter();
                 let stacks = changed.map(|it| {
                     let page = if it.is_brief(view) { &[] } else { &it.report[..] };
                     (it.sign, it.title(), it.verdict.as_str(), page)
                 });
-                super::html::write_several(self.verdict(), stacks, &self.not_checked(), out)
+                super::html::write_several(self.whole_verdict(), stacks, &self.not_checked(), out)
             }
             PlanFormat::Human => self.human(view, out),
         }
@@ -423,17 +441,40 @@ impl Overview<'_> {
         self.stacks.iter().map(|it| &it.not_checked).collect()
     }
 
-    /// The stacks that change, the worst first.
+    /// The stacks that change or need attention, the worst first.
+    fn remarkable(&self) -> Vec<&StackChange> {
+        let mut stacks: Vec<_> = self.stacks.iter().filter(|it| !it.is_unremarkable()).collect();
+        stacks.sort_by_key(|it| (it.is_untouched, it.state));
+        stacks
+    }
+
+    /// The stacks that the change touches, the worst first.
     fn changed(&self) -> Vec<&StackChange> {
-        let mut changed: Vec<_> = self.stacks.iter().filter(|it| !it.is_unremarkable()).collect();
-        changed.sort_by_key(|it| it.state);
-        changed
+        self.remarkable().into_iter().filter(|it| !it.is_untouched).collect()
+    }
+
+    /// Returns the sign and the line that all untouched stacks with a problem share.
+    fn untouched(&self) -> Option<(Sign, String)> {
+        let stacks: Vec<_> = self.remarkable().into_iter().filter(|it| it.is_untouched).collect();
+        let (worst, others) = stacks.split_first()?;
+        let names: Vec<_> = others.iter().map(|it| &it.about.name).collect();
+        let others =
+            if names.is_empty() { String::new() } else { format!("; also {}", few(&names)) };
+        let text = format!("{}: {}{others}", worst.about.name, worst.verdict);
+        Some(if worst.state <= State::Fails {
+            (
+                Sign::Fails,
+                format!("untouched, but failing this command without `--changed`: {text}"),
+            )
+        } else {
+            (Sign::Risk, format!("untouched, but at risk: {text}"))
+        })
     }
 
     /// Returns the details of the stacks that change. Stacks that share a changed file share a section.
     fn sections(&self, view: View) -> Vec<Section<'_>> {
         let mut sections: Vec<Section> = Vec::new();
-        for stack in self.changed().into_iter().filter(|it| !it.is_brief(view)) {
+        for stack in self.remarkable().into_iter().filter(|it| !it.is_brief(view)) {
             let Some(details) = stack.details.as_deref() else { continue };
             let fits = |section: &&mut Section| {
                 section.stacks.iter().zip(&section.details).any(|(other, its)| {
@@ -484,6 +525,19 @@ impl Overview<'_> {
         }
     }
 
+    /// Like [`Self::verdict`], but an untouched stack can make the sign worse.
+    fn whole_verdict(&self) -> (Sign, String) {
+        match (self.verdict(), self.untouched()) {
+            ((sign, text), Some((Sign::Fails, _))) if sign != Sign::Fails => {
+                (Sign::Fails, text + "; an untouched stack fails")
+            }
+            ((Sign::Works, text), Some(_)) => {
+                (Sign::Risk, text + "; an untouched stack is at risk")
+            }
+            (verdict, _) => verdict,
+        }
+    }
+
     fn markdown(&self, view: View, out: &mut dyn WriteColor) -> io::Result<()> {
         if let [only] = self.stacks
             && !only.report.is_empty()
@@ -491,7 +545,7 @@ impl Overview<'_> {
             return out.write_all(&only.report);
         }
         let mut comment = Comment::default();
-        let (sign, verdict) = self.verdict();
+        let (sign, verdict) = self.whole_verdict();
         let clause = not_checked::clause(&self.not_checked());
         comment.close(&format!("### {} {}{clause}\n", markdown::sign(sign), plain(&verdict)));
         let (changed, sections) = (self.changed(), self.sections(view));
@@ -499,6 +553,9 @@ impl Overview<'_> {
             Self::markdown_of_few(&changed, &sections, view, &mut comment)?;
         } else {
             Self::markdown_of_many(&changed, &sections, view, &mut comment)?;
+        }
+        if let Some((sign, text)) = self.untouched() {
+            comment.close(&format!("\n{} {}\n", plain(sign.sign()), with_code(&text)));
         }
         comment.close(&not_checked::markdown(&self.not_checked()));
         write!(out, "{}", comment.into_text())
@@ -558,19 +615,80 @@ impl Overview<'_> {
         {
             return out.write_all(&only.report);
         }
+        let (changed, sections) = (self.changed(), self.sections(view));
+        let clause = not_checked::clause(&self.not_checked());
+        let is_all = view.unchanged && view.placement;
+        let has_table = changed.len() > MAX_DETAILED;
         let (sign, verdict) = self.verdict();
-        sign.write(out)?;
-        out.set_color(ColorSpec::new().set_bold(true))?;
-        write!(out, " {verdict}{}", not_checked::clause(&self.not_checked()))?;
-        out.reset()?;
-        writeln!(out)?;
-        let changed = self.changed();
-        if !changed.is_empty() {
-            writeln!(out)?;
+        match changed[..] {
+            [only] => headline(
+                sign,
+                &format!("{}: {}{clause}", self.label(only), only.verdict),
+                view,
+                out,
+            )?,
+            _ => headline(sign, &(verdict + &clause), view, out)?,
         }
+        if has_table {
+            Self::table(&changed, view, out)?;
+        } else if changed.len() > 1 {
+            for it in changed.iter().filter(|it| it.details.is_none()) {
+                writeln!(out)?;
+                self.stack_line(it, view, out)?;
+            }
+        }
+        if has_table && sections.len() > MAX_DETAILED && !is_all {
+            writeln!(out, "\nDetails of one stack: -s NAME. Of all stacks: --show all")?;
+        } else {
+            for section in sections {
+                let body = section.human(view, out.supports_color())?;
+                if changed.len() == 1 && !section.stacks[0].is_untouched {
+                    out.write_all(&body)?;
+                } else if !(has_table && body.is_empty()) {
+                    writeln!(out)?;
+                    if has_table {
+                        writeln!(out, "{}", wrap(&escaped(&section.title()), 0, 2, view.width))?;
+                    } else {
+                        section.stacks.iter().try_for_each(|it| self.stack_line(it, view, out))?;
+                    }
+                    out.write_all(body.strip_prefix(b"\n").unwrap_or(&body))?;
+                }
+            }
+        }
+        let untouched = self.untouched().filter(|_| !is_all);
+        self.unchanged(view, !changed.is_empty() && untouched.is_none(), out)?;
+        not_checked::human(&self.not_checked(), view.width.unwrap_or(usize::MAX), out)?;
+        untouched.into_iter().try_for_each(|(sign, text)| {
+            writeln!(out)?;
+            sign.write(out)?;
+            writeln!(out, " {}", wrap(&escaped(&text), 2, 2, view.width))
+        })
+    }
+
+    /// Returns the name of a stack, with its files if another stack has the same name.
+    fn label(&self, stack: &StackChange) -> String {
+        let namesakes = self.stacks.iter().filter(|it| it.about.name == stack.about.name).count();
+        if namesakes > 1 { stack.title() } else { stack.about.name.clone() }
+    }
+
+    /// Writes the line of a stack above its changes.
+    fn stack_line(
+        &self,
+        stack: &StackChange,
+        view: View,
+        out: &mut dyn WriteColor,
+    ) -> io::Result<()> {
+        let sign =
+            if matches!(stack.sign, Sign::Fails | Sign::Risk) { stack.sign } else { Sign::Works };
+        headline(sign, &format!("{}: {}", self.label(stack), stack.verdict), view, out)
+    }
+
+    /// Writes a row for each stack.
+    fn table(changed: &[&StackChange], view: View, out: &mut dyn WriteColor) -> io::Result<()> {
+        writeln!(out)?;
         let widths = changed.iter().map(|it| escaped(&it.about.name).chars().count());
         let width = widths.max().unwrap_or(0);
-        for it in &changed {
+        for it in changed {
             let word = padded(it.state.word(), "refused".len());
             it.sign.color_text(&format!("{} {word}", it.sign.sign()), out)?;
             let name = padded(&escaped(&it.about.name), width);
@@ -578,26 +696,7 @@ impl Overview<'_> {
             let verdict = wrap(&escaped(&it.verdict), column, column, view.width);
             writeln!(out, "  {name}  {verdict}")?;
         }
-        let mut detailed = Vec::new();
-        for section in self.sections(view) {
-            detailed.push((section.title(), section.human(view, out.supports_color())?));
-        }
-        detailed.retain(|(_, body)| !body.is_empty());
-        let is_all = view.unchanged && view.placement;
-        if detailed.len() > MAX_DETAILED && !is_all {
-            writeln!(out, "\nDetails of one stack: -s NAME. Of all stacks: --show all")?;
-        } else {
-            for (title, body) in detailed {
-                writeln!(out)?;
-                out.set_color(ColorSpec::new().set_bold(true))?;
-                write!(out, "{}", wrap(&escaped(&title), 0, 2, view.width))?;
-                out.reset()?;
-                writeln!(out)?;
-                out.write_all(body.strip_prefix(b"\n").unwrap_or(&body))?;
-            }
-        }
-        self.unchanged(view, !changed.is_empty(), out)?;
-        not_checked::human(&self.not_checked(), view.width.unwrap_or(usize::MAX), out)
+        Ok(())
     }
 
     fn unchanged(&self, view: View, has_changes: bool, out: &mut dyn WriteColor) -> io::Result<()> {

@@ -11,6 +11,7 @@ use crate::analysis::outcome::{self, DeploySign};
 use crate::output::changes::{Comparison, words};
 use crate::output::text::few;
 use crate::output::{Connections, ShownConcern, counted};
+use crate::rules::framework::diagnostic::Severity;
 
 use crate::rules::framework::rule::Stops;
 
@@ -27,6 +28,8 @@ pub(crate) struct Review {
     pub is_untouched: bool,
     /// Whether other stacks may use one of the stack files.
     pub shares_files: bool,
+    /// The level of `--fail-on`, if the change adds a finding of at least that level.
+    pub adds_too_much: Option<Severity>,
     pub not_checked: NotChecked,
     pub connections: Connections,
 }
@@ -58,7 +61,9 @@ impl Reviewed<'_> {
 
     /// Whether the exit code is 0: the deploy certainly finishes, and its tasks then run.
     pub(crate) fn succeeds(&self) -> bool {
-        self.sign() < DeploySign::Fails && self.diff.may_stop().next().is_none()
+        self.sign() < DeploySign::Fails
+            && self.diff.may_stop().next().is_none()
+            && self.review.adds_too_much.is_none()
     }
 
     /// Whether Docker refuses the deploy, or a part of it.
@@ -95,5 +100,10 @@ impl Reviewed<'_> {
             + &unfollowed
             + &clause(true, "the change adds")
             + &clause(false, "the stack already had")
+            + &self
+                .review
+                .adds_too_much
+                .map(|it| format!("; fails with --fail-on {it}"))
+                .unwrap_or_default()
     }
 }

@@ -42,6 +42,7 @@ pub(super) fn join(first: &Answer, others: &[&Answer]) -> Answer {
         ahead: rows(&all, |it| &it.ahead),
         halt: halts.into_iter().map(labeled).collect::<Vec<_>>().join(" "),
         findings: findings.collect(),
+        unread: all.iter().flat_map(|it| &it.unread).cloned().collect(),
         left: all.iter().flat_map(|it| &it.left).cloned().collect(),
         remark: first.remark.filter(|_| others.iter().all(|it| it.remark == first.remark)),
         ..first.clone()

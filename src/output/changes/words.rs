@@ -49,7 +49,7 @@ pub(super) fn verdict(diff: &Diff, plan: Option<&Plan>) -> String {
             ignored.name
         ));
     }
-    parts.join(", ") + &unless(diff) + &not_running(diff)
+    parts.join(", ") + &not_running(diff)
 }
 
 /// Returns a clause for the headline about services whose tasks are failing now, or an empty
@@ -108,17 +108,6 @@ fn changes(diff: &Diff) -> Vec<String> {
         parts.push("no service restarts".to_owned());
     }
     parts
-}
-
-/// Returns the condition that the headline depends on if the content of secrets or configs is
-/// unknown.
-fn unless(diff: &Diff) -> String {
-    let unread: Vec<&Change> = diff.changes().filter(|it| it.is_unread()).collect();
-    match unread.as_slice() {
-        [] => String::new(),
-        [one] => format!(", if {} {} has the same content", one.object.word(), one.name),
-        more => format!(", if {} secrets and configs have the same content", more.len()),
-    }
 }
 
 /// Describes the effect of the deploy on an object. The result follows the object's name.

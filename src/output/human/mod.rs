@@ -18,6 +18,7 @@ use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
 use crate::output::CheckExtras;
+use crate::output::Novelty;
 use crate::output::mark::ranked;
 use crate::output::{CheckView, Checked, escaped, place};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
@@ -37,7 +38,13 @@ pub(super) fn write(
     } else {
         findings(report, extras, out)?;
     }
-    verdict::write(report, gaps, by_cause, out)?;
+    match extras.and_then(|it| it.novelty) {
+        Some(novelty) => verdict::of_change(report, novelty.verdict(report, gaps), out)?,
+        None if report.stacks.is_empty() && extras.is_some() => {
+            verdict::of_change(report, Novelty::default().verdict(report, gaps), out)?;
+        }
+        None => verdict::write(report, gaps, by_cause, out)?,
+    }
     next::write(report, by_cause, out)
 }
 

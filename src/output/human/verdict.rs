@@ -40,6 +40,18 @@ pub(super) fn write(
     writeln!(out)
 }
 
+/// Writes the verdict of a report about a change.
+pub(super) fn of_change(
+    report: CheckView,
+    (sign, text): (Sign, String),
+    out: &mut dyn WriteColor,
+) -> io::Result<()> {
+    out.set_color(&finding::bold(sign.color()))?;
+    write!(out, "{}", words::wrapped(&format!("{} ", sign.sign()), &text, report.text_width()))?;
+    out.reset()?;
+    writeln!(out)
+}
+
 /// Returns the verdict without hints about command-line options.
 pub(in crate::output) fn sentence(report: CheckView, gaps: &NotChecked) -> String {
     text(report, report.stacks.len() > 1, "") + &not_checked::clause(gaps)

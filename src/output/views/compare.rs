@@ -4,6 +4,7 @@ use swarm_plan_core::plan::diff::{Change, Outcome, Remark};
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
 
+use crate::analysis::Scope;
 use crate::analysis::not_checked::Kind;
 use crate::analysis::{Judgment, PlanRequest};
 use crate::deploy::compare::{Refused, judge_after, judge_unchanged, not_checked};
@@ -11,6 +12,7 @@ use crate::deploy::old_state::OldState;
 use crate::deploy::{Inputs, digests};
 use crate::output::views::{concerns, connections};
 use crate::output::{Checked, Comparison, Review, Reviewed};
+use crate::rules::framework::diagnostic::Severity;
 
 /// How a comparison is made.
 #[derive(Clone, Copy, Debug)]
@@ -18,6 +20,8 @@ pub(crate) struct Options {
     /// `None` if no task is to be placed.
     pub simulation: Option<PlanRequest>,
     pub show_secrets: bool,
+    /// The lowest level at which an added finding fails the command.
+    pub fail_on: Option<Severity>,
 }
 
 /// Compares a deploy with an old state, and passes the result to `show`.
@@ -31,7 +35,9 @@ pub(crate) fn compare<T>(
     options: Options,
     show: impl FnOnce(&Reviewed) -> T,
 ) -> Result<T, Box<Refused>> {
-    judge_after(inputs, old, options.simulation, |prepared, outcome, sources| {
+    let scope = Scope { simulation: options.simulation, ..Scope::default() };
+    let least = options.fail_on.map_or(Severity::Warning, |it| it.min(Severity::Warning));
+    judge_after(inputs, old, scope, Some(least), |prepared, outcome, sources| {
         let diff =
             outcome.diff.as_ref().expect("Docker reads the files, and the old state is known");
         let hidden = inputs.secrets(sources, &prepared.stack);
@@ -57,6 +63,9 @@ pub(crate) fn compare<T>(
             is_untouched: old.stack.as_ref().is_some_and(|it| has_same_texts(&it.sources, sources))
                 && !gaps.iter().any(|it| it.0 == Kind::ChangedFiles)
                 && diff.changes().all(|it| is_repeated(it, outcome)),
+            adds_too_much: options.fail_on.filter(|level| {
+                outcome.report.findings.iter().any(|it| it.is_new && it.severity >= *level)
+            }),
             shares_files: prepared.stack.may_share_files(),
             not_checked: gaps,
         };

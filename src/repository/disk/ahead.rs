@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use memchr::memmem;
-use rustc_hash::FxHashMap;
+use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::source::Files;
 
 use crate::repository::disk::{Disk, absolute, is_yaml};
@@ -16,7 +16,11 @@ const MAX_KEPT: usize = 1 << 20;
 
 /// The disk, with the cached content of some files by absolute path.
 #[derive(Debug, Default)]
-pub(crate) struct ReadAhead(Mutex<FxHashMap<OsString, Vec<u8>>>);
+pub(crate) struct ReadAhead {
+    kept: Mutex<FxHashMap<OsString, Vec<u8>>>,
+    /// The paths of all files that were read.
+    read: Mutex<FxHashSet<OsString>>,
+}
 
 impl ReadAhead {
     /// Reads a regular file and returns its absolute path. For anything else, a later `read` gives the error.
@@ -31,8 +35,13 @@ impl ReadAhead {
         !absolute(path).is_ok_and(|it| self.kept().contains_key(it.as_os_str())) && path.is_dir()
     }
 
+    /// Returns whether the file at an absolute path has been read.
+    pub(crate) fn has_read(&self, path: &Path) -> bool {
+        self.read.lock().unwrap_or_else(PoisonError::into_inner).contains(path.as_os_str())
+    }
+
     fn kept(&self) -> MutexGuard<'_, FxHashMap<OsString, Vec<u8>>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+        self.kept.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     fn keep(&self, path: &Path, content: &[u8]) {
@@ -52,6 +61,7 @@ impl Files for ReadAhead {
             return Ok(content.clone());
         }
         let content = Disk.read(path)?;
+        self.read.lock().unwrap_or_else(PoisonError::into_inner).insert(path.into());
         let has = |key: &str| memmem::find(&content, key.as_bytes()).is_some();
         if is_yaml(path) && (has("services") || has("nodes")) {
             self.keep(path, &content);

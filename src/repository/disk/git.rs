@@ -1,6 +1,7 @@
-//! The files that Git tracks, according to `git ls-files`.
+//! Runs Git, and knows which files it tracks.
 
 use std::ffi::OsString;
+use std::io::Read;
 use std::path::{Component, Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::sync::{LazyLock, Mutex, PoisonError};
@@ -71,7 +72,7 @@ fn lists(root: &Path, name: &[u8]) -> bool {
 pub(super) fn with_tracked<T: Default>(root: &Path, read: impl FnOnce(&[Vec<u8>]) -> T) -> T {
     let Some(index) = index(root) else { return T::default() };
     let stamp = fs::metadata(&index).and_then(|it| Ok((it.modified()?, it.len()))).ok();
-    let list = || Tracked { stamp, paths: ls_files(root, &index) };
+    let list = || Tracked { stamp, paths: ls_files(root) };
     let mut repositories = TRACKED.lock().unwrap_or_else(PoisonError::into_inner);
     let tracked = repositories.entry(root.into()).or_insert_with(list);
     if tracked.stamp != stamp {
@@ -88,14 +89,65 @@ fn index(root: &Path) -> Option<PathBuf> {
     Some(of_hook.filter(|it| it.parent() == Some(&git)).unwrap_or_else(|| git.join("index")))
 }
 
-fn ls_files(root: &Path, index: &Path) -> Vec<Vec<u8>> {
+/// Returns a command that runs Git in the repository at `root`, without input or error output.
+pub(super) fn command(root: &Path) -> Command {
     let mut git = Command::new("git");
     // A file system monitor is a program that the repository's configuration names.
-    git.arg("-C").arg(root).args(["-c", "core.fsmonitor=", "ls-files", "-z"]);
-    git.env("GIT_INDEX_FILE", index).env_remove("GIT_DIR").env_remove("GIT_WORK_TREE");
-    let Ok(output) = git.stdin(Stdio::null()).stderr(Stdio::null()).output() else {
-        return Vec::new();
-    };
+    git.arg("-C")
+        .arg(root)
+        .args(["-c", "core.fsmonitor="])
+        .stdin(Stdio::null())
+        .stderr(Stdio::null());
+    if let Some(index) = index(root) {
+        git.env("GIT_INDEX_FILE", index).env_remove("GIT_DIR").env_remove("GIT_WORK_TREE");
+    }
+    git
+}
+
+/// Returns the output of a Git command without its last line break, or `None` if the command fails.
+pub(super) fn answer(root: &Path, args: &[&str]) -> Option<String> {
+    let output = command(root).args(args).output().ok().filter(|it| it.status.success())?;
+    Some(String::from_utf8_lossy(&output.stdout).trim_end_matches('\n').to_owned())
+}
+
+/// Returns whether the index of the repository at `root` has a file, also if a filter stores it.
+pub(crate) fn is_in_index(root: &Path, path: &Path) -> bool {
+    path.strip_prefix(root).ok().and_then(slashed).is_some_and(|it| lists(root, it.as_bytes()))
+}
+
+/// Returns whether a file was written after the index of the repository at `root`.
+pub(super) fn is_newer_than_index(root: &Path, path: &Path) -> bool {
+    let time = |it: &Path| fs::metadata(it).and_then(|it| it.modified()).ok();
+    time(path) > index(root).as_deref().and_then(time)
+}
+
+/// The first bytes of a file that git-crypt has not unlocked.
+pub(super) const LOCKED: &[u8] = b"\0GITCRYPT\0";
+
+/// Returns whether this checkout lacks the content of a committed file: it is locked, or outside a sparse checkout.
+pub(super) fn is_withheld(path: &Path) -> bool {
+    if path.is_file() {
+        let mut start = [0; LOCKED.len()];
+        return fs::File::open(path).and_then(|mut it| it.read_exact(&mut start)).is_ok()
+            && start == LOCKED;
+    }
+    let Some(root) = path.parent().and_then(root_of) else { return false };
+    let is_sparse = folder(root).is_some_and(|it| it.join("info/sparse-checkout").exists());
+    let name =
+        path.strip_prefix(root).ok().and_then(slashed).filter(|_| is_sparse && !path.exists());
+    let tagged =
+        name.and_then(|it| answer(root, &["--literal-pathspecs", "ls-files", "-t", "--", &it]));
+    tagged.is_some_and(|it| it.starts_with("S "))
+}
+
+/// Returns whether a directory is another work tree of a repository, as `git worktree add` creates it.
+pub(super) fn is_linked_work_tree(directory: &Path) -> bool {
+    directory.join(".git").is_file()
+        && folder(directory).is_some_and(|it| it.join("commondir").exists())
+}
+
+fn ls_files(root: &Path) -> Vec<Vec<u8>> {
+    let Ok(output) = command(root).args(["ls-files", "-z"]).output() else { return Vec::new() };
     let mut paths: Vec<_> = output.stdout.split(|it| *it == 0).map(<[u8]>::to_vec).collect();
     paths.sort_unstable();
     paths

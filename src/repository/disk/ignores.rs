@@ -23,7 +23,9 @@ pub(super) fn walker(directory: &Path) -> WalkBuilder {
     walk.standard_filters(false).follow_links(false).filter_entry(move |entry| {
         let Ok(below) = entry.path().strip_prefix(&start) else { return true };
         let is_directory = entry.file_type().is_some_and(|it| it.is_dir());
-        entry.file_name() != ".git" && !cache.excludes(&top.join(below), is_directory, &global)
+        entry.file_name() != ".git"
+            && !cache.excludes(&top.join(below), is_directory, &global)
+            && !(is_directory && git::is_linked_work_tree(entry.path()))
     });
     walk
 }

@@ -10,6 +10,7 @@ pub mod discover;
 pub mod env_file;
 mod git;
 mod head;
+pub(crate) mod history;
 mod ignores;
 mod path;
 mod recorded;
@@ -25,6 +26,7 @@ use swarm_plan_core::source::Files;
 
 use crate::secrecy::escape::escaped;
 pub(crate) use ahead::ReadAhead;
+pub(crate) use git::is_in_index;
 pub use head::Head;
 pub(crate) use path::{absolute, below, is_tidy};
 pub(crate) use recorded::Recorded;
@@ -56,6 +58,12 @@ impl Files for Disk {
 
     fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
         let content = read_regular(path)?;
+        if content.starts_with(git::LOCKED) {
+            return Err(io::Error::new(
+                ErrorKind::NotFound,
+                "git-crypt has locked it; run `git-crypt unlock`",
+            ));
+        }
         boundary::observe(path, &content);
         Ok(content)
     }
@@ -77,7 +85,7 @@ impl Files for Disk {
     }
 
     fn is_ignored(&self, path: &Path) -> bool {
-        ignores::is_ignored(path)
+        ignores::is_ignored(path) || git::is_withheld(path)
     }
 }
 

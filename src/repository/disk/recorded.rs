@@ -24,6 +24,11 @@ impl Recorded {
         Self { files, answers: Mutex::default() }
     }
 
+    /// Returns the paths of the files that were asked for, also of those that are missing.
+    pub(crate) fn paths(&self) -> Vec<PathBuf> {
+        self.answers.lock().unwrap_or_else(PoisonError::into_inner).keys().cloned().collect()
+    }
+
     /// Whether each file that was asked for has the same content in `other`, or is missing in both.
     pub(crate) fn are_same_in(&self, other: &dyn Files) -> bool {
         let answers = self.answers.lock().unwrap_or_else(PoisonError::into_inner);

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::io::{self, BufRead, BufReader, ErrorKind, Read, Write};
 use std::path::{Path, PathBuf};
-use std::process::{Child, ChildStdin, ChildStdout, Command, Stdio};
+use std::process::{Child, ChildStdin, ChildStdout, Stdio};
 use std::sync::{Mutex, MutexGuard, OnceLock, PoisonError};
 
 use ring::digest::{Context, SHA256};
@@ -12,6 +12,8 @@ use rustc_hash::FxHashMap;
 use sha1::{Digest, Sha1};
 use swarm_plan_core::source::Files;
 
+use crate::repository::disk::git::{self, command as git};
+use crate::repository::disk::history::Staged;
 use crate::repository::disk::{Disk, clean, is_yaml};
 
 /// The most symbolic links that one path can lead through, as on Linux.
@@ -34,6 +36,8 @@ pub struct Revision {
     blobs: Mutex<Git>,
     /// `git check-attr --stdin`, started on first use.
     attributes: OnceLock<Option<Mutex<Git>>>,
+    /// The differences to the index, listed on first use.
+    staged: OnceLock<Staged>,
 }
 
 #[derive(Debug)]
@@ -41,15 +45,18 @@ enum Entry {
     /// Holds the hash of its content, in hexadecimal.
     File(String),
     Link,
-    Submodule,
+    /// Holds the hash of its commit, and that revision once it has been opened.
+    Submodule(String, OnceLock<Option<Box<Revision>>>),
 }
 
 /// Where a checkout gets a file from.
-enum Origin {
+enum Origin<'a> {
     /// The file of the commit with this path from the root.
     Commit(String),
     /// The commit does not have the content, so only today's file at this absolute path is known.
     Disk(PathBuf),
+    /// A submodule has the file with this absolute path.
+    Submodule(&'a Revision, PathBuf),
     Missing,
 }
 
@@ -60,6 +67,8 @@ struct Conversion {
     is_filtered: bool,
     /// Whether its attributes change its line ends or its encoding.
     is_converted: bool,
+    /// Whether its attributes make Git store LF for CRLF, or forbid that. `None` leaves it to `core.autocrlf`.
+    is_text: Option<bool>,
     /// Whether its attributes cannot be read.
     is_unknown: bool,
 }
@@ -114,7 +123,15 @@ impl Revision {
         let blobs = Git::start(root, &["cat-file", "--batch"])?;
         let (entries, attributes) = (OnceLock::new(), OnceLock::new());
         let unchanged = Mutex::default();
-        Ok(Some(Self { root: root.to_owned(), commit, entries, unchanged, blobs, attributes }))
+        Ok(Some(Self {
+            root: root.to_owned(),
+            commit,
+            entries,
+            unchanged,
+            blobs,
+            attributes,
+            staged: OnceLock::new(),
+        }))
     }
 
     /// Returns the sorted paths of all files, relative to the root and with `/` as the separator.
@@ -126,6 +143,38 @@ impl Revision {
     pub fn files(&self) -> io::Result<Vec<String>> {
         let files = self.entries()?.iter().filter(|it| matches!(it.1, Entry::File(_)));
         Ok(files.map(|it| it.0.clone()).collect())
+    }
+
+    /// Like [`Self::files`], with the files of the submodules that are checked out.
+    pub(crate) fn files_with_submodules(&self) -> io::Result<Vec<String>> {
+        let mut files = self.files()?;
+        for (path, entry) in self.entries()? {
+            let inner = self.submodule(path, entry).map(Self::files_with_submodules).transpose()?;
+            files.extend(inner.into_iter().flatten().map(|it| format!("{path}/{it}")));
+        }
+        files.sort_unstable();
+        Ok(files)
+    }
+
+    /// Opens the commit that an entry names, if it is a submodule that is checked out.
+    fn submodule<'a>(&self, path: &str, entry: &'a Entry) -> Option<&'a Self> {
+        let Entry::Submodule(commit, opened) = entry else { return None };
+        let open = || {
+            let root = self.root.join(path);
+            git::folder(&root)?;
+            Self::open(&root, commit).ok()?.map(Box::new)
+        };
+        opened.get_or_init(open).as_deref()
+    }
+
+    /// Returns the differences between this revision and the index.
+    pub(crate) fn staged(&self) -> &Staged {
+        self.staged.get_or_init(|| Staged::since(&self.root, &self.commit))
+    }
+
+    /// Whether the file at an absolute path has another content in the work tree, or only one side has it.
+    pub(crate) fn differs(&self, path: &Path) -> bool {
+        self.read(path).ok() != Disk.read(path).ok() || self.hides_change(path)
     }
 
     fn entries(&self) -> io::Result<&BTreeMap<String, Entry>> {
@@ -140,7 +189,7 @@ impl Revision {
             let (head, path) = line.split_once('\t')?;
             let entry = match head.get(..2)? {
                 "12" => Entry::Link,
-                "16" => Entry::Submodule,
+                "16" => Entry::Submodule(head.rsplit(' ').next()?.to_owned(), OnceLock::new()),
                 _ => Entry::File(head.rsplit(' ').next()?.to_owned()),
             };
             Some((path.to_owned(), entry))
@@ -149,7 +198,7 @@ impl Revision {
     }
 
     /// Follows the symbolic links of the commit in an absolute path.
-    fn origin(&self, path: &Path) -> io::Result<Origin> {
+    fn origin(&self, path: &Path) -> io::Result<Origin<'_>> {
         let (entries, mut path) = (self.entries()?, clean(path));
         for _ in 0..MAX_LINKS {
             // Files outside the repository have no history.
@@ -168,7 +217,12 @@ impl Revision {
                         &link.with_file_name(target).join(text[end..].trim_start_matches('/')),
                     );
                 }
-                Some((_, Entry::Submodule)) => return Ok(Origin::Disk(path)),
+                Some((end, entry @ Entry::Submodule(..))) => {
+                    return Ok(match self.submodule(&text[..end], entry) {
+                        Some(submodule) => Origin::Submodule(submodule, path),
+                        None => Origin::Disk(path),
+                    });
+                }
                 None if Disk.size(&path).is_ok() && Disk.is_ignored(&path) => {
                     return Ok(Origin::Disk(path));
                 }
@@ -180,7 +234,7 @@ impl Revision {
 
     /// Asks for the attributes of a path from the root.
     fn conversion(&self, path: &str) -> io::Result<Conversion> {
-        const ATTRIBUTES: [&str; 4] = ["filter", "eol", "ident", "working-tree-encoding"];
+        const ATTRIBUTES: [&str; 5] = ["text", "filter", "eol", "ident", "working-tree-encoding"];
         // Git would wait forever for a named pipe.
         let folders = Path::new(path).ancestors().skip(1).map(|it| it.join(".gitattributes"));
         let mut read = folders.chain([".git/info/attributes".into()]);
@@ -206,6 +260,8 @@ impl Revision {
             let is_set = !matches!(&value[..], b"" | b"unspecified\0" | b"unset\0" | b"lf\0");
             match attribute {
                 "filter" => conversion.is_filtered = is_set,
+                "text" => conversion.is_text = (value != b"unspecified\0").then_some(is_set),
+                "eol" if value == b"lf\0" => conversion.is_text = conversion.is_text.or(Some(true)),
                 _ => conversion.is_converted |= is_set,
             }
         }
@@ -241,9 +297,21 @@ impl Revision {
             }
             return today;
         }
+        if today.is_err() && git::is_withheld(&self.root.join(path)) {
+            return today;
+        }
         let blob = self.show(path)?;
         let conversion = self.conversion(path)?;
-        if conversion.is_filtered {
+        let is_normalized = |content: &Vec<u8>| {
+            let converts = || {
+                git::answer(&self.root, &["config", "core.autocrlf"])
+                    .is_some_and(|it| it != "false")
+            };
+            let kept =
+                content.iter().enumerate().filter(|(at, _)| !content[*at..].starts_with(b"\r\n"));
+            kept.map(|it| it.1).eq(&blob) && conversion.is_text.unwrap_or_else(converts)
+        };
+        if conversion.is_filtered || today.as_ref().is_ok_and(is_normalized) {
             return today;
         }
         // `core.autocrlf` converts without an attribute.
@@ -318,6 +386,7 @@ impl Files for Revision {
         match self.origin(path)? {
             Origin::Commit(name) => self.check_out(&name, is_yaml(path)),
             Origin::Disk(path) => Disk.read(&path),
+            Origin::Submodule(submodule, path) => submodule.read(&path),
             Origin::Missing => Err(ErrorKind::NotFound.into()),
         }
     }
@@ -335,8 +404,18 @@ impl Files for Revision {
         content.map(|it| it.len() as u64)
     }
 
+    fn hides_change(&self, path: &Path) -> bool {
+        let Ok(Origin::Commit(name)) = self.origin(path) else { return false };
+        !self.is_known_unchanged(&name)
+            && (self.staged().changed.contains(&name) || git::is_newer_than_index(&self.root, path))
+            && self.conversion(&name).is_ok_and(|it| it.is_filtered)
+    }
+
     fn is_tracked(&self, path: &Path) -> bool {
-        matches!(self.origin(path), Ok(Origin::Commit(_)))
+        match self.origin(path) {
+            Ok(Origin::Submodule(submodule, path)) => submodule.is_tracked(&path),
+            origin => matches!(origin, Ok(Origin::Commit(_))),
+        }
     }
 
     /// Whether the commit does not have the content of the file, so that [`Files::read`] has today's.
@@ -344,6 +423,7 @@ impl Files for Revision {
         match self.origin(path) {
             Ok(Origin::Commit(path)) => self.conversion(&path).is_ok_and(|it| it.is_filtered),
             Ok(Origin::Disk(_)) => true,
+            Ok(Origin::Submodule(submodule, path)) => submodule.is_ignored(&path),
             Ok(Origin::Missing) | Err(_) => Disk.is_ignored(path),
         }
     }
@@ -362,16 +442,4 @@ pub fn recent(root: &Path, files: &[PathBuf], most: usize) -> io::Result<Vec<(St
     let text = String::from_utf8_lossy(&output.stdout).into_owned();
     let commit = |it: &str| it.split_once(' ').map(|(id, day)| (id.to_owned(), day.to_owned()));
     Ok(text.lines().filter_map(commit).collect())
-}
-
-fn git(folder: &Path) -> Command {
-    let mut command = Command::new("git");
-    // A file system monitor is a program that the repository's configuration names.
-    command
-        .arg("-C")
-        .arg(folder)
-        .args(["-c", "core.fsmonitor="])
-        .stdin(Stdio::null())
-        .stderr(Stdio::null());
-    command
 }

@@ -16,6 +16,8 @@ pub(crate) enum Assumption {
     OneNode,
     /// The swarm has no node to spare for the service.
     NoSpareNode,
+    /// An external volume has the `local` driver, which keeps it on one node.
+    LocalDriver,
     /// Two stacks run in the same swarm.
     SameSwarm,
     /// A stack that nothing deploys runs next to the deployed ones.
@@ -97,6 +99,9 @@ impl Assumption {
             }
             Self::NoSpareNode => {
                 "This assumes that no node is spare. If one is, list the nodes in `nodes.yml`."
+            }
+            Self::LocalDriver => {
+                "This assumes that the external volume has the `local` driver, and is no network share."
             }
             Self::SameSwarm => {
                 "In the same swarm, Docker refuses the stack that is deployed second."

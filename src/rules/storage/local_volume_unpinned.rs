@@ -43,11 +43,14 @@ use swarm_plan_core::stack::nodes::Holds;
 use swarm_plan_core::stack::nodes::Nodes;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::{data_mount, is_writable, local_volume};
+use crate::rules::mounts::{may_be_per_task, volume, volume_source};
 use crate::rules::services::{known, named, replicas};
 use crate::rules::words::code;
+use swarm_plan_core::stack::model::{Mount, Text, is_true, text};
 
 pub(crate) const RULE: Rule = Rule {
     id: "local-volume-unpinned",
@@ -68,18 +71,22 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let moves = nodes.let_move(service);
     // `local-volume-on-several-nodes` names the nodes that constraints allow.
     let is_named = matches!(nodes, Nodes::Known { .. }) && !service.constraints().is_empty();
-    if replicas(service) != Some(1) || moves == Holds::No || is_named {
+    if moves == Holds::No || is_named {
         return;
     }
     // Caches and proxies can recreate their files.
     let known = known(service).filter(|it| !matches!(it.product.kind, Kind::Cache | Kind::Proxy));
     let data = known.and_then(|it| data_mount(service, &it));
     let written = service.volumes.iter().filter(|it| is_writable(it));
-    let Some(volume) = data.into_iter().chain(written).find_map(|it| local_volume(it, stack))
-    else {
-        return;
-    };
-    let finding = found.given(moves).report(
+    let local = data.into_iter().chain(written).find_map(|it| local_volume(it, stack));
+    let (volume, assumption) =
+        match (local, data.and_then(|it| own_volume(it, stack)), replicas(service)) {
+            (_, Some((volume, Own::PerSlot)), Some(1..)) => (volume, None),
+            (_, Some((volume, Own::External)), Some(1)) => (volume, Some(Assumption::LocalDriver)),
+            (Some(volume), _, Some(1)) => (volume, None),
+            _ => return,
+        };
+    let finding = found.given(moves).assuming(assumption).report(
         volume,
         format!(
             "if {} starts on another node, its volume {} is empty there",
@@ -92,5 +99,28 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     // For an unknown image, the volume may hold only files that can be recreated.
     if data.is_none() {
         finding.at_most(Severity::Info);
+    }
+}
+
+/// A volume that [`local_volume`] does not cover, and that also stays on its node.
+enum Own {
+    /// Each slot has one, and a slot can move to another node.
+    PerSlot,
+    /// It is created by hand, usually with the `local` driver.
+    External,
+}
+
+fn own_volume<'a>(mount: &'a Mount, stack: &Stack) -> Option<(&'a Text, Own)> {
+    let source = volume_source(mount)?;
+    let volume = volume(stack, &source.value)?;
+    let is_plain = volume.driver_opts.as_ref().is_none_or(Vec::is_empty)
+        && matches!(text(volume.driver.as_ref()), "" | "local")
+        && volume.cluster_spec.is_none();
+    let name = text(volume.value.name.as_ref());
+    match (is_true(&volume.external), may_be_per_task(volume)) {
+        _ if !is_plain || name.starts_with("group:") => None,
+        (false, true) if name.contains(".Task.Slot") => Some((source, Own::PerSlot)),
+        (true, false) => Some((source, Own::External)),
+        _ => None,
     }
 }

@@ -79,8 +79,8 @@ fn check(stack: &Stack, found: &mut Findings) {
                 )
                 .help("add `device`, such as `device: \":/data\"`");
         }
-        let Some(text) = option("o").filter(|it| !Field::of(&it.value).is_unknown()) else {
-            if is_nfs && option("o").is_none() {
+        let Some(text) = option("o") else {
+            if is_nfs {
                 found
                     .report(
                         kind.value.place,
@@ -93,7 +93,8 @@ fn check(stack: &Stack, found: &mut Findings) {
             continue;
         };
         let mut words = text.value.value.split(',');
-        if is_nfs && !words.clone().any(|it| it.starts_with("addr=")) {
+        let is_known = !Field::of(&text.value).is_unknown();
+        if is_nfs && is_known && !words.clone().any(|it| it.starts_with("addr=")) {
             found
                 .report(
                     text.value.place,
@@ -107,7 +108,7 @@ fn check(stack: &Stack, found: &mut Findings) {
             let start = text.value.value.find("soft").unwrap_or_default();
             let patch = Patch::part(text.value.place, &(start..start + 4), "hard");
             found
-                .report(
+                .report_known_part(
                     text.value.place,
                     format!("writes to the volume {name} fail if its server is slow"),
                 )
@@ -116,7 +117,7 @@ fn check(stack: &Stack, found: &mut Findings) {
                      and lose data.",
                 )
                 .help("replace `soft` with `hard`")
-                .fix(Patch::risky(patch, "use `hard`"))
+                .fix(Patch::risky(patch, "use `hard`").filter(|_| is_known))
                 .at_most(Severity::Warning);
         }
     }

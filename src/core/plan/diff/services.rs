@@ -62,6 +62,20 @@ impl Pair<'_> {
         before != normal::service(self.new, self.new).endpoint_spec
     }
 
+    /// Returns whether the known part of an unknown value changes and restarts the tasks. The specs lack such values.
+    pub(super) fn restarts_for_any_value(&self) -> bool {
+        let [old, new] = [self.earlier, self.facts]
+            .map(|it| it.unknown.as_ref().map_or(&[][..], |it| &it.parts));
+        if old == new {
+            return false;
+        }
+        let (before, after) = (self.before(), normal::service(self.new, self.new));
+        let certain = unknown::differences(self, &before, &after).certain;
+        rollout::effect(&before, &after) != rollout::Effect::Replace
+            && certain.iter().any(|it| effect_of(it) == Effect::Restart)
+            && before.task_template.placement == after.task_template.placement
+    }
+
     /// Returns the running spec, normalized for comparison with the new one.
     pub(super) fn before(&self) -> ServiceSpec {
         as_replaced(&revealed(&self.old.spec, self.new), self.new, self.facts)

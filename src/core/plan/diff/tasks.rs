@@ -166,6 +166,7 @@ pub(super) fn replaced(pair: &Pair) -> Option<u64> {
 /// `None`.
 fn effect(pair: &Pair, template: Option<&TaskSpec>, after: &ServiceSpec) -> Effect {
     match template {
+        _ if pair.restarts_for_any_value() => Effect::Replace,
         None => rollout::effect(&pair.before(), after),
         Some(template) => existing::compare_template(pair.old, template, pair.new).effect,
     }

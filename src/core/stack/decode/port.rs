@@ -72,6 +72,15 @@ impl Decoder<'_> {
     fn short_port(&mut self, item: &Node, found: &mut Vec<Port>) {
         let Some(text) = scalar_text(item) else { return };
         if self.is_unknown(item.place) {
+            let short =
+                port::read_as(&placeholder::replace(&text, "1"), self.environment.release());
+            let address = short.ok().and_then(|it| it.ignored_address).map(|it| it.text);
+            if let Some(address) =
+                address.filter(|it| text.trim_start_matches('[').starts_with(it.as_str()))
+            {
+                let place = Place { written: Written::Interpolated { unset: false }, ..item.place };
+                self.note(Fact::PortAddressIgnored { address, warnings: Vec::new() }, place);
+            }
             return found.push(self.unknown_port(&text, item.place));
         }
         // Schema validation has already reported an invalid port.

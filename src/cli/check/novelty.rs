@@ -1,0 +1,120 @@
+//! For `--changed` and `--new`: tells the findings that a change adds from those that it keeps or repairs.
+
+use std::sync::Arc;
+
+use rustc_hash::FxHashSet;
+use swarm_plan_core::parallel::in_parallel;
+
+use crate::analysis::not_checked::NotChecked;
+use crate::analysis::tally::Repaired;
+use crate::cli::check::arguments::Arguments;
+use crate::cli::check::checked_stack::CheckedStack;
+use crate::cli::check::touched::{Relation, Touched};
+use crate::deploy::change::{Change, Earlier, consequences};
+use crate::deploy::old_state::OldState;
+use crate::deploy::{StackDeploy, Workspace};
+use crate::output::{Novelty, Refusal, place};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::Harm;
+
+/// Marks the findings that the change adds to the `checked` stacks of `deploys`, and adds those about the change
+/// itself. Drops the untouched stacks to which it adds nothing. Returns `None` if all findings count.
+pub(super) fn mark(
+    touched: Touched,
+    deploys: &[StackDeploy],
+    checked: &mut Vec<CheckedStack>,
+    args: &Arguments,
+) -> Option<Novelty> {
+    let Touched { change, pasts, moves_neighbors, .. } = touched;
+    checked.iter_mut().flat_map(|it| &mut it.findings).for_each(|it| it.is_new = true);
+    let mut change = change?;
+    // A stack that cannot be read has no result.
+    let mut left = deploys.iter().zip(pasts);
+    let found: Vec<_> =
+        checked.iter().filter_map(|stack| left.find(|it| it.0.about() == stack.about)).collect();
+    let relations: Vec<_> = found.iter().map(|it| it.1.relation).collect();
+    let files = change.files();
+    let base = Workspace { inventories: Arc::clone(&files), ..Workspace::disk().with_files(files) };
+    let mut jobs = Vec::new();
+    for (stack, (new, past)) in checked.iter_mut().zip(found) {
+        let is_needed = past.relation != Relation::Bystander
+            || stack.findings.iter().any(|it| it.severity >= Severity::Warning);
+        if let Some(old) = past.old.filter(|_| is_needed) {
+            jobs.push((
+                Job { stack, new, relation: past.relation, args },
+                old.among_neighbors_of(new),
+            ));
+        }
+    }
+    let (jobs, mut olds): (Vec<_>, Vec<_>) = jobs.into_iter().unzip();
+    if moves_neighbors {
+        change.put_among_old_neighbors(&mut olds, deploys, &base);
+    }
+    let repaired = in_parallel(jobs.into_iter().zip(olds).collect(), |(job, old): (Job, _)| {
+        job.run(old, &base, &change)
+    });
+    let repaired: FxHashSet<Repaired> = repaired.into_iter().flatten().collect();
+    let mut kinds = relations.iter();
+    checked.retain_mut(|stack| {
+        if kinds.next() != Some(&Relation::Bystander) {
+            return true;
+        }
+        stack.not_checked = NotChecked::default();
+        stack.findings.retain(|it| it.is_new && it.severity >= Severity::Warning);
+        !stack.findings.is_empty()
+    });
+    let counts_all = !relations.is_empty() && relations.iter().all(|it| *it == Relation::Named);
+    (!counts_all).then(|| Novelty { repaired: repaired.len(), ..Novelty::default() })
+}
+
+/// The comparison of one stack with its earlier version.
+struct Job<'a> {
+    stack: &'a mut CheckedStack,
+    new: &'a StackDeploy,
+    relation: Relation,
+    args: &'a Arguments,
+}
+
+impl Job<'_> {
+    fn run(self, old: StackDeploy, base: &Workspace, change: &Change) -> Vec<Repaired> {
+        let Self { stack, new, relation, args } = self;
+        let Ok(inputs) = old.read_from(base) else { return Vec::new() };
+        let earlier = (relation != Relation::Named).then(|| Earlier::of(&inputs));
+        // With `--diff`, the findings are those of files that were not written.
+        let is_edited = matches!(relation, Relation::Touched | Relation::Named) && !args.diff;
+        if let Some(today) = is_edited.then(|| new.clone().read().ok()).flatten() {
+            let inputs = inputs
+                .deploy
+                .before(new, &today.name)
+                .read_from(&Workspace::disk().with_files(change.files()));
+            let found = inputs.map(|it| consequences(&today, &OldState::revision(it, "HEAD")));
+            stack.add(found.unwrap_or_default());
+        }
+        let Some(earlier) = earlier else { return Vec::new() };
+        if args.new.is_some() {
+            stack.not_checked.subtract(&earlier.not_checked);
+        }
+        let has_service = |name: &str| stack.services.contains(name);
+        let repaired = earlier.findings.mark_new(&mut stack.findings, has_service, &stack.sources);
+        if relation == Relation::Added { Vec::new() } else { repaired }
+    }
+}
+
+/// Takes the findings that were there before out of the report, and counts them.
+pub(super) fn hide_kept(checked: &mut [CheckedStack], novelty: &mut Novelty) {
+    for stack in checked {
+        let listed = stack.diagnostics.iter().zip(&stack.marks).filter(|it| !it.1.is_new);
+        let mut kept: Vec<_> = listed.filter(|it| it.0.severity >= Severity::Warning).collect();
+        novelty.kept.extend(kept.iter().map(|it| it.0.severity));
+        kept.retain(|(it, mark)| it.severity == Severity::Error && mark.harm == Harm::Refusal);
+        novelty.refusals.extend(kept.first().map(|(it, _)| {
+            let line = place(&stack.sources, it.span, it.span.start()).0;
+            Refusal {
+                stack: stack.about.name.clone(),
+                place: format!("{}:{line}", stack.file_of(it.span)),
+                rule: it.rule,
+            }
+        }));
+        stack.hide(|_, mark| !mark.is_new);
+    }
+}

@@ -1,0 +1,240 @@
+//! For `--changed` and `--new`: narrows the stacks to those that a change touches, and finds their earlier versions.
+
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+
+use swarm_plan_core::parallel::in_parallel;
+
+use crate::analysis::not_checked::NotChecked;
+use crate::cli::args::Global;
+use crate::cli::check::arguments::Arguments;
+use crate::cli::check::stack_selection::StackSelection;
+use crate::cli::error::Error;
+use crate::cli::project::Projects;
+use crate::deploy::change::{Change, Reads};
+use crate::deploy::{StackDeploy, Workspace};
+use crate::repository::disk::history::{self, Staged};
+use crate::repository::disk::{self, Disk};
+use crate::repository::project::{Origin, root_of};
+
+/// What a change does to the selected stacks.
+#[derive(Default)]
+pub(super) struct Touched {
+    /// `None` if there is no commit to compare with, so that everything is new.
+    pub change: Option<Change>,
+    /// The past of each selected stack, in their order.
+    pub pasts: Vec<Past>,
+    /// Whether the change can take something away that other stacks rely on, or edits an inventory.
+    pub moves_neighbors: bool,
+    /// What the change lacks.
+    pub gaps: NotChecked,
+}
+
+/// The earlier version of a stack.
+pub(super) struct Past {
+    /// `None` if no stack of the base had any of its files.
+    pub old: Option<StackDeploy>,
+    pub relation: Relation,
+}
+
+/// What a change has to do with a stack.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Relation {
+    Touched,
+    /// The stack is new. Its earlier version is another stack with one of its files.
+    Added,
+    /// It is untouched, but can rely on something that another stack no longer has.
+    Bystander,
+    /// The hook got one of its stack files although that is unchanged, so all its findings count.
+    Named,
+}
+
+/// Returns the commit that the change starts from, or `None` if the repository has none.
+fn base(args: &Arguments, root: &Path) -> Result<Option<String>, Error> {
+    let of_hook = std::env::var("PRE_COMMIT_FROM_REF").ok().filter(|_| args.changed);
+    match args.new.iter().cloned().chain(of_hook).find(|it| !it.is_empty()) {
+        Some(name) => history::merge_base(root, &name).map(Some).map_err(Error::usage),
+        None => Ok(root.join(".git").exists().then(|| "HEAD".to_owned())),
+    }
+}
+
+/// Returns the absolute paths of the arguments, and of the changes that pre-commit does not pass.
+fn given_paths(
+    args: &Arguments,
+    root: &Path,
+    base: Option<&str>,
+) -> Result<BTreeSet<PathBuf>, Error> {
+    let unpassed = base.into_iter().flat_map(|it| Staged::since(root, it).unpassed);
+    let mut paths: BTreeSet<_> = unpassed.map(|it| root.join(it)).collect();
+    for path in &args.paths {
+        paths.insert(disk::clean(&disk::absolute(path)?));
+    }
+    Ok(paths)
+}
+
+/// Removes the stacks and the gaps from `selection` that the change has nothing to do with.
+///
+/// # Errors
+///
+/// If the user names a revision that cannot be read.
+pub(super) fn narrow(
+    selection: &mut StackSelection,
+    args: &Arguments,
+    global: &Global,
+    projects: &mut Projects,
+) -> Result<Touched, Error> {
+    let first =
+        selection.deploys.first().filter(|_| !args.changed).and_then(|it| it.directory().ok());
+    let root = root_of(first.as_ref().unwrap_or(&projects.here), &Disk);
+    let base = base(args, &root)?;
+    let given = args.changed.then(|| given_paths(args, &root, base.as_deref())).transpose()?;
+    // The deploy commands are the same unless the search for stacks has read a changed file.
+    let may_deploy_differ = given
+        .as_ref()
+        .is_none_or(|it| it.iter().any(|it| projects.texts.has_read(it) || !it.is_file()));
+    let workspace = Workspace::of(projects.texts.clone());
+    let reads = in_parallel(selection.deploys.iter().collect(), |it: &StackDeploy| {
+        Reads::of(it, &workspace)
+    });
+    let uses_given = |it: &Reads| given.as_ref().is_some_and(|given| it.has_any(given));
+    let base = base.filter(|_| may_deploy_differ || reads.iter().any(uses_given));
+    let mut change = match base.map(|it| Change::since(&root, &it, projects.named_settings.clone()))
+    {
+        Some(Err(error)) if args.new.as_ref().is_some_and(|it| !it.is_empty()) => {
+            return Err(error.into());
+        }
+        opened => opened.and_then(Result::ok),
+    };
+    let names_stacks = !(args.changed || args.paths.is_empty() && args.stack.files.is_empty());
+    let olds = change.as_mut().and_then(|it| {
+        it.versions_of(&mut selection.deploys, names_stacks, &args.stack.env_files).ok()
+    });
+    let olds = olds.unwrap_or_else(|| vec![None; reads.len()]);
+    let mut touched = Touched { change, ..Touched::default() };
+    let judge = Judge { args, global, given: given.as_ref(), may_deploy_differ, workspace };
+    let mut stacks = Vec::new();
+    for ((new, old), reads) in
+        std::mem::take(&mut selection.deploys).into_iter().zip(olds).zip(&reads)
+    {
+        let past = judge.past(&new, old, reads, &mut touched);
+        stacks.push((new, past));
+    }
+    if let Some(change) = touched.change.as_mut() {
+        touched.gaps.extend(&change.removed_files());
+        touched.moves_neighbors |=
+            !names_stacks && change.removed(&root).is_ok_and(|it| !it.is_empty());
+    }
+    let has_bystanders = touched.moves_neighbors && args.new.is_some();
+    stacks.retain(|(_, past)| {
+        past.relation != Relation::Bystander || has_bystanders && past.old.is_some()
+    });
+    (selection.deploys, touched.pasts) = stacks.into_iter().unzip();
+    let is_changed = |path: &Path| {
+        given
+            .as_ref()
+            .is_none_or(|all| disk::absolute(path).is_ok_and(|it| all.contains(&disk::clean(&it))))
+            && touched.change.as_ref().is_none_or(|it| it.has(path))
+    };
+    selection
+        .left_out
+        .retain(|it| !super::left_out::is_minor(it) && is_changed(Path::new(&it.path)));
+    if args.changed || touched.change.is_some() {
+        selection.given_up = NotChecked::default();
+    }
+    Ok(touched)
+}
+
+/// Decides what a change has to do with each stack.
+struct Judge<'a> {
+    args: &'a Arguments,
+    global: &'a Global,
+    /// With `--changed`, the absolute paths that count as changed.
+    given: Option<&'a BTreeSet<PathBuf>>,
+    may_deploy_differ: bool,
+    workspace: Workspace,
+}
+
+impl Judge<'_> {
+    /// Returns the past of a stack, and adds to `touched` what the stack's change means for the whole.
+    fn past(
+        &self,
+        new: &StackDeploy,
+        old: Option<StackDeploy>,
+        reads: &Reads,
+        touched: &mut Touched,
+    ) -> Past {
+        let uses_given = self.given.is_some_and(|it| reads.has_any(it));
+        let Some(change) = touched.change.as_mut() else {
+            let is_used = self.given.is_none() || uses_given || self.is_script_given(new);
+            return Past {
+                old: None,
+                relation: if is_used { Relation::Named } else { Relation::Bystander },
+            };
+        };
+        let old = old.map(|it| self.with_options(it, new, change));
+        let is_other_deploy = || old.as_ref().is_none_or(|it| !it.has_same_inputs(new));
+        let is_touched = uses_given
+            || self.args.new.is_none() && self.is_script_given(new)
+            || self.may_deploy_differ && is_other_deploy() && self.is_part_of_change(new, change)
+            || self.given.is_none() && reads.paths().any(|it| change.has(it));
+        if !is_touched {
+            return Past { old, relation: Relation::Bystander };
+        }
+        if self.given.is_some() {
+            touched.gaps.extend(&change.untracked_files(reads));
+        }
+        let Some(old) = old else {
+            let old = change.sharing_a_file(new).map(|it| self.with_options(it, new, change));
+            return Past { old, relation: Relation::Added };
+        };
+        touched.moves_neighbors = touched.moves_neighbors
+            || new.nodes.as_ref().is_some_and(|it| change.has(it))
+            || Reads::of(&old, &self.workspace.with_files(change.files())).offers_more_than(reads);
+        let mut files =
+            new.files.iter().filter_map(|it| disk::absolute(it).ok()).map(|it| disk::clean(&it));
+        let is_named = self.given.is_some_and(|given| {
+            files.any(|it| given.contains(&it) && !change.has(&it) && !change.has_staged(&it))
+        });
+        Past {
+            old: Some(old),
+            relation: if is_named { Relation::Named } else { Relation::Touched },
+        }
+    }
+
+    /// Whether a stack can belong to the change. A draft that Git does not have is no part of a commit.
+    fn is_part_of_change(&self, new: &StackDeploy, change: &Change) -> bool {
+        let files =
+            new.files.iter().filter_map(|it| disk::absolute(it).ok()).map(|it| disk::clean(&it));
+        self.given.is_none()
+            || new.script().is_some()
+            || files.into_iter().any(|it| !change.has(&it) || change.has_staged(&it))
+    }
+
+    /// Whether the file that deploys or lists a stack is among the given paths.
+    fn is_script_given(&self, deploy: &StackDeploy) -> bool {
+        let Some(Origin::Deployed { path, .. } | Origin::Settings { path, .. }) = &deploy.from
+        else {
+            return false;
+        };
+        self.given.is_some_and(|it| it.contains(&deploy.root.join(path)))
+    }
+
+    /// Gives an earlier version the options of the command line. It keeps its own rules if the settings have changed.
+    fn with_options(
+        &self,
+        mut old: StackDeploy,
+        new: &StackDeploy,
+        change: &Change,
+    ) -> StackDeploy {
+        let has_own = change.has_other_settings(&old, new)
+            && self.args.rules.apply(std::slice::from_mut(&mut old)).is_ok();
+        let (levels, strict) = (old.levels.clone(), old.strict);
+        let mut old = old.before(new, &new.stack_name());
+        old.requested_flags = new.requested_flags;
+        if has_own {
+            old.levels = self.global.docker.map_or(levels.clone(), |it| levels.with_docker(it));
+            old.strict = strict || self.global.strict;
+        }
+        old
+    }
+}

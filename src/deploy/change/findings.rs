@@ -1,0 +1,46 @@
+//! The findings of a stack before a change, and those that the change itself brings.
+
+use crate::analysis::not_checked::NotChecked;
+use crate::analysis::tally::Tally;
+use crate::analysis::{Rules, Scope};
+use crate::deploy::compare::judge_after;
+use crate::deploy::old_state::OldState;
+use crate::deploy::{Inputs, make_names_relative};
+use crate::rules::framework::finding::{Finding, Origin};
+
+/// What `check` reports for the earlier version of a stack.
+#[derive(Debug, Default)]
+pub(crate) struct Earlier {
+    pub findings: Tally,
+    pub not_checked: NotChecked,
+}
+
+impl Earlier {
+    /// Checks the inputs that were read from the base.
+    pub(crate) fn of(inputs: &Inputs) -> Self {
+        let mut sources = inputs.sources.clone();
+        let analyzed = inputs.findings(&mut sources);
+        let knows_nodes = inputs.cluster.as_ref().is_some_and(|it| !it.nodes.is_empty());
+        let not_checked = inputs.not_checked(&analyzed.stack, &sources, knows_nodes);
+        make_names_relative(&mut sources);
+        Self { findings: Tally::of(&analyzed.report.findings, &sources), not_checked }
+    }
+}
+
+/// Returns what a deploy of `inputs` runs into if `old` is what runs. That is an assumption, so these findings are at
+/// most warnings, unless the settings raise them.
+pub(crate) fn consequences(inputs: &Inputs, old: &OldState) -> Vec<Finding> {
+    // A running or saved swarm is better evidence, and the usual rules have used it.
+    if inputs.context().running().is_some() {
+        return Vec::new();
+    }
+    let scope = Scope { rules: Rules::AssumedChange, simulation: None };
+    let found = judge_after(inputs, old, scope, None, |_, outcome, _| {
+        let of_change = outcome.report.findings.iter().filter(|it| it.origin == Origin::Change);
+        let of_nodes = outcome.concerns().into_iter().map(|it| it.finding);
+        let of_nodes =
+            of_nodes.filter(|it| it.origin != Origin::Change && inputs.cluster.is_some());
+        of_change.chain(of_nodes).cloned().collect()
+    });
+    found.unwrap_or_default()
+}

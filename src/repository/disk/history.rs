@@ -1,0 +1,119 @@
+//! Asks Git about commits: where a branch starts, why a revision is unknown, and which paths have changed.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
+use std::process::Stdio;
+
+use swarm_plan_core::value::shell;
+
+use crate::repository::disk::git::{answer, command};
+
+/// The differences between a commit and the index. Paths start at the root of the repository.
+#[derive(Debug, Default)]
+pub(crate) struct Staged {
+    /// All paths that differ, with both names of a renamed file.
+    pub changed: BTreeSet<String>,
+    /// The changed paths that pre-commit does not pass to a hook: deleted files, links and submodules.
+    pub unpassed: BTreeSet<String>,
+    /// The old path of each renamed file, by its new one.
+    pub renamed: BTreeMap<String, String>,
+}
+
+impl Staged {
+    /// Compares the index with a commit. This reads no file of the work tree, so it runs no filter.
+    pub(crate) fn since(root: &Path, commit: &str) -> Self {
+        let args = ["diff-index", "--cached", "--raw", "-z", "--find-renames", commit, "--"];
+        let output = answer(root, &args).unwrap_or_default();
+        let (mut fields, mut staged) = (output.split('\0'), Self::default());
+        // `:100644 100644 <hash> <hash> M`, the path, and the new path of a renamed file.
+        while let Some((head, path)) = fields.next().zip(fields.next()) {
+            let words: Vec<&str> = head.split(' ').collect();
+            let [_, mode, _, _, status] = words[..] else { break };
+            let new = if status.starts_with('R') { fields.next().unwrap_or(path) } else { path };
+            staged.changed.extend([path, new].map(str::to_owned));
+            if new != path {
+                staged.renamed.insert(new.to_owned(), path.to_owned());
+                staged.unpassed.insert(path.to_owned());
+            }
+            if !mode.starts_with("100") {
+                staged.unpassed.insert(new.to_owned());
+            }
+        }
+        staged
+    }
+}
+
+/// Returns the hash of the commit that a revision names, if there is one.
+pub(crate) fn commit_of(root: &Path, name: &str) -> Option<String> {
+    answer(
+        root,
+        &["rev-parse", "--verify", "--quiet", "--end-of-options", &format!("{name}^{{commit}}")],
+    )
+}
+
+/// Returns the last commit that `HEAD` shares with a revision.
+///
+/// # Errors
+///
+/// If there is none. The message has the cause and the command that helps.
+pub(crate) fn merge_base(root: &Path, name: &str) -> Result<String, String> {
+    let commit = commit_of(root, name).ok_or_else(|| why_unknown(root, name))?;
+    answer(root, &["merge-base", &commit, "HEAD"]).ok_or_else(|| {
+        let start = format!("`{name}` and `HEAD` have no commit in common");
+        if is_shallow(root) { format!("{start} in this shallow clone; {UNSHALLOW}") } else { start }
+    })
+}
+
+const UNSHALLOW: &str = "run `git fetch --unshallow`";
+
+fn is_shallow(root: &Path) -> bool {
+    answer(root, &["rev-parse", "--is-shallow-repository"]).is_some_and(|it| it == "true")
+}
+
+/// Returns a message that says why Git cannot read a revision, and what helps.
+pub(crate) fn why_unknown(root: &Path, name: &str) -> String {
+    let start = format!("git does not know the revision `{name}`");
+    let mut probe = command(root);
+    let output = match probe
+        .args(["rev-parse", "--git-dir"])
+        .env("LC_ALL", "C")
+        .stderr(Stdio::piped())
+        .output()
+    {
+        Ok(output) => output,
+        Err(error) => return format!("cannot run git: {error}"),
+    };
+    if !output.status.success() {
+        let error = String::from_utf8_lossy(&output.stderr);
+        if error.contains("safe.directory") {
+            let root = root.to_string_lossy();
+            let root = shell::word(&root);
+            return format!(
+                "git refuses the repository, because another user owns it; if you trust it, run \
+                 `git config --global --add safe.directory {root}`"
+            );
+        }
+        return format!(
+            "{start}: {}",
+            error.lines().next().unwrap_or_default().trim_start_matches("fatal: ")
+        );
+    }
+    let is_relative = name.contains(['~', '^']);
+    let is_hash = name.len() >= 7 && name.bytes().all(|it| it.is_ascii_hexdigit());
+    if commit_of(root, "HEAD").is_none() {
+        format!("{start}, because the repository has no commit yet")
+    } else if commit_of(root, &format!("refs/remotes/origin/{name}")).is_some() {
+        format!("{start}; only `origin` has that branch, so use `origin/{name}`")
+    } else if !is_shallow(root) {
+        start
+    } else if is_relative || is_hash {
+        format!("{start} in this shallow clone; {UNSHALLOW}")
+    } else {
+        let branch = name.trim_start_matches("origin/");
+        let refs = format!("{branch}:refs/remotes/origin/{branch}");
+        let refs = shell::argument(&refs);
+        format!(
+            "{start} in this shallow clone; run `git fetch --unshallow origin {refs}`, and use `origin/{branch}`"
+        )
+    }
+}
