@@ -9,6 +9,9 @@ inputs:
   fail-on:
     description: "The lowest severity that makes the job fail: hint, info, warning or error"
     default: ""
+  only-new:
+    description: Whether only the findings that a pull request or a push adds are shown, and fail the job
+    default: "false"
   variables:
     description: "The variables of the stack, one per line: `NAME=value`, or `NAME` to take the value from the job. swarm-plan sees no other variables of the job"
     default: ""
@@ -65,6 +68,7 @@ runs:
         SWARM_PLAN_ARGS: ${{ inputs.args }}
         SWARM_PLAN_FAIL_ON: ${{ inputs.fail-on }}
         SWARM_PLAN_IMAGES: ${{ inputs.images }}
+        SWARM_PLAN_ONLY_NEW: ${{ inputs.only-new }}
         SWARM_PLAN_PROGRAM: ${{ runner.temp }}/swarm-plan/bin/swarm-plan
         SWARM_PLAN_SARIF: ${{ inputs.sarif-file }}
         SWARM_PLAN_SOURCE: ${{ github.action_path }}
@@ -73,7 +77,8 @@ runs:
         python=$(command -v python3 || command -v python)
         check() { "$python" "$SWARM_PLAN_SOURCE/.github/isolated.py" "$SWARM_PLAN_PROGRAM" check "$@"; }
         code=0
-        check --format github || code=$?
+        new=$("$python" -B "$SWARM_PLAN_SOURCE/.github/changes.py" --new)
+        check ${new:+"$new"} --format github || code=$?
         if [ -n "$SWARM_PLAN_SARIF" ] && [ "$code" -lt 2 ]; then
           # The checkout can have a link with this name.
           rm -f "$SWARM_PLAN_SARIF"
@@ -87,6 +92,7 @@ runs:
       env:
         SWARM_PLAN_ARGS: ${{ inputs.args }}
         SWARM_PLAN_IMAGES: ${{ inputs.images }}
+        SWARM_PLAN_ONLY_NEW: ${{ inputs.only-new }}
         SWARM_PLAN_PROGRAM: ${{ runner.temp }}/swarm-plan/bin/swarm-plan
         SWARM_PLAN_SOURCE: ${{ github.action_path }}
         SWARM_PLAN_VARIABLES: ${{ inputs.variables }}
@@ -105,6 +111,7 @@ runs:
         SWARM_PLAN_FOLDER: ${{ inputs.working-directory }}
         SWARM_PLAN_IMAGES: ${{ inputs.images }}
         SWARM_PLAN_MATRIX: ${{ toJSON(matrix) }}
+        SWARM_PLAN_ONLY_NEW: ${{ inputs.only-new }}
         SWARM_PLAN_PROGRAM: ${{ runner.temp }}/swarm-plan/bin/swarm-plan
         SWARM_PLAN_SOURCE: ${{ github.action_path }}
         SWARM_PLAN_VARIABLES: ${{ inputs.variables }}

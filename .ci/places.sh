@@ -61,8 +61,14 @@ YAML
 configs: {site: {file: site.conf}}' > stack.yml
     echo "$bad" > old.stack.yml && echo one > site.conf
     git add stack.yml site.conf && git commit --quiet -m good > "$work/out" 2>&1 || { cat "$work/out"; echo "the hook looks at other stacks" >&2; exit 1; }
-    sed -i 's/nginx/ngi nx/' stack.yml && git commit --quiet --no-verify -am broken && echo two > site.conf
-    if git commit --quiet -am config > "$work/out" 2>&1; then echo "the hook overlooks a config's file" >&2; exit 1; fi
+    echo two > site.conf && git commit --quiet -am config > "$work/out" 2>&1
+    grep -q 'site' "$work/out" || { cat "$work/out"; echo "the hook overlooks a config's file" >&2; exit 1; }
+    sed -i 's/nginx/ngi nx/' stack.yml && git commit --quiet --no-verify -am broken && echo '# Reviewed.' >> stack.yml
+    git commit --quiet -am comment > "$work/out" 2>&1 || { cat "$work/out"; echo "the hook blocks for an old error" >&2; exit 1; }
+    if "$tools/pre-commit" run --all-files > "$work/out" 2>&1; then echo "--all-files passes an old error" >&2; exit 1; fi
+    "$tools/pre-commit" run --from-ref HEAD~1 --to-ref HEAD > "$work/out" 2>&1 || { cat "$work/out"; exit 1; }
+    git rm --quiet site.conf && sed -i 's/ngi nx/nginx/' stack.yml && git commit --quiet --no-verify -am removed
+    if "$tools/pre-commit" run --from-ref HEAD~1 --to-ref HEAD > "$work/out" 2>&1; then echo "--from-ref overlooks a removed file" >&2; exit 1; fi
     cd "$work/repository"
     echo "pre-commit: the stacks that a commit touches are checked, and no other"
 

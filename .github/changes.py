@@ -2,6 +2,7 @@
 """Fails if a deploy of the stacks that a pull request changes would fail.
 
 Usage: changes.py SWARM-PLAN [ARGUMENTS OF CHECK...], in a GitHub Actions step. Other events have no base, and pass.
+`changes.py --new` prints the option of `check` that the input `only-new` asks for.
 """
 import json
 import os
@@ -25,12 +26,21 @@ def git(*args):
     return done.stdout if done.returncode == 0 else None
 
 
-def pull_request():
-    """Returns the pull request of the event that started the workflow, or None."""
+def event():
+    """Returns the event that started the workflow."""
     if "GITHUB_EVENT_PATH" not in os.environ:
-        return None
-    with open(os.environ["GITHUB_EVENT_PATH"], encoding="utf-8") as event:
-        return json.load(event).get("pull_request")
+        return {}
+    with open(os.environ["GITHUB_EVENT_PATH"], encoding="utf-8") as file:
+        return json.load(file)
+
+
+def pull_request():
+    """Returns the pull request that started the workflow, or None."""
+    return event().get("pull_request")
+
+
+def is_only_new():
+    return os.environ.get("SWARM_PLAN_ONLY_NEW") == "true"
 
 
 def head_and_parents():
@@ -80,7 +90,29 @@ def diff_commands(commit, args):
     return [["diff", "--git", commit, "--changed", *options, *path] for path in paths or [[]]]
 
 
+def new_option():
+    """Returns the option that limits `check` to what a pull request or a push adds, or "" if all findings count."""
+    if not is_only_new():
+        return ""
+    before = event().get("before", "")
+    pull = pull_request() or before.strip("0") and {"base": {"sha": before}}
+    commit = pull and base(pull)
+    if not commit:
+        print("::warning::swarm-plan has no commit to compare with, so all findings count", file=sys.stderr)
+    return f"--new={commit}" if commit else ""
+
+
+def added(program, commit, args):
+    """Returns the JSON report of what the files add to a commit, or None if `check` fails."""
+    command = [program, "check", f"--new={commit}", *args, "--format", "json"]
+    done = subprocess.run(command, capture_output=True, env=environment())
+    return json.loads(done.stdout) if done.returncode < 2 else None
+
+
 def main():
+    if sys.argv[1:] == ["--new"]:
+        print(new_option())
+        return 0
     program, *args = sys.argv[1:]
     pull = pull_request()
     if not pull:
@@ -97,6 +129,9 @@ def main():
     print(f"::stop-commands::{token}", flush=True)
     codes = [subprocess.run([program, *it], env=environment()).returncode for it in diff_commands(commit, args)]
     print(f"::{token}::")
+    if max(codes) == 1 and is_only_new() and (added(program, commit, args) or {}).get("summary", {}).get("still_refused"):
+        print("::warning::Docker already refused a stack before this pull request; the log of this step shows where")
+        return 0
     if 1 in codes:
         print("::error::a deploy of this pull request would fail; the log of this step shows where")
     return max(codes)

@@ -15,7 +15,7 @@ import urllib.error
 import urllib.parse
 import urllib.request
 
-from changes import NOT_CHECKED_OUT, base, diff_commands, is_checked_out, pull_request
+from changes import NOT_CHECKED_OUT, added, base, diff_commands, is_checked_out, is_only_new, pull_request
 from isolated import arguments, environment, written_arguments
 
 MOST = 65_000  # GitHub limits a comment to 65,536 characters.
@@ -23,6 +23,10 @@ API = os.environ.get("GITHUB_API_URL", "https://api.github.com")
 REPOSITORY = os.environ.get("GITHUB_REPOSITORY", "")
 # Removed from the environment, so that no other program inherits it.
 TOKEN = os.environ.pop("TOKEN", "")
+
+FAILED = "### ❌ swarm-plan could not check this pull request\n\nThe log of the job says why.\n"
+NOT_COMPARED = ("### ⚠️ swarm-plan could not compare this pull request with its base\n\n"
+                "What a deploy would change was not checked. The job must be able to fetch the base.\n")
 
 
 def tell(text):
@@ -68,15 +72,16 @@ def fitting(parts):
 
 def call(method, path, body=None):
     """Sends a request to the repository's GitHub API, and returns the parsed response."""
-    headers = {"Accept": "application/vnd.github+json", "Authorization": f"Bearer {TOKEN}"}
+    headers = {"Accept": "application/vnd.github+json", "Authorization": f"Bearer {TOKEN}",
+               "Content-Type": "application/json"}
     data = None if body is None else json.dumps({"body": body}).encode()
     request = urllib.request.Request(f"{API}/repos/{REPOSITORY}/{path}", data, headers, method=method)
     with urllib.request.urlopen(request, timeout=30) as answer:
         return json.load(answer)
 
 
-def write(number, mark, text):
-    """Updates the comment that starts with `mark`, or creates it."""
+def write(number, mark, text, may_create):
+    """Updates the comment that starts with `mark`, or creates it if it `may_create` one."""
     for page in range(1, 50):
         comments = call("GET", f"issues/{number}/comments?per_page=100&page={page}")
         for it in comments:
@@ -84,7 +89,7 @@ def write(number, mark, text):
                 return it["body"] == text or call("PATCH", f"issues/comments/{it['id']}", text)
         if len(comments) < 100:
             break
-    return call("POST", f"issues/{number}/comments", text)
+    return may_create and call("POST", f"issues/{number}/comments", text)
 
 
 def mark_of(folder, args):
@@ -96,6 +101,11 @@ def mark_of(folder, args):
     return f"<!-- swarm-plan {urllib.parse.quote(folder)}{digest} -->\n"
 
 
+def is_touched(new, changes):
+    """Returns whether a pull request has to do with a stack, from the report of `check --new` and those of `diff`."""
+    return not new or bool(new["stacks"] or new["not_checked"]) or any(not it[2].startswith("### ✅") for it in changes)
+
+
 def main():
     program, folder, *args = sys.argv[1:]
     pull = pull_request()
@@ -105,17 +115,19 @@ def main():
         return tell(NOT_CHECKED_OUT)
     mark, args, commit = mark_of(folder, args), arguments(args), base(pull)
     changes = [report(program, "Changes", *it) for it in (diff_commands(commit, args) if commit else [])]
-    code, title, check = report(program, "Check", "check", *args)
-    parts = under_one_verdict([*changes, (code, title, check)])
-    if not parts:
-        return tell("swarm-plan has nothing to write into its comment; the job's log says why.")
+    code, title, check = report(program, "Check", "check", *([f"--new={commit}"] if commit and is_only_new() else []), *args)
+    reports = [*changes, (code, title, check)]
+    trouble = FAILED if any(it[0] > 1 for it in reports) else None if commit else NOT_COMPARED
+    if trouble:
+        reports.insert(0, (2, "", trouble))
+    parts = under_one_verdict(reports)
     tell("\n".join(parts))
-    if code == 0 and check and any(text for _, _, text in changes):
+    if code == 0 and not trouble:
         # Warnings that the pull request does not add are not its verdict.
         short = re.sub(r"\A### \S+ ", f"**{title}:** ", collapsed(check))
         parts = [*under_one_verdict(changes), short]
     try:
-        write(pull["number"], mark, mark + fitting(parts))
+        write(pull["number"], mark, mark + fitting(parts), trouble or is_touched(added(program, commit, args), changes))
     except urllib.error.HTTPError as error:
         why = "On a pull request from a fork, GitHub gives no token that may write. " if error.code in (401, 403, 404) else ""
         tell(f"swarm-plan could not write its comment: GitHub answered {error.code}. {why}"

@@ -2,8 +2,10 @@
 variables:
   # More arguments of `swarm-plan check`, such as paths or `--nodes nodes.yml`.
   SWARM_PLAN_ARGS: ""
-  # More arguments of `swarm-plan diff`, which compares a merge request with its base.
+  # More arguments of `swarm-plan diff`, which compares a merge request or a branch with its base.
   SWARM_PLAN_DIFF_ARGS: ""
+  # "true" reports and fails only for the findings that a merge request or a branch adds.
+  SWARM_PLAN_ONLY_NEW: "false"
   # The names of the variables of the stack, separated by spaces. swarm-plan sees no other variables of the job.
   SWARM_PLAN_VARIABLES: ""
   # "true" checks the images in their registries, as with `--images`. The settings cannot change this.
@@ -17,7 +19,8 @@ variables:
 # The job has no `rules`, so it joins the pipelines that the project already has. A rule without `if` would
 # also match merge request events, and start a second pipeline.
 swarm-plan:
-  stage: test
+  # Every pipeline has this stage, whatever its `stages` are.
+  stage: .pre
   image:
     name: $SWARM_PLAN_IMAGE
     entrypoint: [""]
@@ -42,14 +45,31 @@ swarm-plan:
   script:
     - images="--images=${SWARM_PLAN_CHECK_IMAGES:-false}"
     - case " $SWARM_PLAN_ARGS" in *" --images"*) ;; *) SWARM_PLAN_ARGS="$SWARM_PLAN_ARGS $images" ;; esac
-    - isolated check $SWARM_PLAN_ARGS --format gitlab > gl-code-quality-report.json || code=$?
-    - isolated check $SWARM_PLAN_ARGS --format junit > swarm-plan.xml || true
-    - isolated check $SWARM_PLAN_ARGS || true
     - |
-      base="${CI_MERGE_REQUEST_DIFF_BASE_SHA:-}"
+      # The base is that of the merge request, where the branch left the default branch, or the commit before the push.
+      base="${CI_MERGE_REQUEST_DIFF_BASE_SHA:-}" start=
+      if [ -z "$base" ] && [ -n "${CI_COMMIT_BRANCH:-}" ]; then
+        if [ "$CI_COMMIT_BRANCH" != "${CI_DEFAULT_BRANCH:-}" ]; then start="${CI_DEFAULT_BRANCH:-}"
+        else case "${CI_COMMIT_BEFORE_SHA:-}" in *[1-9a-f]*) start="$CI_COMMIT_BEFORE_SHA" ;; esac; fi
+      fi
+      if [ -n "$base$start" ]; then
+        [ "$(git rev-parse --is-shallow-repository)" != true ] || git fetch --quiet --no-tags --unshallow origin "$(git rev-parse HEAD)" || true
+        if [ -n "$base" ]; then git cat-file -e "$base" 2> /dev/null || git fetch --quiet --no-tags origin "$base"
+        elif git fetch --quiet --no-tags origin "$start"; then base=$(git merge-base FETCH_HEAD HEAD) || base=; fi
+        [ -n "$base" ] || echo "swarm-plan has no commit to compare with, so all findings count, and the changes are not checked"
+      fi
+      new=
+      if [ -n "$base" ] && [ "${SWARM_PLAN_ONLY_NEW:-}" = true ]; then new="--new=$base"; fi
+    - isolated check $new $SWARM_PLAN_ARGS --format gitlab > gl-code-quality-report.json || code=$?
+    - isolated check $new $SWARM_PLAN_ARGS --format junit > swarm-plan.xml || true
+    - isolated check $new $SWARM_PLAN_ARGS || true
+    - |
       if [ -n "$base" ]; then
-        git cat-file -e "$base" 2> /dev/null || git fetch --quiet --no-tags --depth=1 origin "$base"
-        isolated diff --git "$base" --changed "$images" $SWARM_PLAN_DIFF_ARGS || code=${code:-$?}
+        isolated diff --git "$base" --changed "$images" $SWARM_PLAN_DIFF_ARGS || failure=$?
+        # A stack that Docker already refused is nothing new.
+        if [ "${failure:-}" = 1 ] && [ -n "$new" ] &&
+          isolated check $new $SWARM_PLAN_ARGS --format json | grep -q '"still_refused": *[1-9]'; then failure=; fi
+        code=${code:-${failure:-}}
       fi
     - exit ${code:-0}
   artifacts:

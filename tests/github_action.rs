@@ -225,6 +225,7 @@ fn the_comment_on_a_small_change_is_short_and_folds_old_warnings() {
 fn reports_a_read_only_token_in_the_job_summary() {
     let job = Job::new();
     job.github.lock().unwrap().is_read_only = true;
+    fs::write(job.path("stack.yml"), format!("{STACK}# Reviewed.\n")).unwrap();
     job.run();
     assert!(job.comments().is_empty());
     let summary = fs::read_to_string(job.path(".git/summary.md")).unwrap();
@@ -356,6 +357,7 @@ fn a_change_that_docker_refuses_fails_the_job_and_opens_the_comment() {
 #[test]
 fn each_job_and_set_of_arguments_has_its_own_comment() {
     let job = Job::new();
+    fs::write(job.path("stack.yml"), STACK.replace("1.26", "1.27")).unwrap();
     let steps = [
         ("GITHUB_JOB", "staging"),
         ("GITHUB_JOB", "production"),
@@ -431,4 +433,70 @@ fn arguments_can_have_quotes_and_patterns() {
     assert!(job.comments()[0].contains("1 service restarts"), "{:?}", job.comments());
     let (code, output) = job.compare(".", &[("SWARM_PLAN_ARGS", "'stack.yml")]);
     assert!(code == 2 && output.contains("no closing quotation"), "{output}");
+}
+
+#[test]
+fn no_comment_is_created_if_no_stack_is_touched() {
+    let job = Job::new();
+    fs::write(job.path("README"), "a").unwrap();
+    job.run();
+    assert!(job.comments().is_empty(), "{:?}", job.comments());
+}
+
+#[test]
+fn a_tick_does_not_outlive_a_run_that_fails_or_cannot_compare() {
+    let job = Job::new();
+    fs::write(job.path("stack.yml"), STACK.replace("1.26", "1.27")).unwrap();
+    job.run();
+    assert!(job.comments()[0].contains('✅'), "{:?}", job.comments());
+    fs::write(job.path("swarm-plan.toml"), "preset = [").unwrap();
+    job.run();
+    let comment = job.comments().remove(0);
+    assert!(comment.contains("could not check") && !comment.contains('✅'), "{comment}");
+
+    fs::remove_file(job.path("swarm-plan.toml")).unwrap();
+    let event = json!({ "pull_request": { "number": 7, "base": { "sha": "1".repeat(40) } } });
+    fs::write(job.path(".git/event.json"), event.to_string()).unwrap();
+    job.run();
+    let comment = job.comments().remove(0);
+    assert!(comment.contains("could not compare") && !comment.contains('✅'), "{comment}");
+}
+
+/// Returns the exit codes of the action's steps and of the GitLab job in a pipeline of the branch `work`.
+fn gates_for_what_is_new(job: &Job, only_new: &str) -> [i32; 2] {
+    let program = Path::new(env!("CARGO_BIN_EXE_swarm-plan"));
+    let action = ci_file("action.yml");
+    let steps = action.get("runs").and_then(|it| it.get("steps")?.as_list()).unwrap();
+    let [check, compare] = [1, 2].map(|at| script(steps[at].get("run").unwrap()));
+    [("bash", format!("(\n{check})\n{compare}")), ("sh", gitlab_script())].map(|(shell, script)| {
+        let mut command = Command::new(shell);
+        command.args(["-ec", &script]).current_dir(job.folder.path());
+        command.env(
+            "PATH",
+            format!("{}:{}", program.parent().unwrap().display(), std::env::var("PATH").unwrap()),
+        );
+        command
+            .env("SWARM_PLAN_PROGRAM", program)
+            .env("SWARM_PLAN_SOURCE", root())
+            .env("SWARM_PLAN_ONLY_NEW", only_new);
+        command
+            .env("GITHUB_EVENT_PATH", job.path(".git/event.json"))
+            .env("GITHUB_EVENT_NAME", "pull_request");
+        command.env("CI_COMMIT_BRANCH", "work").env("CI_DEFAULT_BRANCH", "base");
+        command.output().unwrap().status.code().unwrap()
+    })
+}
+
+#[test]
+fn the_jobs_can_fail_only_for_what_is_new() {
+    let job = Job::new();
+    let old = "services:\n  web: {image: 'nginx:1.26', restrat: always}\n";
+    fs::write(job.path("stack.yml"), old).unwrap();
+    job.git("git commit -qam old; git branch -m base; git checkout -qb work; git remote add origin \"$PWD\"");
+    job.set_event("base", "work");
+    fs::write(job.path("stack.yml"), old.replace("1.26", "1.27")).unwrap();
+    assert_eq!(gates_for_what_is_new(&job, "false"), [1, 1]);
+    assert_eq!(gates_for_what_is_new(&job, "true"), [0, 0]);
+    fs::write(job.path("stack.yml"), old.replace("restrat", "prots: [], restrat")).unwrap();
+    assert_eq!(gates_for_what_is_new(&job, "true"), [1, 1]);
 }

@@ -140,11 +140,16 @@ fn convert(
     let certain = stack.problems.iter().filter(|it| !is_partial || !rules::is_compose_only(it));
     // `check` only warns of a default that Docker refuses, because the deploy may set the variable.
     let uncertainty = OnceCell::new();
-    let certain = certain.filter(|it| {
-        it.refusal.is_some()
-            && !uncertainty.get_or_init(|| Uncertainty::new(stack, sources)).rests_on_default(it)
+    let refusals = certain.filter(|it| it.refusal.is_some());
+    let (doubtful, certain): (Vec<_>, Vec<_>) = refusals.partition(|it| {
+        uncertainty.get_or_init(|| Uncertainty::new(stack, sources)).rests_on_default(it)
     });
-    let certain: Vec<_> = certain.collect();
+    for key in doubtful.iter().filter_map(|it| it.service.as_ref()) {
+        let is_refused = certain.iter().any(|it| it.service.as_ref() == Some(key));
+        if let Some(spec) = specs.services.get(key).filter(|_| !is_refused) {
+            facts.entry(spec).has_refused_default = true;
+        }
+    }
     let verdict = stack::verdict(certain).filter(|it| !is_partial || it.step < Step::Image);
     drop_consequences(&mut stack.problems);
     (stack.incomplete, stack.problems) = std::mem::take(&mut stack.problems)

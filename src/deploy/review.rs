@@ -87,7 +87,12 @@ fn caused_by<'a>(
     sources: &'a Sources,
     inputs: &'a Inputs,
 ) -> impl FnMut(&Finding) -> bool {
-    let line = |span: Span| (span.source, sources.get(span.source).line_of(span.start()));
+    // A finding can be at the key of a value, but a line in flow style has several entries.
+    let is_same_entry = |one: Span, other: Span| {
+        let between = one.end().min(other.end())..one.start().max(other.start());
+        let text = sources.get(one.source).text.get(between).unwrap_or_default();
+        one.source == other.source && !text.contains([',', '\n'])
+    };
     let created = diff.changes().filter(|it| it.outcome == diff::Outcome::Create);
     let created: FxHashSet<&str> = created.filter_map(|it| it.key.as_deref()).collect();
     let fields = diff.changes().flat_map(|it| it.fields.iter().map(move |field| (it, field)));
@@ -110,7 +115,7 @@ fn caused_by<'a>(
         // Findings about a whole service point at its image.
         let fields = edited.iter().filter(|it| !is_of_image(it) || is_about_image(finding));
         let mut spans = fields.filter_map(|it| it.span);
-        spans.any(|it| line(it) == line(finding.span) || it.contains(finding.span))
+        spans.any(|it| is_same_entry(it, finding.span))
     }
 }
 

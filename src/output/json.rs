@@ -12,6 +12,7 @@ use crate::output::fingerprint::fingerprints;
 #[cfg(test)]
 use crate::output::schema;
 use crate::rules::framework::diagnostic::{Diagnostic, Safety, Severity};
+use crate::rules::framework::rule::Stops;
 use swarm_plan_core::sentence::Sentence;
 use swarm_plan_core::source::{Sources, Span};
 
@@ -79,6 +80,10 @@ struct Finding<'a> {
     /// The keys that lead to the location, such as `services.web.image`.
     #[cfg_attr(test, schemars(transform = schema::may_be_absent))]
     key: String,
+    /// What does not work if the finding holds.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, schemars(extend("enum" = ["deploy", "tasks", "nothing"])))]
+    stops: Option<&'static str>,
     /// The names of the stacks that have the finding.
     #[serde(skip_serializing_if = "Option::is_none")]
     stacks: Option<&'a [String]>,
@@ -149,6 +154,9 @@ struct Summary {
     /// With `--new`, the number of errors and warnings that the change repairs.
     #[serde(skip_serializing_if = "Option::is_none")]
     repaired: Option<usize>,
+    /// With `--new`, the number of stacks that Docker refused before the change, and still does.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    still_refused: Option<usize>,
 }
 
 pub(super) fn write(
@@ -159,7 +167,13 @@ pub(super) fn write(
     let mut findings = Vec::new();
     let (kept, repaired) =
         extras.and_then(|it| it.novelty).map(|it| (it.kept.len(), it.repaired)).unzip();
-    let mut summary = Summary { kept, repaired, stacks: report.stacks.len(), ..Summary::default() };
+    let mut summary = Summary {
+        kept,
+        repaired,
+        still_refused: extras.and_then(|it| it.novelty).map(|it| it.refusals.len()),
+        stacks: report.stacks.len(),
+        ..Summary::default()
+    };
     for (index, (stack, prints)) in report.stacks.iter().zip(fingerprints(report)).enumerate() {
         let mut marks =
             extras.and_then(|it| it.marks.get(index).copied()).unwrap_or_default().iter();
@@ -223,6 +237,11 @@ fn finding<'a>(
         fix,
         fingerprint,
         key,
+        stops: mark.map(|it| match it.stops {
+            Stops::Deploy => "deploy",
+            Stops::Tasks => "tasks",
+            Stops::Nothing => "nothing",
+        }),
         stacks: mark.map(|it| &it.stacks[..]),
         conflict: mark.and_then(|it| it.conflict.as_deref()),
     }

@@ -6,12 +6,13 @@ use crate::output::{CheckExtras, CheckView, Checked, fingerprint};
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::Harm;
+use crate::rules::framework::rule::{Harm, Stops};
 
 /// The facts that go with one finding of a report.
 #[derive(Clone, Debug)]
 pub(crate) struct Mark {
     pub harm: Harm,
+    pub stops: Stops,
     /// Whether the change adds it.
     pub is_new: bool,
     /// The fingerprint of its conflict between stacks, which is the same on each side.
@@ -24,7 +25,13 @@ impl Mark {
     /// Returns the facts about a finding that these stacks have.
     pub(crate) fn of(finding: &Finding, stacks: Vec<String>) -> Self {
         let conflict = finding.conflict().map(|it| fingerprint::of_conflict(finding.rule, it));
-        Self { harm: finding.harm(), is_new: finding.is_new, conflict, stacks }
+        Self {
+            harm: finding.harm(),
+            stops: finding.stops,
+            is_new: finding.is_new,
+            conflict,
+            stacks,
+        }
     }
 }
 

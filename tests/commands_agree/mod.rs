@@ -3,6 +3,8 @@
 
 #[cfg(unix)]
 mod one_outcome;
+#[cfg(unix)]
+mod rule_examples;
 
 use std::process::Command;
 

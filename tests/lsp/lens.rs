@@ -249,3 +249,22 @@ fn lenses_agree_with_diff_for_every_recorded_swarm() {
         }
     }
 }
+
+#[test]
+fn a_finding_about_the_change_is_on_its_line() {
+    let stack = "services:\n  db:\n    image: postgres:16.4\n    volumes: [data:/var/lib/postgresql/data]\nvolumes: {data: {}}\n";
+    let folder = repository(&[("stack.yml", stack)]);
+    let mut client = Client::in_folder(&folder);
+    let uri = folder.uri("stack.yml");
+    client.open(&uri, &stack.replace("16.4", "17.2"));
+    let jump = |it: &Value| it["code"] == "image-major-jump";
+    let finding = loop {
+        let published = &client.wait_for("textDocument/publishDiagnostics")["params"];
+        if let Some(it) = published["diagnostics"].as_array().unwrap().iter().find(|it| jump(it)) {
+            break it.clone();
+        }
+    };
+    assert_eq!(finding["range"]["start"]["line"], 2);
+    client.replace(&uri, &stack.replace("16.4", "16.6"));
+    assert!(!client.findings(&uri).iter().any(jump));
+}

@@ -184,12 +184,13 @@ impl Judge<'_> {
             touched.gaps.extend(&change.untracked_files(reads));
         }
         let Some(old) = old else {
+            touched.moves_neighbors |= Reads::default().affects_others(reads);
             let old = change.sharing_a_file(new).map(|it| self.with_options(it, new, change));
             return Past { old, relation: Relation::Added };
         };
         touched.moves_neighbors = touched.moves_neighbors
             || new.nodes.as_ref().is_some_and(|it| change.has(it))
-            || Reads::of(&old, &self.workspace.with_files(change.files())).offers_more_than(reads);
+            || Reads::of(&old, &self.workspace.with_files(change.files())).affects_others(reads);
         let mut files =
             new.files.iter().filter_map(|it| disk::absolute(it).ok()).map(|it| disk::clean(&it));
         let is_named = self.given.is_some_and(|given| {

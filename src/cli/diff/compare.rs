@@ -57,7 +57,7 @@ pub(super) fn compare<T>(
     global: &Global,
     show: &mut dyn FnMut(&Reviewed) -> Result<T, Error>,
 ) -> Result<Compared<T>, Error> {
-    let Pair { old, new: Some(new), loaded } = pair else { return Ok(Compared::Same) };
+    let Pair { old, new: Some(new), loaded, is_affected } = pair else { return Ok(Compared::Same) };
     let (inputs, files, parsed) = if let Some(loaded) = loaded {
         (loaded.inputs, loaded.files, Some((loaded.sources, loaded.stack)))
     } else {
@@ -86,6 +86,7 @@ pub(super) fn compare<T>(
     };
     if let Old::Revision { deploy: Some(earlier), files: old_files, name } = &old
         && (if_same != IfSame::Compare || args.changed)
+        && !is_affected
     {
         let answer = OnceCell::new();
         let ask = |stack: &Stack| {

@@ -120,7 +120,8 @@ fn compared(
     args: &Arguments,
     global: &Global,
 ) -> Result<Drifted, Error> {
-    let pair = Pair { loaded: None, old: old.clone(), new: Some(deploy.clone()) };
+    let pair =
+        Pair { loaded: None, is_affected: false, old: old.clone(), new: Some(deploy.clone()) };
     let mut show = |outcome: &Reviewed| Ok(differences(outcome, extras));
     let Compared::Shown(now) = compare(pair, IfSame::Compare, args, global, &mut show)? else {
         extras.sign = DeploySign::REFUSED;

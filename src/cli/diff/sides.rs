@@ -29,6 +29,8 @@ pub(super) struct Pair {
     pub new: Option<StackDeploy>,
     /// The new side, if it has been loaded for its neighbors.
     pub loaded: Option<Box<Loaded>>,
+    /// Whether the change to another stack adds a finding to it.
+    pub is_affected: bool,
 }
 
 /// The source of the old side.
@@ -103,7 +105,12 @@ pub(super) fn sides(
     args.rules.apply(&mut deploys)?;
     lookups::enable(&mut deploys, args.deploy.images, None, global.quiet);
     if let Some(path) = old_file {
-        let pair = Pair { old: Old::File(path.to_owned()), new: deploys.pop(), loaded: None };
+        let pair = Pair {
+            old: Old::File(path.to_owned()),
+            new: deploys.pop(),
+            loaded: None,
+            is_affected: false,
+        };
         return Ok(Sides { pairs: vec![pair], one: true, gaps: NotChecked::default() });
     }
     let others = projects.others(&deploys, args.stack.nodes.as_ref());
@@ -137,7 +144,7 @@ pub(super) fn sides(
     neighbors::link(&mut deploys, &others, &workspace);
     let is_overview = args.is_whole() && args.is_for_people();
     let one = deploys.len() == 1 && !is_overview;
-    let pair = |new| Pair { old: old.clone(), new: Some(new), loaded: None };
+    let pair = |new| Pair { old: old.clone(), new: Some(new), loaded: None, is_affected: false };
     Ok(Sides { pairs: deploys.into_iter().map(pair).collect(), one, gaps: NotChecked::default() })
 }
 
@@ -217,14 +224,16 @@ fn at_revision(
         gaps = check::skipped_files(&skipped);
         gaps.extend(&change.removed_files());
     }
-    let pair = |(old, new): (Option<StackDeploy>, Option<StackDeploy>)| Pair {
-        old: Old::Revision {
-            deploy: old.map(Box::new),
-            files: change.files(),
-            name: name.to_owned(),
-        },
-        new,
-        loaded: None,
+    let mut affected = change.bystanders(&versions, &Workspace::of(projects.texts.clone()));
+    let pair = |(at, (old, new)): (usize, (Option<StackDeploy>, _))| {
+        let is_affected = affected.contains_key(&at);
+        let deploy = affected.remove(&at).or(old).map(Box::new);
+        Pair {
+            old: Old::Revision { deploy, files: change.files(), name: name.to_owned() },
+            new,
+            loaded: None,
+            is_affected,
+        }
     };
-    Ok((versions.into_iter().map(pair).collect(), gaps))
+    Ok((versions.into_iter().enumerate().map(pair).collect(), gaps))
 }

@@ -9,6 +9,12 @@ pub trait Files {
     /// Reads a whole file. Fails if it is too large or not a regular file; see [`is_ours`].
     fn read(&self, path: &Path) -> io::Result<Vec<u8>>;
 
+    /// Like [`Self::read`], for a file that is no input of the stack and can only explain a finding.
+    #[doc(hidden)]
+    fn read_hint(&self, path: &Path) -> io::Result<Vec<u8>> {
+        self.read(path)
+    }
+
     /// Returns the file's size in bytes without reading it. Follows symbolic links.
     fn size(&self, path: &Path) -> io::Result<u64>;
 

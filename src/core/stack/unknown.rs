@@ -161,7 +161,7 @@ impl Candidates {
     fn read(&self, disk: &dyn Files) -> FxHashMap<(&'static str, String), usize> {
         let mut declarations = FxHashMap::default();
         for (index, path) in self.paths.iter().enumerate() {
-            let bytes = disk.read(&self.root.join(path)).unwrap_or_default();
+            let bytes = disk.read_hint(&self.root.join(path)).unwrap_or_default();
             let text = source::decode(bytes).unwrap_or_default();
             let document = yaml::parse(SourceId::default(), &text);
             for section in ["services", "networks", "volumes", "secrets", "configs"] {

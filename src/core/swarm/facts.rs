@@ -25,6 +25,8 @@ pub struct ServiceFacts {
     pub drops_digest: bool,
     /// Whether the nodes cannot pull the image, because the registry does not have it.
     pub lacks_image: bool,
+    /// Whether Docker refuses the default of one of its variables. The deploy may set another value.
+    pub has_refused_default: bool,
     /// What is unknown about the service. `None` if its stack has no unknown values.
     pub unknown: Option<Unknowns>,
     /// The service as written, if the spec assumes that unknown values are the same as those that run.
@@ -34,6 +36,7 @@ pub struct ServiceFacts {
 static NO_FACTS: ServiceFacts = ServiceFacts {
     health_check: None,
     drops_digest: false,
+    has_refused_default: false,
     lacks_image: false,
     unknown: None,
     written: None,

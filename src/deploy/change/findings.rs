@@ -6,6 +6,7 @@ use crate::analysis::{Rules, Scope};
 use crate::deploy::compare::judge_after;
 use crate::deploy::old_state::OldState;
 use crate::deploy::{Inputs, make_names_relative};
+use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, Origin};
 
 /// What `check` reports for the earlier version of a stack.
@@ -36,7 +37,11 @@ pub(crate) fn consequences(inputs: &Inputs, old: &OldState) -> Vec<Finding> {
     }
     let scope = Scope { rules: Rules::AssumedChange, simulation: None };
     let found = judge_after(inputs, old, scope, None, |_, outcome, _| {
-        let of_change = outcome.report.findings.iter().filter(|it| it.origin == Origin::Change);
+        let of_change = outcome
+            .report
+            .findings
+            .iter()
+            .filter(|it| it.origin == Origin::Change && it.severity >= Severity::Warning);
         let of_nodes = outcome.concerns().into_iter().map(|it| it.finding);
         let of_nodes =
             of_nodes.filter(|it| it.origin != Origin::Change && inputs.cluster.is_some());

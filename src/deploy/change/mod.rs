@@ -10,8 +10,9 @@ mod reads;
 pub(crate) use findings::{Earlier, consequences};
 pub(crate) use reads::Reads;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 use swarm_plan_core::stack::Stack;
 
@@ -19,6 +20,8 @@ use crate::deploy::earlier::EarlierProject;
 use crate::deploy::{Error, Inputs, StackDeploy, Texts, Workspace, neighbors, relative};
 use crate::repository::disk::revision::Revision;
 use crate::repository::disk::{self, Recorded};
+use crate::rules::framework::diagnostic::Severity;
+use swarm_plan_core::parallel::in_parallel;
 
 /// The difference between a commit and the work tree.
 pub(crate) struct Change {
@@ -105,6 +108,51 @@ impl Change {
     /// Whether the settings of a deploy differ from those of its earlier version.
     pub(crate) fn has_other_settings(&self, old: &StackDeploy, new: &StackDeploy) -> bool {
         old.settings.iter().chain(&new.settings).any(|it| self.has(&it.path))
+    }
+
+    /// Returns, for each stack whose files are unchanged, its earlier version among its old neighbors if the change to
+    /// the others adds an error or a warning to it. `versions` has the old and the new deploy of each stack.
+    pub(crate) fn bystanders(
+        &mut self,
+        versions: &[(Option<StackDeploy>, Option<StackDeploy>)],
+        today: &Workspace,
+    ) -> BTreeMap<usize, StackDeploy> {
+        let base = today.with_files(self.files());
+        let base = Workspace { memory: Arc::default(), ..base };
+        let (mut same, mut edited) = (Vec::new(), Vec::new());
+        for (at, version) in versions.iter().enumerate().filter(|_| versions.len() > 1) {
+            match version {
+                (Some(old), Some(new)) if !new.files.iter().any(|it| self.has(it)) => {
+                    same.extend((!new.neighbors.is_alone()).then_some((at, old, new)));
+                }
+                _ => edited.push(version),
+            }
+        }
+        let reads = |it: &Option<StackDeploy>, workspace| {
+            it.as_ref().map(|it| Reads::of(it, workspace)).unwrap_or_default()
+        };
+        if same.is_empty()
+            || !edited.iter().any(|(old, new)| reads(old, &base).affects_others(&reads(new, today)))
+        {
+            return BTreeMap::new();
+        }
+        let mut olds: Vec<_> = same.iter().map(|it| it.1.clone()).collect();
+        let news: Vec<_> = same.iter().map(|it| it.2.clone()).collect();
+        self.put_among_old_neighbors(&mut olds, &news, &base);
+        let gains = |((at, _, new), old): ((usize, _, &StackDeploy), StackDeploy)| {
+            let inputs = new.clone().read_from(today).ok()?;
+            let mut sources = inputs.sources.clone();
+            let mut findings = inputs.findings(&mut sources).report.findings;
+            findings.retain(|it| it.severity >= Severity::Warning);
+            findings.first()?;
+            Earlier::of(&old.clone().read_from(&base).ok()?).findings.mark_new(
+                &mut findings,
+                |_| true,
+                &sources,
+            );
+            findings.iter().any(|it| it.is_new).then_some((at, old))
+        };
+        in_parallel(same.into_iter().zip(olds).collect(), gains).into_iter().flatten().collect()
     }
 
     /// Gives earlier versions the inventory and the neighbors that they had in the base. `workspace` reads the base.

@@ -19,8 +19,10 @@ pub(crate) struct Reads {
     pub needed: BTreeSet<PathBuf>,
     /// These and all other files and mounted directories that it uses, and the targets of those that are links.
     paths: BTreeSet<PathBuf>,
-    /// The names and settings that other stacks can rely on.
+    /// The objects and settings that other stacks can rely on.
     offers: BTreeSet<String>,
+    /// The names of its services on networks that other stacks can join.
+    names: BTreeSet<(String, String)>,
 }
 
 impl Reads {
@@ -42,6 +44,8 @@ impl Reads {
                 mounts.filter(|it| deploy.root.is_absolute() && it.starts_with(&deploy.root)),
             );
             reads.offers = offers(&stack, &inputs.name);
+            let names = stack.services.iter().flat_map(|it| neighbors::names(it, &stack));
+            reads.names = names.map(|(network, name)| (network, name.to_owned())).collect();
         }
         let targets: Vec<_> = reads.paths.iter().filter_map(|it| it.canonicalize().ok()).collect();
         reads.paths.extend(targets);
@@ -62,20 +66,19 @@ impl Reads {
         })
     }
 
-    /// Whether this earlier version offers something that `new` does not, so that other stacks can miss it.
-    pub(crate) fn offers_more_than(&self, new: &Self) -> bool {
-        !self.offers.is_subset(&new.offers)
+    /// Whether going from this version to `new` can give other stacks a finding: something that they can rely on
+    /// goes away, or a name on a shared network comes or goes.
+    pub(crate) fn affects_others(&self, new: &Self) -> bool {
+        !self.offers.is_subset(&new.offers) || self.names != new.names
     }
 }
 
-/// Returns the objects that a stack creates, the names of its services on shared networks with their ports, and the
-/// settings of its proxies.
+/// Returns the objects that a stack creates, the middlewares that it defines, and the settings of its proxies.
 fn offers(stack: &Stack, name: &str) -> BTreeSet<String> {
     let created = Created::of(stack, name, false);
     let mut offers: BTreeSet<String> = created.lists().into_iter().flatten().cloned().collect();
+    offers.insert(name.to_owned());
     for service in &stack.services {
-        let names = neighbors::names(service, stack).into_iter();
-        offers.extend(names.map(|(network, own)| format!("{network} {name} {own}")));
         let labels = service.deploy.iter().flat_map(|it| &it.labels).map(|it| &it.name.value);
         offers.extend(labels.filter(|it| it.contains(".middlewares.")).cloned());
         if is_proxy(service) {

@@ -62,7 +62,8 @@ pub(crate) fn compare<T>(
             is_old_refused: old.stack.as_ref().is_some_and(|it| it.is_refused),
             is_untouched: old.stack.as_ref().is_some_and(|it| has_same_texts(&it.sources, sources))
                 && !gaps.iter().any(|it| it.0 == Kind::ChangedFiles)
-                && diff.changes().all(|it| is_repeated(it, outcome)),
+                && diff.changes().all(|it| is_repeated(it, outcome))
+                && outcome.concerns().iter().all(|it| !it.finding.is_new),
             adds_too_much: options.fail_on.filter(|level| {
                 outcome.report.findings.iter().any(|it| it.is_new && it.severity >= *level)
             }),

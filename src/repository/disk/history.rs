@@ -58,7 +58,15 @@ pub(crate) fn commit_of(root: &Path, name: &str) -> Option<String> {
 /// If there is none. The message has the cause and the command that helps.
 pub(crate) fn merge_base(root: &Path, name: &str) -> Result<String, String> {
     let commit = commit_of(root, name).ok_or_else(|| why_unknown(root, name))?;
-    answer(root, &["merge-base", &commit, "HEAD"]).ok_or_else(|| {
+    // A shallow clone hides the parents of `HEAD` from `git merge-base`, even if it has fetched them.
+    let is_parent = || {
+        let head = answer(root, &["cat-file", "commit", "HEAD"]).unwrap_or_default();
+        head.lines()
+            .take_while(|it| !it.is_empty())
+            .any(|it| it.strip_prefix("parent ") == Some(&commit))
+    };
+    let shared = answer(root, &["merge-base", &commit, "HEAD"]);
+    shared.or_else(|| is_parent().then(|| commit.clone())).ok_or_else(|| {
         let start = format!("`{name}` and `HEAD` have no commit in common");
         if is_shallow(root) { format!("{start} in this shallow clone; {UNSHALLOW}") } else { start }
     })

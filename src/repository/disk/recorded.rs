@@ -55,6 +55,10 @@ impl Files for Recorded {
         content
     }
 
+    fn read_hint(&self, path: &Path) -> io::Result<Vec<u8>> {
+        self.files.read_hint(path)
+    }
+
     fn size(&self, path: &Path) -> io::Result<u64> {
         let size = self.files.size(path);
         let mut answers = self.answers.lock().unwrap_or_else(PoisonError::into_inner);

@@ -86,38 +86,43 @@ fn change(
         Sentence::from(format!("{prefix}: Error response from daemon: {reason}"))
     };
     let mut is_port_taken = false;
-    let refused = (context.unconverted.get(key).map(ToOwned::to_owned))
-        .or_else(|| {
-            context
-                .request
-                .first_certain(validate::service(new), &new.name, &new.labels)
-                .map(|it| daemon_error(it.to_string()))
-        })
-        .or_else(|| {
-            // The ports of an existing service are checked again only if they change.
-            let is_checked = pair.as_ref().is_none_or(Pair::changes_ports);
-            let clash = clashes.get(key).filter(|_| is_checked)?;
-            is_port_taken = matches!(clash.reason, Refused::PortTaken { .. });
-            Some(daemon_error(clash.to_string()))
-        })
-        .or_else(|| {
-            let taken = ports::taken(context, new, pair.as_ref(), &mut change)?;
-            is_port_taken = true;
-            Some(daemon_error(taken))
-        })
-        .or_else(|| {
-            let is_other = pair.as_ref().is_some_and(Pair::changes_mode);
-            let mode = "rpc error: code = Unimplemented desc = service mode change is not allowed";
-            is_other.then(|| daemon_error(mode.to_owned()))
-        })
-        .or_else(|| {
-            let name = &new.name;
-            let taken = format!(
-                "rpc error: code = AlreadyExists desc = name conflicts with an existing object: \
+    let refused = (context
+        .unconverted
+        .get(key)
+        .filter(|_| !facts.has_refused_default)
+        .map(ToOwned::to_owned))
+    .or_else(|| {
+        context
+            .request
+            .first_certain(validate::service(new), &new.name, &new.labels)
+            .filter(|_| !facts.has_refused_default)
+            .map(|it| daemon_error(it.to_string()))
+    })
+    .or_else(|| {
+        // The ports of an existing service are checked again only if they change.
+        let is_checked = pair.as_ref().is_none_or(Pair::changes_ports);
+        let clash = clashes.get(key).filter(|_| is_checked)?;
+        is_port_taken = matches!(clash.reason, Refused::PortTaken { .. });
+        Some(daemon_error(clash.to_string()))
+    })
+    .or_else(|| {
+        let taken = ports::taken(context, new, pair.as_ref(), &mut change)?;
+        is_port_taken = true;
+        Some(daemon_error(taken))
+    })
+    .or_else(|| {
+        let is_other = pair.as_ref().is_some_and(Pair::changes_mode);
+        let mode = "rpc error: code = Unimplemented desc = service mode change is not allowed";
+        is_other.then(|| daemon_error(mode.to_owned()))
+    })
+    .or_else(|| {
+        let name = &new.name;
+        let taken = format!(
+            "rpc error: code = AlreadyExists desc = name conflicts with an existing object: \
                  service {name} already exists"
-            );
-            (there.is_some() && own.is_none()).then(|| daemon_error(taken))
-        });
+        );
+        (there.is_some() && own.is_none()).then(|| daemon_error(taken))
+    });
     if refused.is_some() {
         return Change { outcome: Outcome::Fails, is_port_taken, ..change }.with_message(refused);
     }

@@ -1,0 +1,14 @@
+# A finding follows its file, and a repaired one is counted.
+. "$LIB/lib.sh"
+put old/stack.yml <<'END'
+services:
+  mailer:
+    image: example/mailer:2.0
+    environment: {SMTP_PASSWORD: k7Vq9tLm2Xw4}
+    privileged: true
+    deploy: {replicas: 2}
+END
+commit
+git mv old new
+sed -i /privileged/d new/stack.yml; git add -A
+hook new/stack.yml; exits 0; says 'nothing new.*1 error was there before.*1 finding repaired'

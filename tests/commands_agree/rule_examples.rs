@@ -1,0 +1,78 @@
+//! Runs the bad example of every rule through `check`, `plan` and `diff`, and compares their signs with what the
+//! findings stop.
+
+use std::fmt::Write;
+
+use serde_json::Value;
+use swarm_plan::rules;
+
+use crate::support::{Case, Repository, examples, repository};
+
+/// Returns a repository whose last commit has the earlier version of the stack, if there is one.
+fn checkout(case: &Case) -> Repository {
+    let old = case.old.iter().map(|it| ("stack.yml", it.as_str()));
+    let mut folder = repository(&old.chain([("README", "shop")]).collect::<Vec<_>>());
+    let files: Vec<_> = case.files.iter().map(|it| format!("-c {}", it.0)).collect();
+    let name = case.name.as_deref().unwrap_or("shop");
+    let mut script = format!("docker stack deploy {} {name}\n", files.join(" "));
+    if let Some(blog) = &case.blog {
+        folder.write("blog.yml", blog);
+        script += "docker stack deploy -c blog.yml blog\n";
+    }
+    folder.write("deploy.sh", script);
+    folder.write("swarm-plan.toml", &case.settings);
+    case.nodes.iter().for_each(|it| folder.write("nodes.yml", it));
+    case.files.iter().for_each(|(name, text)| folder.write(name, text));
+    for (path, content) in &case.beside {
+        if let Some(name) = path.to_str().and_then(|it| it.strip_prefix("/stack/")) {
+            folder.write(name, content);
+        }
+    }
+    case.environment.iter().for_each(|(name, value)| folder.set(name, value));
+    folder
+}
+
+/// Returns the sign of a command, or `None` if it cannot use its input.
+fn sign(folder: &Repository, command: &str) -> Option<char> {
+    let output = folder.run(command);
+    let first = output.out.chars().next().filter(|it| "✓!".contains(*it));
+    (output.code < 2).then(|| first.unwrap_or('✗'))
+}
+
+#[test]
+fn signs_agree_with_what_each_rule_stops() {
+    let (mut wrong, mut stopping) = (String::new(), 0);
+    for entry in rules::ALL {
+        let id = entry.rule.id;
+        let example = examples(&entry.documentation()).into_iter().find(|it| !it.is_good).unwrap();
+        let folder = checkout(&example.case);
+        let Ok(report) = serde_json::from_str::<Value>(&folder.run("check --format json").out)
+        else {
+            continue;
+        };
+        let findings = report["findings"].as_array().unwrap();
+        let has = |test: &dyn Fn(&Value) -> bool, level: &str| {
+            findings.iter().any(|it| test(it) && it["severity"] == level)
+        };
+        let stops = |it: &Value| it["rule"] == id && it["stops"] != "nothing";
+        let allowed = match (has(&stops, "error"), has(&stops, "warning"), has(&|_| true, "error"))
+        {
+            (true, ..) => "✗",
+            (false, true, true) => "!✗",
+            (false, true, false) => "!",
+            (false, false, true) => "✓!✗",
+            (false, false, false) => "✓!",
+        };
+        stopping += usize::from(!allowed.contains('✓'));
+        // What follows from an earlier version is not known to `check`.
+        let commands =
+            if example.case.old.is_some() { &["plan"][..] } else { &["plan", "diff HEAD"] };
+        for command in commands {
+            if let Some(sign) = sign(&folder, command).filter(|it| !allowed.contains(*it)) {
+                writeln!(wrong, "{id}: `{command}` gives {sign}, not one of {allowed}").unwrap();
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong}");
+    assert!(stopping > 100, "{stopping}");
+}
