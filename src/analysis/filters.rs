@@ -29,7 +29,7 @@ pub(super) fn limit_syntax_errors(findings: &mut Vec<Finding>, stack: &Stack) {
     }
     for (first, count) in stack.files.iter().filter_map(|it| it.document.more_errors) {
         let mut more =
-            Finding::plain(Diagnostic::new(rules::id::YAML_SYNTAX, Severity::Error, first, ""));
+            Finding::new(Diagnostic::new(rules::id::YAML_SYNTAX, Severity::Error, first, ""));
         more.unlisted = Some(count);
         findings.push(more);
     }
@@ -53,7 +53,7 @@ pub(super) fn explain_merges(findings: &mut Vec<Finding>, stack: &Stack, sources
             found.help(
                 "keep one version, and remove the lines with `<<<<<<<`, `=======` and `>>>>>>>`",
             );
-            findings.push(Finding::plain(found));
+            findings.push(Finding::new(found));
         }
     }
 }

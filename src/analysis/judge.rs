@@ -18,11 +18,11 @@ use crate::analysis::suppressions::{classify_unused, directives, take_refused};
 use crate::analysis::unparsed::UnparsedLines;
 use crate::analysis::{Prepared, Request, cluster_rules};
 use crate::rules;
-use crate::rules::framework::assumption::{self, Assumption, Decision};
+use crate::rules::framework::assumption::{self, Assumption, Decision, Standing};
 use crate::rules::framework::collected::{self, Collected};
 use crate::rules::framework::finding::{Finding, Origin};
 use crate::rules::framework::found::place;
-use crate::rules::framework::rule::{Rule, Stops, Subjects};
+use crate::rules::framework::rule::{Group, Rule, Stops, Subjects};
 use crate::rules::framework::subject::{Paths, Subject, step};
 use crate::rules::framework::suppression;
 
@@ -227,7 +227,13 @@ impl<'a> Trial<'a, '_> {
 fn decide_all(findings: &mut Vec<Finding>, levels: &Levels) {
     findings.retain_mut(|finding| {
         let rule = finding.rule;
-        assumption::decide(finding, |usual, level| levels.severity(rule, usual, level))
+        let standing = rules::find(rule).map(|it| Standing {
+            traits: it.traits,
+            usual: it.rule.severity,
+            is_of_absence: rules::is_of_absence(it.rule),
+            is_of_secrets: it.rule.group == Group::Secrets,
+        });
+        assumption::decide(finding, standing, |usual, level| levels.severity(rule, usual, level))
             == Decision::Shown
     });
 }

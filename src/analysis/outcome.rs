@@ -188,6 +188,10 @@ fn sign_of_finding(finding: &Finding, is_idle: bool) -> DeploySign {
                 DeploySign::Works
             }
         }
+        // If both stacks run, they are in different swarms.
+        Stops::Deploy if is_idle && !finding.is_new && !fails && finding.conflict().is_some() => {
+            DeploySign::Works
+        }
         Stops::Deploy | Stops::Tasks => DeploySign::of_concern(fails),
         Stops::Nothing if breaks_policy => DeploySign::of_concern(fails),
         Stops::Nothing if finding.is_new && !is_of_nodes => DeploySign::Risk,

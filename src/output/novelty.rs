@@ -4,7 +4,7 @@ use swarm_plan_core::plural::count;
 
 use crate::analysis::not_checked::NotChecked;
 use crate::output::text::few;
-use crate::output::{CheckView, Sign, counted};
+use crate::output::{CheckView, Checked, Sign, counted};
 use crate::rules::framework::diagnostic::Severity;
 
 /// The findings that a report about a change does not list.
@@ -32,7 +32,15 @@ impl Novelty {
     pub(super) fn verdict(&self, report: CheckView, gaps: &NotChecked) -> (Sign, String) {
         let levels = || report.stacks.iter().flat_map(|it| it.diagnostics).map(|it| it.severity);
         let added = || levels().filter(|it| *it >= report.least || report.show.info);
-        let mut names: Vec<_> = report.about.iter().map(|it| it.name.as_str()).collect();
+        let is_named = |stack: &Checked| {
+            added().next().is_none()
+                || stack
+                    .diagnostics
+                    .iter()
+                    .any(|it| it.severity >= report.least || report.show.info)
+        };
+        let stacks = report.about.iter().zip(report.stacks).filter(|it| is_named(it.1));
+        let mut names: Vec<_> = stacks.map(|it| it.0.name.as_str()).collect();
         names.dedup();
         let refused: Vec<_> = self.refusals.iter().map(|it| it.stack.as_str()).collect();
         let refusal = self

@@ -86,7 +86,13 @@ fn the_sign_of_a_repository_is_the_worst_sign_of_its_stacks() {
                 ["", " shop", " blog"].map(|it| folder.run(&format!("diff --git main{it}")));
             if shop.code != 2 {
                 assert_eq!(
-                    rank(&all.out),
+                    // The last line has the sign of the untouched stacks.
+                    all.out
+                        .lines()
+                        .last()
+                        .filter(|it| it.contains("untouched"))
+                        .map_or(0, rank)
+                        .max(rank(&all.out)),
                     rank(&shop.out).max(rank(&blog.out)),
                     "{path}\n{}\n{}",
                     all.out,
@@ -124,7 +130,7 @@ fn filtered_content_is_unknown() {
     ]);
     folder.write("conf/site.conf", "workers = 2\n");
     let done = folder.run("diff --git main stack.yml");
-    assert!(done.code == 0 && done.out.contains("has the same content"), "{done:?}");
+    assert!(done.code == 0 && done.out.contains("Cannot compare the content"), "{done:?}");
 }
 
 #[test]
@@ -152,7 +158,7 @@ fn changed_leaves_out_the_errors_of_other_stacks() {
         repository(&[("deploy.sh", script), ("a.yml", broken), ("b.yml", "services: {}\n")]);
     folder.write("b.yml", "services: {web: {image: 'example/web:1'}}\n");
     let all = folder.run("diff --git main").out;
-    assert!(all.starts_with('!') && all.contains("working_dir"), "{all}");
+    assert!(all.contains("\n! untouched") && all.contains("working_dir"), "{all}");
     assert!(folder.run("diff --git main --changed").out.starts_with('✓'));
 }
 

@@ -152,7 +152,7 @@ fn empty_diff_has_two_lines() {
 fn sections_are_shown_on_request() {
     let shown = |options: &[&str]| text(&run("on-nodes", options)).to_owned();
     let short = shown(&[]);
-    assert!(short.contains("Unchanged: 1 network (--show unchanged)"), "{short}");
+    assert!(!short.contains("Unchanged"), "{short}");
     assert!(shown(&["--show", "unchanged"]).contains("Unchanged:\n  network shop_default"));
     assert!(shown(&["--show", "placement"]).len() > short.len());
     assert_eq!(shown(&["--show", "unchanged,placement"]), shown(&["--show", "all"]));

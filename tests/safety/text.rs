@@ -35,7 +35,7 @@ fn a_file_name_does_not_start_a_workflow_command() {
     let out = repository.run("check --format short ::error::stack.yml").out;
     assert!(out.starts_with(r"\u{3a}:error::stack.yml:"), "{out}");
     let out = repository.run("check --format github ::error::stack.yml").out;
-    assert!(out.contains("\n::error file=%3A%3Aerror%3A%3Astack.yml,"), "{out}");
+    assert!(out.starts_with("::error file=%3A%3Aerror%3A%3Astack.yml,"), "{out}");
 }
 
 #[test]

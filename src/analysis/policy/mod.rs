@@ -208,10 +208,10 @@ pub(crate) fn check(
         let first = found.listed.len();
         for (service, view) in &views {
             let Ok(findings) = policy.check(service, view, stack, &mut budget) else {
-                found.listed.push(Finding::plain(policy.too_much_work(service)));
+                found.listed.push(Finding::new(policy.too_much_work(service)));
                 break;
             };
-            found.listed.extend(findings.into_iter().map(Finding::plain));
+            found.listed.extend(findings.into_iter().map(Finding::new));
         }
         found.settle(first);
     }

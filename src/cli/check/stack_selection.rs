@@ -109,7 +109,17 @@ pub(super) fn select(args: &Arguments, global: &Global) -> Result<StackSelection
         }
     }
     if args.changed || args.new.is_some() {
-        selection.touched = Some(touched::narrow(&mut selection, args, global, &mut projects)?);
+        let touched = touched::narrow(
+            &mut selection.deploys,
+            &mut selection.left_out,
+            args,
+            global,
+            &mut projects,
+        )?;
+        if args.changed || touched.change.is_some() {
+            selection.given_up = NotChecked::default();
+        }
+        selection.touched = Some(touched);
     }
     if global.verbose {
         left_out::report(&selection.left_out);

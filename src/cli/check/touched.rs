@@ -8,7 +8,8 @@ use swarm_plan_core::parallel::in_parallel;
 use crate::analysis::not_checked::NotChecked;
 use crate::cli::args::Global;
 use crate::cli::check::arguments::Arguments;
-use crate::cli::check::stack_selection::StackSelection;
+use crate::repository::project::LeftOut;
+
 use crate::cli::error::Error;
 use crate::cli::project::Projects;
 use crate::deploy::change::{Change, Reads};
@@ -72,19 +73,19 @@ fn given_paths(
     Ok(paths)
 }
 
-/// Removes the stacks and the gaps from `selection` that the change has nothing to do with.
+/// Removes the `deploys` and the skipped files that the change has nothing to do with.
 ///
 /// # Errors
 ///
 /// If the user names a revision that cannot be read.
 pub(super) fn narrow(
-    selection: &mut StackSelection,
+    deploys: &mut Vec<StackDeploy>,
+    left_out: &mut Vec<LeftOut>,
     args: &Arguments,
     global: &Global,
     projects: &mut Projects,
 ) -> Result<Touched, Error> {
-    let first =
-        selection.deploys.first().filter(|_| !args.changed).and_then(|it| it.directory().ok());
+    let first = deploys.first().filter(|_| !args.changed).and_then(|it| it.directory().ok());
     let root = root_of(first.as_ref().unwrap_or(&projects.here), &Disk);
     let base = base(args, &root)?;
     let given = args.changed.then(|| given_paths(args, &root, base.as_deref())).transpose()?;
@@ -93,9 +94,7 @@ pub(super) fn narrow(
         .as_ref()
         .is_none_or(|it| it.iter().any(|it| projects.texts.has_read(it) || !it.is_file()));
     let workspace = Workspace::of(projects.texts.clone());
-    let reads = in_parallel(selection.deploys.iter().collect(), |it: &StackDeploy| {
-        Reads::of(it, &workspace)
-    });
+    let reads = in_parallel(deploys.iter().collect(), |it: &StackDeploy| Reads::of(it, &workspace));
     let uses_given = |it: &Reads| given.as_ref().is_some_and(|given| it.has_any(given));
     let base = base.filter(|_| may_deploy_differ || reads.iter().any(uses_given));
     let mut change = match base.map(|it| Change::since(&root, &it, projects.named_settings.clone()))
@@ -106,16 +105,14 @@ pub(super) fn narrow(
         opened => opened.and_then(Result::ok),
     };
     let names_stacks = !(args.changed || args.paths.is_empty() && args.stack.files.is_empty());
-    let olds = change.as_mut().and_then(|it| {
-        it.versions_of(&mut selection.deploys, names_stacks, &args.stack.env_files).ok()
-    });
+    let olds = change
+        .as_mut()
+        .and_then(|it| it.versions_of(deploys, names_stacks, &args.stack.env_files).ok());
     let olds = olds.unwrap_or_else(|| vec![None; reads.len()]);
     let mut touched = Touched { change, ..Touched::default() };
     let judge = Judge { args, global, given: given.as_ref(), may_deploy_differ, workspace };
     let mut stacks = Vec::new();
-    for ((new, old), reads) in
-        std::mem::take(&mut selection.deploys).into_iter().zip(olds).zip(&reads)
-    {
+    for ((new, old), reads) in std::mem::take(deploys).into_iter().zip(olds).zip(&reads) {
         let past = judge.past(&new, old, reads, &mut touched);
         stacks.push((new, past));
     }
@@ -128,19 +125,14 @@ pub(super) fn narrow(
     stacks.retain(|(_, past)| {
         past.relation != Relation::Bystander || has_bystanders && past.old.is_some()
     });
-    (selection.deploys, touched.pasts) = stacks.into_iter().unzip();
+    (*deploys, touched.pasts) = stacks.into_iter().unzip();
     let is_changed = |path: &Path| {
         given
             .as_ref()
             .is_none_or(|all| disk::absolute(path).is_ok_and(|it| all.contains(&disk::clean(&it))))
             && touched.change.as_ref().is_none_or(|it| it.has(path))
     };
-    selection
-        .left_out
-        .retain(|it| !super::left_out::is_minor(it) && is_changed(Path::new(&it.path)));
-    if args.changed || touched.change.is_some() {
-        selection.given_up = NotChecked::default();
-    }
+    left_out.retain(|it| !super::left_out::is_minor(it) && is_changed(Path::new(&it.path)));
     Ok(touched)
 }
 

@@ -88,6 +88,13 @@ impl Arguments {
         self.live.live && !is_about_one
     }
 
+    /// Whether the report is text about all stacks of a revision, so that it can say why Docker refuses one.
+    pub(super) fn has_overview(&self) -> bool {
+        let is_named =
+            self.stack.name.is_some() || !(self.sides.is_empty() && self.stack.files.is_empty());
+        self.git.is_some() && !is_named && !matches!(self.format, args::PlanFormat::Json)
+    }
+
     /// Returns whether the format is the one for terminals.
     pub(super) fn is_for_people(&self) -> bool {
         matches!(self.format, args::PlanFormat::Human)

@@ -32,9 +32,9 @@ pub(super) enum Compared<T> {
     Shown(T),
     /// No file of the stack has changed, and nothing needs to be shown.
     Same,
-    /// Docker refuses the new side, which has been reported.
-    Refused,
-    /// Docker refuses a stack whose files have not changed. Holds the error, which has not been reported.
+    /// Docker refuses the new side. Holds the finding for an overview, or nothing if the error has been reported.
+    Refused(String),
+    /// Docker refuses a stack whose files have not changed for this finding, which has not been reported.
     StillRefused(String),
 }
 
@@ -107,7 +107,7 @@ pub(super) fn compare<T>(
                 let mut sources = inputs.sources.clone();
                 let prepared = prepare(&mut sources, inputs.context());
                 if let Err(refused) = Refused::unless(prepared, &sources) {
-                    let error = refusal::describe(&inputs, *refused, args.stack.show_secrets);
+                    let error = refusal::finding(&inputs, *refused, args.stack.show_secrets);
                     return Ok(Compared::StillRefused(error));
                 }
             }
@@ -120,8 +120,15 @@ pub(super) fn compare<T>(
     }
     let old = old_state(old, &inputs, args, global)?;
     compare::compare(&inputs, &old, options, show).unwrap_or_else(|refused| {
+        if args.has_overview() {
+            return Ok(Compared::Refused(refusal::finding(
+                &inputs,
+                *refused,
+                args.stack.show_secrets,
+            )));
+        }
         refusal::report(&inputs, *refused, &args.stack);
-        Ok(Compared::Refused)
+        Ok(Compared::Refused(String::new()))
     })
 }
 

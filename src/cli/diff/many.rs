@@ -82,11 +82,15 @@ pub(super) fn run(
             Compared::Same => StackChange::same(about),
             Compared::StillRefused(error) => {
                 clean = false;
-                StackChange::still_refused(about, &error)
+                StackChange::refused_for(about, &error, true)
             }
-            Compared::Refused => {
+            Compared::Refused(error) => {
                 clean = false;
-                StackChange::refused(about)
+                if error.is_empty() {
+                    StackChange::refused(about)
+                } else {
+                    StackChange::refused_for(about, &error, false)
+                }
             }
         });
     }

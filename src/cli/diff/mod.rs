@@ -54,6 +54,6 @@ pub(super) fn run(
     Ok(match compare(pair, IfSame::Compare, args, global, &mut show)? {
         Compared::Shown(outcome) => outcome,
         Compared::Same => Outcome::Clean,
-        Compared::Refused | Compared::StillRefused(_) => Outcome::Findings,
+        Compared::Refused(_) | Compared::StillRefused(_) => Outcome::Findings,
     })
 }

@@ -134,8 +134,7 @@ impl Answer {
                 }
             }
         }
-        answer.unread =
-            unread.iter().map(|it| format!("{} {}", it.object.word(), it.name)).collect();
+        answer.unread = unread.iter().map(|it| it.name.clone()).collect();
         let mut helps = FxHashSet::default();
         for finding in &mut answer.findings {
             finding.help.take_if(|it| !helps.insert((finding.rule, it.clone())));
@@ -146,7 +145,10 @@ impl Answer {
     /// Returns the sentence about the secrets and configs whose content is not known, if there are any.
     pub(super) fn unread(&self) -> Option<String> {
         (!self.unread.is_empty()).then(|| {
-            format!("Cannot compare the content of {}. Docker stops the deploy unless it is the same content.", few(&self.unread))
+            format!(
+                "Cannot compare the content of {}. Docker needs the same content as before.",
+                few(&self.unread)
+            )
         })
     }
 
@@ -171,16 +173,6 @@ impl Answer {
     /// All rows, in order.
     pub(super) fn rows(&self) -> impl Iterator<Item = &Row> {
         self.changes.iter().chain(&self.possible).chain(&self.ahead)
-    }
-
-    /// Counts the unchanged objects, such as `2 services, 1 network`. Returns an empty string if
-    /// there are none or if the deploy stops early.
-    pub(super) fn unchanged_counted(&self) -> String {
-        if !self.halt.is_empty() {
-            return String::new();
-        }
-        let counts = self.unchanged.iter().map(|(object, names)| count(names.len(), object.word()));
-        counts.collect::<Vec<_>>().join(", ")
     }
 }
 

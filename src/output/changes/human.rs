@@ -108,15 +108,13 @@ pub(super) fn body(answer: &Answer, view: View, out: &mut dyn WriteColor) -> io:
         let text = left::sentence(group, view.unchanged);
         writeln!(out, "  {}", wrap(&escaped(&text), 2, 4, width))?;
     }
-    let counted = answer.unchanged_counted();
+
     if view.unchanged && !answer.unchanged.is_empty() {
         writeln!(out, "\nUnchanged:")?;
         for (object, names) in &answer.unchanged {
             let text = format!("{} {}", plural(names.len(), object.word()), names.join(", "));
             writeln!(out, "  {}", wrap(&escaped(&text), 2, 4, width))?;
         }
-    } else if !counted.is_empty() && answer.rows().next().is_some() {
-        writeln!(out, "\nUnchanged: {counted} (--show unchanged)")?;
     }
     Ok(())
 }

@@ -84,10 +84,7 @@ impl Section<'_> {
 
     fn human(&self, view: View, has_colors: bool) -> io::Result<Vec<u8>> {
         let mut out = if has_colors { Buffer::ansi() } else { Buffer::no_color() };
-        let mut answer = self.answer();
-        // The last line of the overview counts what is unchanged.
-        answer.unchanged.retain(|_| view.unchanged);
-        human::body(&answer, view, &mut out)?;
+        human::body(&self.answer(), view, &mut out)?;
         self.details.iter().try_for_each(|it| out.write_all(&it.problems))?;
         Ok(out.into_inner())
     }
@@ -207,14 +204,10 @@ impl StackChange {
         })
     }
 
-    /// Like [`Self::refused`], for a stack whose files have not changed. `error` has its place.
-    pub(crate) fn still_refused(about: About, error: &str) -> Self {
-        let error = escaped(error.lines().next().unwrap_or_default());
-        let verdict = format!("Docker refuses it: {error}");
-        Self {
-            is_untouched: true,
-            ..Self::without_details(about, State::Refused, verdict, Vec::new())
-        }
+    /// Like [`Self::refused`], with the finding that says why. The stack `is_untouched` if its files have not changed.
+    pub(crate) fn refused_for(about: About, finding: &str, is_untouched: bool) -> Self {
+        let verdict = format!("Docker refuses the file: {finding}");
+        Self { is_untouched, ..Self::without_details(about, State::Refused, verdict, Vec::new()) }
     }
 
     /// Creates the entry for a stack that Docker refuses before it changes anything.
@@ -338,7 +331,8 @@ fn untouched(it: &Reviewed, answer: &Answer, verdict: &str) -> String {
     let is_refused = |row: &&Row| row.sign == Sign::Fails;
     let refusal = answer.rows().find(is_refused).map(|it| format!("{}: {}", it.name, it.text));
     let finding = || {
-        let worst = answer.findings.iter().find(|finding| finding.breaks || it.succeeds())?;
+        let mut all = answer.findings.iter().chain(&it.review.concerns);
+        let worst = all.find(|finding| finding.breaks || it.succeeds())?;
         Some(format!("{} ({}:{})", worst.message, worst.path, worst.line))
     };
     let rest = || verdict.trim_start_matches("no changes").trim_start_matches([',', ';', ' ']);
@@ -656,7 +650,7 @@ impl Overview<'_> {
             }
         }
         let untouched = self.untouched().filter(|_| !is_all);
-        self.unchanged(view, !changed.is_empty() && untouched.is_none(), out)?;
+        self.unchanged(view, out)?;
         not_checked::human(&self.not_checked(), view.width.unwrap_or(usize::MAX), out)?;
         untouched.into_iter().try_for_each(|(sign, text)| {
             writeln!(out)?;
@@ -699,20 +693,13 @@ impl Overview<'_> {
         Ok(())
     }
 
-    fn unchanged(&self, view: View, has_changes: bool, out: &mut dyn WriteColor) -> io::Result<()> {
-        let same: Vec<&str> = (self.stacks.iter())
-            .filter(|it| it.is_unremarkable())
-            .map(|it| it.about.name.as_str())
-            .collect();
-        match same.len() {
-            0 => Ok(()),
-            _ if view.unchanged => {
-                let names = same.join(", ");
-                writeln!(out, "\nUnchanged: {}", wrap(&escaped(&names), 11, 2, view.width))
-            }
-            _ if !has_changes => Ok(()),
-            more => writeln!(out, "\nUnchanged: {} (--show unchanged)", count(more, "stack")),
+    fn unchanged(&self, view: View, out: &mut dyn WriteColor) -> io::Result<()> {
+        let same = self.stacks.iter().filter(|it| view.unchanged && it.is_unremarkable());
+        let names: Vec<&str> = same.map(|it| it.about.name.as_str()).collect();
+        if names.is_empty() {
+            return Ok(());
         }
+        writeln!(out, "\nUnchanged: {}", wrap(&escaped(&names.join(", ")), 11, 2, view.width))
     }
 }
 

@@ -27,7 +27,7 @@ const FINDINGS: usize = 20;
 /// out.
 const MOST: usize = 10;
 
-/// The maximum number of findings under one heading that have their own message. The others are counted by rule.
+/// The maximum number of messages under one heading. The other findings are counted by rule.
 const MOST_LISTED: usize = 30;
 
 /// The width of the three counts after a stack's name.
@@ -78,10 +78,20 @@ pub(super) fn write(
     }
     for (heading, found) in sections {
         bold(heading, out)?;
-        let listed =
-            found.iter().take(MOST_LISTED).take_while(|it| is_quoted(it.harm, it.finding.severity));
-        let (listed, counted) = found.split_at(listed.count());
-        listed.iter().try_for_each(|it| message(report, it, out))?;
+        // Findings that read the same share an entry.
+        let (mut listed, mut counted) = (IndexMap::<_, Vec<Ranked>>::new(), Vec::new());
+        for it in found {
+            let key = (it.finding.rule, it.finding.severity, it.finding.message.as_str());
+            if is_quoted(it.harm, it.finding.severity)
+                && (listed.len() < MOST_LISTED || listed.contains_key(&key))
+            {
+                listed.entry(key).or_default().push(it);
+            } else {
+                counted.push(it);
+            }
+        }
+        listed.values().try_for_each(|it| message(report, it, out))?;
+        let counted = &counted;
         causes(report, &names, counted, out)?;
         writeln!(out)?;
     }
@@ -105,11 +115,12 @@ fn heading(it: Ranked) -> &'static str {
     }
 }
 
-/// Writes the message of a finding, its place and its rule.
-fn message(report: CheckView, it: &Ranked, out: &mut dyn WriteColor) -> io::Result<()> {
-    let Diagnostic { severity, rule, span, .. } = it.finding;
-    let (file, line) =
-        (&it.stack.sources.get(span.source).name, place(it.stack.sources, *span, span.start()).0);
+/// Writes the message that some findings share, their places and their rule.
+fn message(report: CheckView, found: &[Ranked], out: &mut dyn WriteColor) -> io::Result<()> {
+    let Some(it) = found.first() else { return Ok(()) };
+    let Diagnostic { severity, rule, .. } = it.finding;
+    let places =
+        locations(report, &found.iter().map(|it| (it.at.0, it.finding)).collect::<Vec<_>>());
     let text = format!("{severity}: {}", it.finding.message());
     let text = words::wrapped("  ", &text, report.text_width());
     let (level, rest) = text.split_at("  ".len() + severity.word().len());
@@ -119,7 +130,7 @@ fn message(report: CheckView, it: &Ranked, out: &mut dyn WriteColor) -> io::Resu
     writeln!(
         out,
         "{rest}\n{}",
-        words::wrapped("      ", &format!("{file}:{line}  {rule}"), report.text_width())
+        words::wrapped("      ", &format!("{places}  {rule}"), report.text_width().min(WIDTHS.1))
     )
 }
 

@@ -22,6 +22,14 @@ pub(crate) struct Staged {
 impl Staged {
     /// Compares the index with a commit. This reads no file of the work tree, so it runs no filter.
     pub(crate) fn since(root: &Path, commit: &str) -> Self {
+        // Git would wait forever for a named pipe.
+        let is_special = |it: &&str| root.join(it).metadata().is_ok_and(|it| !it.is_file());
+        if [".git/info/exclude", ".git/info/attributes", ".gitattributes", ".gitignore"]
+            .iter()
+            .any(is_special)
+        {
+            return Self::default();
+        }
         let args = ["diff-index", "--cached", "--raw", "-z", "--find-renames", commit, "--"];
         let output = answer(root, &args).unwrap_or_default();
         let (mut fields, mut staged) = (output.split('\0'), Self::default());

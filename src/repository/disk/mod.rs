@@ -81,7 +81,7 @@ impl Files for Disk {
     }
 
     fn is_tracked(&self, path: &Path) -> bool {
-        git::is_tracked(path)
+        git::is_tracked(path) && !git::is_withheld(path)
     }
 
     fn is_ignored(&self, path: &Path) -> bool {

@@ -407,8 +407,8 @@ impl Files for Revision {
     fn hides_change(&self, path: &Path) -> bool {
         let Ok(Origin::Commit(name)) = self.origin(path) else { return false };
         !self.is_known_unchanged(&name)
-            && (self.staged().changed.contains(&name) || git::is_newer_than_index(&self.root, path))
             && self.conversion(&name).is_ok_and(|it| it.is_filtered)
+            && (self.staged().changed.contains(&name) || git::is_newer_than_index(&self.root, path))
     }
 
     fn is_tracked(&self, path: &Path) -> bool {

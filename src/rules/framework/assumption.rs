@@ -2,10 +2,9 @@
 
 use swarm_plan_core::stack::nodes::Holds;
 
-use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::{Group, Stops};
+use crate::rules::framework::rule::{Stops, Traits};
 
 /// Something that a finding rests on, and that the files do not prove.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -39,6 +38,17 @@ pub(crate) enum Assumption {
     UnreadLinesDoNotMatter,
 }
 
+/// What the level of a finding depends on in its rule.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Standing {
+    pub traits: Traits,
+    /// The level that the rule has without settings.
+    pub usual: Severity,
+    /// Whether the rule reports that something is missing.
+    pub is_of_absence: bool,
+    pub is_of_secrets: bool,
+}
+
 /// Whether a finding is reported.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Decision {
@@ -57,16 +67,15 @@ impl Assumption {
     }
 
     /// Returns the highest level of a finding that assumes this, or `None` if it is not worth reporting.
-    fn limit(&self, finding: &Finding) -> Option<Severity> {
+    fn limit(&self, finding: &Finding, rule: Option<Standing>) -> Option<Severity> {
         match self {
             Self::MoreNodes(_) => Some(Severity::Info),
             Self::NoBaseFile | Self::StandIn | Self::UnreadLinesDoNotMatter => None,
             Self::WholeStack { is_unseen: true, .. } => {
-                let rule = rules::find(finding.rule)?.rule;
+                let rule = rule?;
                 // No other file takes a secret back.
-                let can_be_repaired =
-                    finding.severity == Severity::Error && rule.group != Group::Secrets;
-                (!rules::is_of_absence(rule) && !can_be_repaired).then_some(Severity::Warning)
+                let can_be_repaired = finding.severity == Severity::Error && !rule.is_of_secrets;
+                (!rule.is_of_absence && !can_be_repaired).then_some(Severity::Warning)
             }
             _ => Some(Severity::Warning),
         }
@@ -120,20 +129,23 @@ impl Assumption {
 
 /// Sets the level of a finding from its assumptions and the settings, and adds a note for each assumption.
 ///
-/// `configured` takes the usual level of the rule and that of the finding. It returns the level that the
+/// `rule` is `None` for a policy. `configured` takes the usual level of the rule and that of the finding. It returns the level that the
 /// settings give it, or `None` if they turn the rule off.
 pub(crate) fn decide(
     finding: &mut Finding,
+    rule: Option<Standing>,
     configured: impl FnOnce(Severity, Severity) -> Option<Severity>,
 ) -> Decision {
-    let mut usual = rules::find(finding.rule).map_or(finding.severity, |it| it.rule.severity);
+    let mut usual = rule.map_or(finding.severity, |it| it.usual);
+    let traits = rule.map_or(Traits::STOPS_NOTHING, |it| it.traits);
+    finding.harm = traits.harm;
     // A finding that its rule has lowered is a milder case. One that is only less certain has an assumption.
-    let stops = if finding.severity < usual { Stops::Nothing } else { finding.stops };
+    let stops = if finding.severity < usual { Stops::Nothing } else { traits.stops };
     finding.stops = finding.stated_stops.unwrap_or(stops);
     let mut assumptions = std::mem::take(&mut finding.assumptions);
     let mut is_hidden = false;
     assumptions.retain(|assumption| {
-        let Some(limit) = assumption.limit(finding) else {
+        let Some(limit) = assumption.limit(finding, rule) else {
             is_hidden = true;
             return true;
         };

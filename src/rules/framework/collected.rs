@@ -4,7 +4,6 @@ use std::collections::hash_map::Entry;
 
 use rustc_hash::FxHashMap;
 
-use crate::rules;
 use crate::rules::framework::assumption::decide;
 use crate::rules::framework::diagnostic::{ALSO_HERE, Diagnostic, Label};
 use crate::rules::framework::finding::Finding;
@@ -43,7 +42,7 @@ impl Collected {
         let mut collected = Self::default();
         work(&mut collected);
         for mut finding in collected.into_vec() {
-            decide(&mut finding, |_, level| Some(level));
+            decide(&mut finding, None, |_, level| Some(level));
             match finding.unlisted {
                 Some(_) => found.unlisted_mut().push(finding.as_unlisted()),
                 None => found.listed_mut().push(finding.diagnostic),
@@ -53,12 +52,6 @@ impl Collected {
 }
 
 impl Finding {
-    /// Takes a finding of the released type, which has no facts but those of its rule.
-    pub(crate) fn plain(diagnostic: Diagnostic) -> Self {
-        let traits = rules::traits(diagnostic.rule);
-        Self::new(diagnostic, traits)
-    }
-
     /// Drops the details of a finding that is only counted.
     pub(crate) fn counted(mut self) -> Self {
         self.unlisted.get_or_insert(1);

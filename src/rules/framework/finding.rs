@@ -7,7 +7,7 @@ use swarm_plan_core::source::Sources;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::copies::Copies;
 use crate::rules::framework::diagnostic::Diagnostic;
-use crate::rules::framework::rule::{Harm, Stops, Traits};
+use crate::rules::framework::rule::{Harm, Stops};
 use crate::rules::framework::subject::Subject;
 
 /// A finding of a rule. Its rule and its subject identify it, and no code depends on its wording.
@@ -24,7 +24,7 @@ pub(crate) struct Finding {
     /// What does not work if it holds.
     pub stops: Stops,
     /// What it costs if it stops nothing.
-    harm: Harm,
+    pub(super) harm: Harm,
     pub origin: Origin,
     /// The number of findings that it stands for, if it is beyond the limit of its rule and only counted.
     pub unlisted: Option<usize>,
@@ -47,15 +47,15 @@ pub(crate) enum Origin {
 }
 
 impl Finding {
-    /// Creates a finding of a rule that has these traits.
-    pub(crate) fn new(diagnostic: Diagnostic, traits: Traits) -> Self {
+    /// Creates a finding that has no further facts yet. What it stops is decided together with its level.
+    pub(crate) fn new(diagnostic: Diagnostic) -> Self {
         Self {
             diagnostic,
             subjects: Vec::new(),
             assumptions: Vec::new(),
             stated_stops: None,
-            stops: traits.stops,
-            harm: traits.harm,
+            stops: Stops::Nothing,
+            harm: Harm::Other,
             origin: Origin::State,
             unlisted: None,
             is_certain: false,

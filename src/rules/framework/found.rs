@@ -137,7 +137,7 @@ fn as_findings(
     diagnostics: Vec<Diagnostic>,
     work: impl FnOnce(Vec<Finding>) -> Vec<Finding>,
 ) -> Vec<Diagnostic> {
-    let findings = work(diagnostics.into_iter().map(Finding::plain).collect());
+    let findings = work(diagnostics.into_iter().map(Finding::new).collect());
     findings.into_iter().map(|it| it.diagnostic).collect()
 }
 

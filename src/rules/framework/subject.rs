@@ -1,5 +1,6 @@
 //! What a finding is about. The subject does not change if lines move, a value changes, or a list gets another item.
 
+use std::borrow::Cow;
 use std::collections::BTreeSet;
 use std::hash::{Hash, Hasher};
 
@@ -121,8 +122,17 @@ impl Outline {
                         open.push((&entry.node, &entry.key.text, path));
                     }
                 }
+                // The long form of such an item has the subject of the short one.
+                Value::List(items)
+                    if ["volumes", "ports", "secrets", "configs"].contains(&name) =>
+                {
+                    parts.extend(items.iter().map(|item| {
+                        let path = item_name(item, name).map_or(path, |it| step(path, &it));
+                        Part { span: item.span(), path, outer: None }
+                    }));
+                }
                 Value::List(items) => open.extend(items.iter().map(|item| {
-                    (item, "", item_name(item, name).map_or(path, |it| step(path, it)))
+                    (item, "", item_name(item, name).map_or(path, |it| step(path, &it)))
                 })),
                 _ => {}
             }
@@ -148,14 +158,19 @@ fn around(parts: &[Part], from: usize, span: Span) -> Option<usize> {
 
 /// Returns the name of an item in the list with this key. It is the key that the item would have in a mapping, so
 /// that both ways to write it agree. The words of a command have no names.
-fn item_name<'a>(item: &'a Node, list: &str) -> Option<&'a str> {
+fn item_name<'a>(item: &'a Node, list: &str) -> Option<Cow<'a, str>> {
     let is_path = |it: &&str| it.starts_with('/');
-    match (list, item.as_text()) {
+    let name = match (list, item.as_text()) {
         ("command" | "entrypoint" | "test", _) => None,
-        ("ports", Some(port)) => port.rsplit(':').next(),
+        ("ports", Some(port)) => port.rsplit(':').next()?.split('/').next(),
+        ("ports", None) => match &item.get("target").unwrap_or(item).value {
+            Value::Int(number) => return Some(number.to_string().into()),
+            _ => item.get("target")?.as_text(),
+        },
         ("volumes", Some(mount)) => mount.split(':').skip(1).find(is_path).or(Some(mount)),
         (_, Some(text)) => text.split(['=', '!']).next().map(str::trim),
         ("volumes", None) => item.get("target")?.as_text(),
         (_, None) => item.get("source")?.as_text(),
-    }
+    };
+    name.map(Cow::Borrowed)
 }

@@ -27,7 +27,6 @@ use swarm_plan_core::stack::problem::Problem;
 use swarm_plan_core::stack::unknown::UnknownValues;
 use swarm_plan_core::stack::{File, Search, Service, Stack};
 
-use crate::rules;
 use crate::rules::calls::{Call, Calls};
 use crate::rules::framework::assumption::decide;
 use crate::rules::framework::collected::Collected;
@@ -184,7 +183,7 @@ impl Sink<'_> {
                 &mut it.listed[index]
             }
             Self::Found(it) => {
-                decide(&mut finding, |_, level| Some(level));
+                decide(&mut finding, None, |_, level| Some(level));
                 it.listed_mut().push(finding.diagnostic);
                 &mut it.listed_mut()[index]
             }
@@ -313,7 +312,7 @@ impl<'a> Findings<'a> {
         }
         let Rule { id, severity, .. } = *self.rule;
         let diagnostic = Diagnostic::new(id, severity, at.span, message.shortened());
-        let mut finding = Finding::new(diagnostic, rules::traits(id));
+        let mut finding = Finding::new(diagnostic);
         finding.subjects.extend(facts.subject);
         finding.assumptions = facts.assumptions;
         finding.stated_stops = facts.stops;
