@@ -36,7 +36,14 @@ struct Exports {
 
 impl Exports {
     fn of(diff: &Diff, inputs: &Inputs) -> Self {
-        let (old_sources, old) = analyze_export(diff.running.clone(), inputs);
+        // A snapshot has hashes of values. Those that stay the same must give the same findings.
+        let mut before = diff.running.clone();
+        for spec in diff.specs.services.values() {
+            if let Some(old) = before.services.get_mut(&spec.name) {
+                old.spec = diff::revealed(&old.spec, spec);
+            }
+        }
+        let (old_sources, old) = analyze_export(before, inputs);
         let (sources, mut new) = analyze_export(running(diff.name, diff.specs), inputs);
         Tally::of(&old.report.findings, &old_sources).mark_new(
             &mut new.report.findings,

@@ -672,9 +672,7 @@ impl Overview<'_> {
         view: View,
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
-        let sign =
-            if matches!(stack.sign, Sign::Fails | Sign::Risk) { stack.sign } else { Sign::Works };
-        headline(sign, &format!("{}: {}", self.label(stack), stack.verdict), view, out)
+        headline(stack.sign, &format!("{}: {}", self.label(stack), stack.verdict), view, out)
     }
 
     /// Writes a row for each stack.

@@ -1,6 +1,6 @@
 # A finding follows its file, and a repaired one is counted.
 . "$LIB/lib.sh"
-put old/stack.yml <<'END'
+put mail/stack.yml <<'END'
 services:
   mailer:
     image: example/mailer:2.0
@@ -9,6 +9,6 @@ services:
     deploy: {replicas: 2}
 END
 commit
-git mv old new
-sed -i /privileged/d new/stack.yml; git add -A
-hook new/stack.yml; exits 0; says 'nothing new.*1 error was there before.*1 finding repaired'
+git mv mail post
+sed -i /privileged/d post/stack.yml; git add -A
+hook post/stack.yml; exits 0; says 'nothing new.*1 error was there before.*1 finding repaired'

@@ -19,6 +19,9 @@ mod unknown;
 mod update;
 mod users;
 
+#[doc(hidden)]
+pub use reveal::revealed;
+
 #[expect(deprecated, reason = "part of the released API")]
 pub use crate::compat::Note;
 pub use compare::{Difference, Keyed};

@@ -8,7 +8,8 @@ use crate::swarm::spec::ServiceSpec;
 use crate::value::sha256::digits;
 
 /// Returns `spec` with each hash replaced by the matching value from `new`. Other hashes stay.
-pub(in crate::plan) fn revealed(spec: &ServiceSpec, new: &ServiceSpec) -> ServiceSpec {
+#[doc(hidden)]
+pub fn revealed(spec: &ServiceSpec, new: &ServiceSpec) -> ServiceSpec {
     if spec == new {
         return spec.clone();
     }
