@@ -3,11 +3,13 @@
 //! Swarm expands them only in environment values, the hostname, the sources and targets of mounts,
 //! and the labels and options of their volumes.
 
-pub(crate) mod lex;
+pub(crate) mod action;
+pub(crate) mod word;
 
 use std::ops::Range;
 
-use lex::{Kind, action};
+use action::actions;
+use word::Class;
 
 use crate::value::Part;
 
@@ -63,35 +65,31 @@ pub enum Problem {
 
 /// Returns the placeholders in `text`, in order.
 pub fn placeholders(text: &str) -> Vec<Placeholder> {
-    let (mut found, mut at, mut rebound) = (Vec::new(), 0, false);
-    while let Some(start) = text.get(at..).and_then(|it| it.find("{{")).map(|it| at + it) {
-        let (tokens, length) = action(&text[start..]);
-        let range = start..length.map_or(text.len(), |it| start + it);
-        at = range.end;
+    let (mut found, mut rebound) = (Vec::new(), false);
+    for action in actions(text) {
+        let range = action.range;
         let mut placeholder = Placeholder { range, fields: Vec::new(), problems: Vec::new() };
-        let is_blank =
-            |kind: &Kind| matches!(kind, Kind::LeftDelim | Kind::RightDelim | Kind::Space);
-        if length.is_some() && !tokens.is_empty() && tokens.iter().all(|it| is_blank(&it.kind)) {
+        if matches!(action.words[..], [only] if only.class == Class::End) {
             placeholder.problems.push(Problem::Empty);
         }
         // A field after a variable or a parenthesis does not refer to the template's data.
-        let chains = tokens.chunk_by(|left, right| {
-            right.kind == Kind::Field
-                && matches!(left.kind, Kind::Field | Kind::Variable | Kind::RightParen)
+        let chains = action.words.chunk_by(|left, right| {
+            left.is_followed_by_field(right)
+                && matches!(left.class, Class::Field | Class::Variable | Class::Close)
         });
         for chain in chains {
             let (first, last) = (&chain[0], &chain[chain.len() - 1]);
-            let part = || Part::of(text, start + first.at..start + last.at + last.text.len());
-            match first.kind {
-                Kind::Field => placeholder.add_field(part(), rebound),
-                Kind::Keyword => rebound |= REBINDING.contains(&first.text),
-                Kind::Identifier if !FUNCTIONS.contains(&first.text) => {
+            let part = || Part::of(text, first.at..last.end());
+            match first.class {
+                Class::Field => placeholder.add_field(part(), rebound),
+                Class::Keyword => rebound |= REBINDING.contains(&first.text),
+                Class::Function if !FUNCTIONS.contains(&first.text) => {
                     placeholder.problems.push(Problem::UnknownFunction(part()));
                 }
                 _ => {}
             }
         }
-        if length.is_none() {
+        if !action.is_closed {
             placeholder.problems.push(Problem::Unclosed);
         }
         found.push(placeholder);

@@ -4,13 +4,14 @@
 //! Only the common subset of Go's templates is evaluated. Anything else is accepted, with an
 //! unknown result.
 
+mod blocks;
 mod eval;
+mod expression;
 mod function;
 mod literal;
 mod node;
-mod parse;
-mod pipeline;
-mod reader;
+mod scope;
+mod stop;
 mod value;
 
 #[cfg(test)]
@@ -24,9 +25,8 @@ pub(crate) fn expand(text: &str) -> Result<Option<String>, TemplateFault> {
     if !text.contains("{{") {
         return Ok(Some(text.to_owned()));
     }
-    match parse::parse(text) {
-        Ok(nodes) => eval::run(text, &nodes),
-        Err(reader::Stop::Refused(fault)) => Err(fault),
-        Err(reader::Stop::LimitExceeded) => Ok(None),
+    match blocks::read(text)? {
+        Some(nodes) => eval::run(text, &nodes),
+        None => Ok(None),
     }
 }

@@ -118,6 +118,8 @@ fn syntax_errors_match_go() {
         ("{{.Name | nil}}", "1: non executable command in pipeline stage 2"),
         ("{{break}}", "1: {{break}} outside {{range}}"),
         ("{{/* x}}", "1: unclosed comment"),
+        ("{{- /* x}}", "1: unclosed comment"),
+        ("{{- /* x */ y}}", "1: comment ends before closing delimiter"),
         ("{{/* x */ }}", "1: comment ends before closing delimiter"),
         ("{{if}}", "1: missing value for if"),
         ("{{.Name:}}", "1: expected :="),
@@ -190,9 +192,18 @@ fn nesting_has_a_bound() {
 }
 
 proptest! {
+    #![proptest_config(ProptestConfig {
+        cases: 2000,
+        rng_seed: proptest::test_runner::RngSeed::Fixed(1),
+        ..ProptestConfig::default()
+    })]
+
     #[test]
     fn expansion_never_panics(pieces in proptest::collection::vec(piece(), 0..12)) {
         let text = pieces.concat();
+        for it in crate::value::template::placeholders(&text) {
+            prop_assert!(text[it.range].starts_with("{{"));
+        }
         let words = match expand(&text) {
             Ok(_) => String::new(),
             Err(fault) => fault.to_string(),
@@ -205,7 +216,9 @@ fn piece() -> impl Strategy<Value = String> {
     let known = [
         "{{", "}}", "{{-", "-}}", " ", ".", ".Task", ".Slot", "$", "$a", ":=", "|", "(", ")", "if",
         "range", "with", "else", "end", "index", "join", "\"", "`", "'", "\\", "0x1", "-", "/*",
-        "*/", "\n", ",", "é", "nil",
+        "*/", "\n", ",", "é", "nil", "{{- ", " -}}", "define", "block", "template", "break",
+        "\"a\"", "{{end}}",
     ];
-    prop_oneof![proptest::sample::select(known.to_vec()).prop_map(str::to_owned), any::<String>()]
+    let known = proptest::sample::select(known.to_vec()).prop_map(str::to_owned);
+    prop_oneof![9 => known, 2 => Just("{{".to_owned()), 1 => any::<String>()]
 }

@@ -1,0 +1,186 @@
+//! The words between `{{` and `}}`. The class of a word depends only on its own text.
+
+use std::sync::LazyLock;
+
+use regex::Regex;
+
+/// The characters that separate words, and that `{{-` and `-}}` remove.
+pub(crate) const BLANKS: [char; 4] = [' ', '\t', '\r', '\n'];
+
+const KEYWORDS: &[&str] =
+    &["block", "break", "continue", "define", "else", "end", "if", "range", "template", "with"];
+
+/// The outline of a number. Whether its digits form a valid number is checked later.
+static NUMBER: LazyLock<Option<Regex>> = LazyLock::new(|| {
+    let outline = r"(?x-u) ^ [+-]? (?:
+          0[xX] [0-9a-fA-F_]* (?: \. [0-9a-fA-F_]* )? (?: [pP] [+-]? [0-9_]* )?
+        | 0[oO] [0-7_]*       (?: \. [0-7_]* )?
+        | 0[bB] [01_]*        (?: \. [01_]* )?
+        |       [0-9_]*       (?: \. [0-9_]* )?       (?: [eE] [+-]? [0-9_]* )?
+    ) i?";
+    Regex::new(outline).ok()
+});
+
+/// A word, with its place in the template.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Word<'a> {
+    pub class: Class,
+    /// The byte offset in the template.
+    pub at: usize,
+    pub text: &'a str,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Class {
+    /// `.Name`
+    Field,
+    /// `$name` or `$`
+    Variable,
+    /// A name that is not reserved.
+    Function,
+    /// `if`, `end` and the like.
+    Keyword,
+    Dot,
+    Nil,
+    Bool,
+    Number,
+    /// `'a'`
+    Character,
+    /// `"a"`, or the same in backticks.
+    Text,
+    /// `=` or `:=`
+    Assignment,
+    Comma,
+    Pipe,
+    Open,
+    Close,
+    /// `}}`
+    End,
+    /// Punctuation that has no meaning.
+    Other,
+    Invalid(Flaw),
+}
+
+/// The reason why a word is invalid wherever it stands.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Flaw {
+    /// The name is directly followed by this character.
+    AfterName(char),
+    /// A character that is neither part of a name nor visible ASCII.
+    Character(char),
+    /// A number that runs into a letter.
+    Number,
+    LoneColon,
+    /// A literal that starts with this quote does not end.
+    OpenQuote(char),
+    /// `}}` follows a `(` that is not closed.
+    OpenParenthesis,
+    /// A `)` without a `(`.
+    ExtraParenthesis,
+    OpenComment,
+    /// `*/` is not directly followed by the end of the action.
+    AfterComment,
+    /// The template ends before `}}`.
+    OpenAction,
+}
+
+impl<'a> Word<'a> {
+    /// Reads the word that starts at the byte offset `at`. It is empty only at the end of the
+    /// template.
+    pub(super) fn read(template: &'a str, at: usize) -> Self {
+        let rest = &template[at..];
+        let (class, length) = classify(rest);
+        Self { class, at, text: &rest[..length] }
+    }
+
+    /// Returns an empty word that marks a flaw at the byte offset `at`.
+    pub(super) fn invalid(flaw: Flaw, at: usize) -> Self {
+        Self { class: Class::Invalid(flaw), at, text: "" }
+    }
+
+    /// Returns the byte offset after the word.
+    pub(crate) fn end(&self) -> usize {
+        self.at + self.text.len()
+    }
+
+    /// Whether `next` is a field with no blank before it, as in `$a.B`.
+    pub(crate) fn is_followed_by_field(&self, next: &Self) -> bool {
+        next.class == Class::Field && next.at == self.end()
+    }
+}
+
+/// Returns the class of the first word of `rest`, and its length in bytes.
+fn classify(rest: &str) -> (Class, usize) {
+    let mut characters = rest.chars();
+    let Some(first) = characters.next() else { return (Class::Invalid(Flaw::OpenAction), 0) };
+    match (first, characters.next()) {
+        ('}', Some('}')) => (Class::End, 2),
+        (':', Some('=')) => (Class::Assignment, 2),
+        (':', _) => (Class::Invalid(Flaw::LoneColon), 1),
+        ('=', _) => (Class::Assignment, 1),
+        (',', _) => (Class::Comma, 1),
+        ('|', _) => (Class::Pipe, 1),
+        ('(', _) => (Class::Open, 1),
+        (')', _) => (Class::Close, 1),
+        ('"', _) => quoted(rest, first, Class::Text),
+        ('\'', _) => quoted(rest, first, Class::Character),
+        ('`', _) => match rest[1..].find('`') {
+            Some(inner) => (Class::Text, inner + 2),
+            None => (Class::Invalid(Flaw::OpenQuote(first)), 1),
+        },
+        ('+' | '-' | '0'..='9', _) | ('.', Some('0'..='9')) => number(rest),
+        _ if matches!(first, '.' | '$') || is_in_name(first) => name(rest, first),
+        _ if first.is_ascii_graphic() => (Class::Other, 1),
+        _ => (Class::Invalid(Flaw::Character(first)), first.len_utf8()),
+    }
+}
+
+fn is_in_name(c: char) -> bool {
+    c == '_' || c.is_alphanumeric()
+}
+
+fn name(rest: &str, first: char) -> (Class, usize) {
+    let after = rest[first.len_utf8()..].trim_start_matches(is_in_name);
+    let name = &rest[..rest.len() - after.len()];
+    let may_follow = |c: &char| BLANKS.contains(c) || "(),.:|".contains(*c);
+    let intruder = after.chars().next().filter(|c| !may_follow(c) && !after.starts_with("}}"));
+    let class = match (intruder, name) {
+        (Some(c), _) => Class::Invalid(Flaw::AfterName(c)),
+        (_, ".") => Class::Dot,
+        (_, "nil") => Class::Nil,
+        (_, "true" | "false") => Class::Bool,
+        _ if first == '.' => Class::Field,
+        _ if first == '$' => Class::Variable,
+        _ if KEYWORDS.contains(&name) => Class::Keyword,
+        _ => Class::Function,
+    };
+    (class, name.len())
+}
+
+fn number(rest: &str) -> (Class, usize) {
+    let outline = NUMBER.as_ref().and_then(|it| it.find(rest));
+    let length = outline.map_or(1, |it| it.end());
+    match rest[length..].chars().next() {
+        Some(c) if is_in_name(c) => (Class::Invalid(Flaw::Number), length + c.len_utf8()),
+        // A sum such as `1+2` is one word.
+        Some('+' | '-') => {
+            let after = rest[length..].trim_start_matches(|c| is_in_name(c) || "+-.".contains(c));
+            (Class::Number, rest.len() - after.len())
+        }
+        _ => (Class::Number, length),
+    }
+}
+
+/// Reads a literal in which a backslash escapes the next character. It must end on its line.
+fn quoted(rest: &str, quote: char, class: Class) -> (Class, usize) {
+    let mut is_escaped = false;
+    let stop = rest[1..].find(|c| {
+        let stops = c == '\n' || (c == quote && !is_escaped);
+        is_escaped = c == '\\' && !is_escaped;
+        stops
+    });
+    match stop {
+        Some(inner) if rest[1 + inner..].starts_with(quote) => (class, inner + 2),
+        _ => (Class::Invalid(Flaw::OpenQuote(quote)), stop.map_or(rest.len(), |it| it + 2)),
+    }
+}
