@@ -81,21 +81,18 @@ fn amount(digits: &str) -> Option<u64> {
     })
 }
 
-/// Converts the fractional digits of a `unit` to nanoseconds, with Go's rounding.
+/// Converts the fractional digits of a `unit` to nanoseconds.
+///
+/// Docker computes this with floats, so `0.9999999999999999s` is a whole second. Only the leading
+/// digits count that form a number up to 2^63.
 fn fraction_nanoseconds(digits: &str, unit: u64) -> u64 {
-    let (mut number, mut scale) = (0u64, 1.0f64);
-    for digit in digits.bytes() {
-        if number > (LIMIT - 1) / 10 {
-            break;
-        }
-        let next = number * 10 + u64::from(digit - b'0');
-        if next > LIMIT {
-            break;
-        }
-        number = next;
-        scale *= 10.0;
-    }
-    (number as f64 * (unit as f64 / scale)) as u64
+    let zeros = digits.len() - digits.trim_start_matches('0').len();
+    // 2^63 has 19 digits, so 18 always fit.
+    let prefixes = [19, 18].map(|significant| &digits[..digits.len().min(zeros + significant)]);
+    let counted = prefixes.into_iter().find_map(|it| Some((amount(it)?, it.len())));
+    let (numerator, places) = counted.unwrap_or_default();
+    let denominator: f64 = std::iter::repeat_n(10.0, places).product();
+    (numerator as f64 * (unit as f64 / denominator)) as u64
 }
 
 fn unit(name: &str) -> Option<u64> {

@@ -54,40 +54,60 @@ pub enum Reason {
     TooManyColons { text: String },
 }
 
-/// The terminator that Docker appends to the input. It also ends a section if it occurs earlier.
-const END: char = '\0';
-
 /// Reads one item, such as `data:/var/lib/data:ro`.
 pub fn read(text: &str) -> Result<Mount, Misfit<Reason>> {
+    if text.is_empty() {
+        return Err(Misfit::new(Reason::Empty, 0..0));
+    }
+    let sections = sections(text);
+    let has_colon = |section: &Range<usize>| text[section.end..].starts_with(':');
+    let source = sections.iter().position(has_colon);
+    // Only a NUL character can end a section before the source.
+    let (target, options) = match source {
+        None => (sections.len() - 1, sections.len()),
+        Some(0) => (1, 2),
+        Some(at) => (at - 1, at + 1),
+    };
+    for (index, section) in sections.iter().enumerate() {
+        if section.is_empty() {
+            let reason = Reason::EmptySection { text: text.to_owned() };
+            return Err(Misfit::new(reason, section.clone()));
+        }
+        if index >= options && has_colon(section) {
+            let reason = Reason::TooManyColons { text: text.to_owned() };
+            return Err(Misfit::new(reason, section.end..text.len()));
+        }
+    }
+    let part = |index: usize| Part::of(text, sections[index].clone());
+    let source = source.map(part);
+    let is_bind = source.as_ref().is_some_and(|it| is_path(&it.text));
     let mut mount = Mount {
-        kind: Kind::Volume,
-        source: None,
-        target: Part::default(),
+        kind: if is_bind { Kind::Bind } else { Kind::Volume },
+        source,
+        target: part(target),
         read_only: false,
         nocopy: false,
         propagation: None,
         ignored_options: Vec::new(),
     };
-    match text.len() {
-        0 => return Err(Misfit::new(Reason::Empty, 0..0)),
-        // Docker treats anything this short as a target, even `:` and `d:`.
-        1 | 2 => mount.target = Part::of(text, 0..text.len()),
-        _ => {
-            let mut start = 0;
-            for (at, c) in text.char_indices().chain([(text.len(), END)]) {
-                let section = start..at;
-                let drive = c == ':' && is_drive(text.get(section.clone()).unwrap_or_default());
-                if (c == ':' || c == END) && !drive {
-                    mount.add(text, section, c)?;
-                    start = at + 1;
-                }
-            }
-        }
-    }
-    if mount.source.as_ref().is_some_and(|it| is_path(&it.text)) {
-        mount.kind = Kind::Bind;
+    for section in &sections[options..] {
+        mount.add_options(text, section.clone());
     }
     Ok(mount)
+}
+
+/// Returns the byte ranges between the separators; at least one. Colons and NUL characters separate,
+/// except for the colon of a drive such as `C:`, and in a text of one or two bytes.
+fn sections(text: &str) -> Vec<Range<usize>> {
+    let (mut found, mut start) = (Vec::new(), 0);
+    for (at, separator) in text.match_indices([':', '\0']).filter(|_| text.len() > 2) {
+        if separator != ":" || !is_drive(&text[start..at]) {
+            found.push(start..at);
+            start = at + 1;
+        }
+    }
+    found.push(start..text.len());
+    found
 }
 
 impl Mount {
@@ -98,26 +118,6 @@ impl Mount {
             Kind::Bind => resolve_bind(&source.text, home, working_dir),
             Kind::Volume => Resolved { path: source.text.clone(), home_missing: false },
         })
-    }
-
-    fn add(&mut self, text: &str, range: Range<usize>, end: char) -> Result<(), Misfit<Reason>> {
-        if range.is_empty() {
-            return Err(Misfit::new(Reason::EmptySection { text: text.to_owned() }, range));
-        }
-        let part = Part::of(text, range);
-        if self.source.is_none() && end == END {
-            self.target = part;
-        } else if self.source.is_none() {
-            self.source = Some(part);
-        } else if self.target.text.is_empty() {
-            self.target = part;
-        } else if end == ':' {
-            let reason = Reason::TooManyColons { text: text.to_owned() };
-            return Err(Misfit::new(reason, part.range.end..text.len()));
-        } else {
-            self.add_options(text, part.range);
-        }
-        Ok(())
     }
 
     fn add_options(&mut self, text: &str, range: Range<usize>) {

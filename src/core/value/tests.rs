@@ -44,6 +44,18 @@ fn read_all(text: &str) -> usize {
 }
 
 proptest! {
+    #![proptest_config(ProptestConfig {
+        rng_seed: proptest::test_runner::RngSeed::Fixed(1),
+        ..ProptestConfig::default()
+    })]
+
+    #[test]
+    fn underscores_and_long_fractions_are_read_without_panic(
+        text in "-?(0x)?[0-9_]{0,4}\\.?0{0,30}[0-9_aé]{0,24}(h|ms|e1_0|p_1)?",
+    ) {
+        prop_assert!(read_all(&text) <= 14);
+    }
+
     #[test]
     fn any_text_is_read_without_panic(text in "\\PC{0,40}") {
         prop_assert!(read_all(&text) <= 14);

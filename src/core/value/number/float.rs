@@ -30,7 +30,7 @@ fn read(text: &str) -> Option<f64> {
     let unsigned = text.strip_prefix(['+', '-']).unwrap_or(text);
     let bytes = unsigned.as_bytes();
     let hexadecimal = bytes.len() > 2 && bytes[0] == b'0' && bytes[1] | 0x20 == b'x';
-    if text.contains('_') && !underscores_separate_digits(bytes) {
+    if !underscores_separate_digits(unsigned, hexadecimal) {
         return None;
     }
     if hexadecimal {
@@ -44,21 +44,14 @@ fn read(text: &str) -> Option<f64> {
     if numeric { plain.parse().ok() } else { None }
 }
 
-/// Whether every underscore is between two digits, or between a prefix such as `0x` and a digit.
-fn underscores_separate_digits(bytes: &[u8]) -> bool {
-    let prefix = bytes.len() >= 2 && bytes[0] == b'0' && b"box".contains(&(bytes[1] | 0x20));
-    let hexadecimal = prefix && bytes[1] | 0x20 == b'x';
-    let mut previous = if prefix { b'0' } else { b'^' };
-    for byte in &bytes[if prefix { 2 } else { 0 }..] {
-        let digit = byte.is_ascii_digit() || hexadecimal && byte.is_ascii_hexdigit();
-        match (digit, byte, previous) {
-            (true, _, _) => previous = b'0',
-            (false, b'_', b'0') => previous = b'_',
-            (false, b'_', _) | (false, _, b'_') => return false,
-            (false, _, _) => previous = b'!',
-        }
-    }
-    previous != b'_'
+/// Whether every underscore is between two digits, or between the prefix `0x` and a digit.
+fn underscores_separate_digits(unsigned: &str, is_hexadecimal: bool) -> bool {
+    let is_digit = |c: char| c.is_digit(if is_hexadecimal { 16 } else { 10 });
+    unsigned.match_indices('_').all(|(at, _)| {
+        let follows_prefix = is_hexadecimal && at == 2;
+        (follows_prefix || unsigned[..at].ends_with(is_digit))
+            && unsigned[at + 1..].starts_with(is_digit)
+    })
 }
 
 /// Parses the part after `0x`, such as `1.8p4`. The exponent is required.
