@@ -84,7 +84,10 @@ fn judge(case: &Case, answer: &Answer, tally: &mut Tally) {
             "secrets": answer.specs.secrets,
             "configs": answer.specs.configs,
         });
-        let same = |key: &str| answers(expected).iter().any(|it| same(&it[key], &own[key]));
+        let same = |key: &str| {
+            let own = without_order_of_ties(&own[key]);
+            answers(expected).iter().any(|it| same(&without_order_of_ties(&it[key]), &own))
+        };
         for key in ["services", "networks", "external_networks", "secrets", "configs"] {
             let kind = format!("stack: {}", key.replace('_', " "));
             tally.count(&kind, name, same(key), || {
@@ -126,8 +129,8 @@ fn check_redeploy(case: &Case, answer: &Answer, tally: &mut Tally) {
         let changed = changed.filter(|it| !it.fields.is_empty() && !is_job(&it.name));
         let changed: BTreeSet<_> = changed.map(|it| it.name.as_str()).collect();
         let is_same = |name: &String, own: &ServiceSpec| {
-            let before = sent.services.get(name).map(|it| without_empty_fields(&json!(it)));
-            before == Some(without_empty_fields(&json!(own)))
+            let plain = |it: &ServiceSpec| without_order_of_ties(&without_empty_fields(&json!(it)));
+            sent.services.get(name).map(plain) == Some(plain(own))
         };
         let differ = answer.specs.services.iter().filter(|(name, own)| !is_same(name, own));
         let differ: BTreeSet<_> = differ.map(|it| it.1.name.as_str()).collect();
@@ -137,6 +140,24 @@ fn check_redeploy(case: &Case, answer: &Answer, tally: &mut Tally) {
             )
         });
     }
+}
+
+/// Sorts the ports that have the same published port, in each list of 13 or more. The order in which
+/// Docker leaves them is not known.
+fn without_order_of_ties(value: &Value) -> Value {
+    let Value::Object(map) = value else { return value.clone() };
+    let field = |(name, value): (&String, &Value)| {
+        let mut value = without_order_of_ties(value);
+        if let Some(ports) = value.as_array_mut().filter(|it| name == "Ports" && it.len() >= 13) {
+            for tie in ports.chunk_by_mut(|a, b| a["PublishedPort"] == b["PublishedPort"]) {
+                tie.sort_by_key(|it| {
+                    ["TargetPort", "Protocol", "PublishMode"].map(|key| it[key].to_string())
+                });
+            }
+        }
+        (name.clone(), value)
+    };
+    map.iter().map(field).collect::<Map<_, _>>().into()
 }
 
 /// Removes null, zero and empty fields, which the manager treats as absent.

@@ -8,7 +8,7 @@
 use crate::swarm::facts::ServiceFacts;
 use crate::swarm::spec::{
     BindOptions, ContainerSpec, DnsConfig, EndpointSpec, JobMode, Mode, Mount, NetworkAttachment,
-    Placement, RestartPolicy, ServiceSpec, UpdateConfig,
+    Placement, PortConfig, RestartPolicy, ServiceSpec, UpdateConfig,
 };
 use crate::value::image;
 
@@ -36,7 +36,9 @@ pub(super) fn as_stored(spec: &ServiceSpec, new: &ServiceSpec) -> ServiceSpec {
     mode(&mut spec.mode);
     spec.update_config.iter_mut().for_each(update);
     spec.rollback_config.iter_mut().for_each(update);
-    endpoint(spec.endpoint_spec.get_or_insert_default());
+    let own = spec.endpoint_spec.get_or_insert_default();
+    endpoint(own);
+    tied_ports(&mut own.ports, new.endpoint_spec.as_ref());
     spec
 }
 
@@ -175,6 +177,26 @@ fn endpoint(endpoint: &mut EndpointSpec) {
     }
 }
 
+/// The most ports for which Docker 28 keeps the written order of those with the same published port.
+const PORTS_IN_KNOWN_ORDER: usize = 12;
+
+/// Copies the new order of the ports if only ties differ whose order is not known.
+fn tied_ports(own: &mut Vec<PortConfig>, wanted: Option<&EndpointSpec>) {
+    let Some(wanted) = wanted.filter(|it| it.ports.len() > PORTS_IN_KNOWN_ORDER) else { return };
+    let mut wanted = wanted.clone();
+    endpoint(&mut wanted);
+    let without_order = |ports: &[PortConfig]| {
+        let mut ports = ports.to_vec();
+        for tie in ports.chunk_by_mut(|a, b| a.published_port == b.published_port) {
+            tie.sort_by_cached_key(|it| (it.target_port, it.protocol.clone(), it.is_ingress()));
+        }
+        ports
+    };
+    if without_order(own) == without_order(&wanted.ports) {
+        *own = wanted.ports;
+    }
+}
+
 /// Whether both name the same image. A tag without a digest is assumed to keep the one that it has.
 fn is_same_image(old: &str, new: &str) -> bool {
     let (Ok(old), Ok(new)) = (image::read(old), image::read(new)) else { return old == new };
@@ -217,6 +239,25 @@ mod tests {
         for it in explicit_defaults {
             assert_eq!(update(&json!({}), &it), Effect::Replace, "{it}");
         }
+    }
+
+    #[test]
+    fn the_order_of_ties_among_many_ports_is_not_a_change() {
+        let change = |count: u32, edit: fn(&mut [Value])| {
+            let port = |it: u32| json!({ "PublishedPort": 80 + it / 2, "TargetPort": 1 + it });
+            let spec = |ports: &[Value]| -> ServiceSpec {
+                serde_json::from_value(json!({ "EndpointSpec": { "Ports": ports } }))
+                    .expect("a spec")
+            };
+            let mut ports: Vec<_> = (0..count).map(port).collect();
+            let new = spec(&ports);
+            edit(&mut ports);
+            effect(&as_stored(&spec(&ports), &new), &as_stored(&new, &new))
+        };
+        assert_eq!(change(13, |it| it.swap(0, 1)), Effect::Keep);
+        assert_eq!(change(12, |it| it.swap(0, 1)), Effect::Replace);
+        assert_eq!(change(13, |it| it.swap(1, 2)), Effect::Replace);
+        assert_eq!(change(13, |it| it[0]["TargetPort"] = 99.into()), Effect::Replace);
     }
 
     #[test]

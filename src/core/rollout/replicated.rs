@@ -6,7 +6,6 @@ use crate::cluster::{Availability, Node, NodeStatus, TaskState};
 use crate::rollout::run::{MOST_TASKS, Run};
 use crate::rollout::timeline::{Place, UpdateState};
 use crate::rollout::updater::Slot;
-use crate::swarm::gosort;
 use rustc_hash::FxHashMap;
 use std::collections::BTreeMap;
 
@@ -84,6 +83,7 @@ impl Run<'_> {
 
     /// Removes the surplus slots from `slots` and returns them. Swarm first removes additional
     /// replicas on the same node, then slots that are not running, then the highest slot numbers.
+    /// With 13 or more slots, Swarm may choose others among those that are equally crowded.
     fn surplus(&self, slots: &mut Vec<Slot>, wanted: usize) -> Vec<Slot> {
         let task = |id: u32| &self.world.tasks[id as usize];
         let runs = |it: &Slot| it.tasks.iter().any(|it| task(it.id).state == TaskState::Running);
@@ -95,15 +95,10 @@ impl Run<'_> {
             *copy += 1;
             Some(*copy)
         };
-        let mut counted: Vec<(Option<u32>, Slot)> =
+        let mut ranked: Vec<_> =
             std::mem::take(slots).into_iter().map(|it| (count(&it), it)).collect();
-        gosort::sort_by(&mut counted, |a, b| match (a.0, b.0) {
-            (Some(a), Some(b)) => a < b,
-            (a, b) => a.is_some() && b.is_none(),
-        });
-        let mut counted: Vec<Slot> = counted.into_iter().map(|it| it.1).collect();
-        let surplus = counted.split_off(wanted.min(counted.len()));
-        *slots = counted;
-        surplus
+        ranked.sort_by_key(|it| it.0.unwrap_or(u32::MAX));
+        slots.extend(ranked.into_iter().map(|it| it.1));
+        slots.split_off(wanted.min(slots.len()))
     }
 }

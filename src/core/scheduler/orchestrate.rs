@@ -5,7 +5,6 @@
 use crate::cluster::{Availability, Cluster, NodeStatus, TaskState};
 use crate::scheduler::demand::Demand;
 use crate::scheduler::existing::{ExistingTask, is_restarted};
-use crate::swarm::gosort;
 use crate::swarm::spec::{Mode, ServiceSpec};
 use rustc_hash::{FxHashMap, FxHashSet};
 use std::collections::BTreeMap;
@@ -107,7 +106,8 @@ struct RemovalCandidate {
 }
 
 /// Returns the slots to remove. Swarm first removes additional replicas on the same node, then
-/// slots that are not running, then the highest slot numbers.
+/// slots that are not running, then the highest slot numbers. With 13 or more slots, Swarm may
+/// choose others among those that are equally crowded.
 fn surplus(slots: &BTreeMap<u64, Slot>, old: &[ExistingTask], wanted: usize) -> Vec<u64> {
     let mut order: Vec<(&u64, &Slot)> = slots.iter().collect();
     order.sort_by_key(|(number, slot)| (!slot.is_running, **number));
@@ -124,11 +124,7 @@ fn surplus(slots: &BTreeMap<u64, Slot>, old: &[ExistingTask], wanted: usize) -> 
         RemovalCandidate { number: *number, copy }
     };
     let mut order: Vec<RemovalCandidate> = order.into_iter().map(count).collect();
-    // Go's sort is unstable for more than twelve items, so its exact algorithm matters.
-    gosort::sort_by(&mut order, |a, b| match (a.copy, b.copy) {
-        (Some(a), Some(b)) => a < b,
-        (a, b) => a.is_some() && b.is_none(),
-    });
+    order.sort_by_key(|it| it.copy.unwrap_or(u32::MAX));
     order.split_off(wanted.min(order.len())).into_iter().map(|it| it.number).collect()
 }
 

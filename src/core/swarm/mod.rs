@@ -3,7 +3,6 @@
 pub mod convert;
 #[doc(hidden)]
 pub mod facts;
-pub(crate) mod gosort;
 #[doc(hidden)]
 pub mod images;
 pub mod manager;

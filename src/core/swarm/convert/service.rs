@@ -6,7 +6,6 @@ use crate::stack::fault::{Crash, Undecodable};
 use crate::stack::model::{Service, UpdateConfig, text};
 use crate::swarm::convert::task::{log_driver, placement};
 use crate::swarm::convert::{Converter, IMAGE_LABEL, map, owned};
-use crate::swarm::gosort;
 use crate::swarm::spec::{
     EndpointSpec, GlobalMode, JobMode, Mode, PortConfig, ReplicatedMode, ServiceSpec, TaskSpec,
     UpdateConfig as UpdateSpec,
@@ -111,8 +110,8 @@ fn endpoint(service: &Service, release: Release) -> EndpointSpec {
     };
     let mut ports: Vec<_> = service.ports.iter().map(port).collect();
     match release {
-        // Go's sort is unstable above twelve items, so matching Docker's order needs its algorithm.
-        Release::V28 => gosort::sort_by(&mut ports, |a, b| a.published_port < b.published_port),
+        // With 13 or more ports, the order in which this client leaves ties is not known.
+        Release::V28 => ports.sort_by_key(|it| it.published_port),
         Release::V29 => ports.sort_by(|a, b| order(a).cmp(&order(b))),
     }
     let mode = service.deploy.as_ref().and_then(|it| it.endpoint_mode.as_ref());
