@@ -7,38 +7,39 @@ use crate::rollout::replicated::is_lost;
 use crate::rollout::run::Run;
 use crate::rollout::timeline::Place;
 use crate::rollout::updater::Slot;
-use std::collections::BTreeMap;
+
+/// What a node means for a global service.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Standing {
+    /// It is removed, drained or down.
+    Lost,
+    /// It does not meet the constraints.
+    Excluded,
+    /// It gets neither new tasks nor updates.
+    Paused,
+    Eligible,
+}
 
 impl Run<'_> {
     /// Creates, updates and shuts down tasks so that a global service matches its spec.
     pub(super) fn reconcile_global(&mut self, service: u32) {
-        let version = self.world.services[service as usize].version;
-        let mut present: BTreeMap<u32, Vec<u32>> = BTreeMap::new();
-        for (place, tasks) in self.world.services[service as usize].places.clone() {
-            let Place::Node(node) = place else { continue };
-            if let Some(tasks) = self.updatable(service, &tasks) {
-                present.insert(node, tasks);
-            }
-        }
+        let describe =
+            |node: u32| (node, self.standing(service, node), self.occupants(service, node));
+        let mut nodes: Vec<_> = (0..self.world.nodes.len() as u32).map(describe).collect();
+        nodes.sort_by_key(|it| it.1 == Standing::Lost);
         let mut slots = Vec::new();
-        for node in 0..self.world.nodes.len() as u32 {
-            let Some(properties) = self.world.node(node).filter(|it| !is_lost(Some(it))) else {
-                continue;
-            };
-            let tasks = present.remove(&node);
-            if !self.allows(Some(node), version) {
-                self.shut_down(&tasks.unwrap_or_default());
-            } else if properties.availability.value == Availability::Pause {
-                // A paused node gets neither new tasks nor updates.
-            } else if let Some(tasks) = tasks {
-                slots.push(Slot { place: Place::Node(node), tasks: self.snapshot(&tasks) });
-            } else {
-                self.world.create(service, Place::Node(node), TaskState::Running);
+        for (node, standing, tasks) in nodes {
+            let place = Place::Node(node);
+            match (standing, tasks.as_slice()) {
+                (Standing::Lost | Standing::Excluded, tasks) => self.shut_down(tasks),
+                (Standing::Paused, _) => {}
+                (Standing::Eligible, []) => {
+                    _ = self.world.create(service, place, TaskState::Running)
+                }
+                (Standing::Eligible, tasks) => {
+                    slots.push(Slot { place, tasks: self.snapshot(tasks) })
+                }
             }
-        }
-        // The remaining tasks are on lost nodes.
-        for tasks in present.into_values() {
-            self.shut_down(&tasks);
         }
         if !slots.is_empty() {
             self.choice.arrange(&mut slots);
@@ -60,30 +61,38 @@ impl Run<'_> {
         }
     }
 
+    /// Leaves one up-to-date task on an eligible node, and none on a node that is drained or down.
     fn reconcile_on(&mut self, service: u32, node: u32) {
-        let place = Place::Node(node);
-        let record = &self.world.services[service as usize];
-        let version = record.version;
-        let tasks = record.places.get(&place).cloned().unwrap_or_default();
-        let Some(machine) = self.world.node(node) else { return };
-        if is_lost(Some(machine)) {
-            self.shut_down(&tasks);
-            return;
+        let version = self.world.services[service as usize].version;
+        let mut surplus = self.occupants(service, node);
+        match self.standing(service, node) {
+            Standing::Lost if self.world.node(node).is_some() => {}
+            Standing::Eligible => {
+                surplus.sort_by_cached_key(|&it| !self.is_dirty(it, version));
+                match surplus.iter().position(|&it| !self.is_dirty(it, version)) {
+                    Some(kept) => _ = surplus.remove(kept),
+                    None => _ = self.world.create(service, Place::Node(node), TaskState::Running),
+                }
+            }
+            _ => return,
         }
-        if machine.availability.value == Availability::Pause || !self.allows(Some(node), version) {
-            return;
+        self.shut_down(&surplus);
+    }
+
+    fn standing(&self, service: u32, node: u32) -> Standing {
+        let version = self.world.services[service as usize].version;
+        match self.world.node(node) {
+            it if is_lost(it) => Standing::Lost,
+            _ if !self.allows(Some(node), version) => Standing::Excluded,
+            Some(it) if it.availability.value == Availability::Pause => Standing::Paused,
+            _ => Standing::Eligible,
         }
-        let Some(tasks) = self.updatable(service, &tasks) else {
-            self.world.create(service, place, TaskState::Running);
-            return;
-        };
-        let (mut dirty, clean): (Vec<u32>, Vec<u32>) =
-            tasks.into_iter().partition(|it| self.is_dirty(*it, version));
-        dirty.extend(clean.iter().skip(1));
-        if clean.is_empty() {
-            self.world.create(service, place, TaskState::Running);
-        }
-        self.shut_down(&dirty);
+    }
+
+    /// Returns the tasks of a service that occupy a node.
+    fn occupants(&self, service: u32, node: u32) -> Vec<u32> {
+        let tasks = self.world.services[service as usize].places.get(&Place::Node(node));
+        tasks.and_then(|it| self.updatable(service, it)).unwrap_or_default()
     }
 
     fn shut_down(&mut self, tasks: &[u32]) {

@@ -1,6 +1,6 @@
 //! The orchestrator for replicated and global jobs, whose tasks run to completion.
 //!
-//! `SwarmKit`: `manager/orchestrator/worker_states/orchestrator.go`.
+//! `SwarmKit`: `manager/orchestrator/jobs/orchestrator.go`.
 
 use crate::cluster::TaskState;
 use crate::rollout::run::{MOST_TASKS, Run};
@@ -12,80 +12,61 @@ impl Run<'_> {
     /// Creates, restarts and removes the tasks of a job. Each update of the service starts a new
     /// run.
     pub(super) fn reconcile_job(&mut self, service: u32) {
-        match &self.world.services[service as usize].spec.mode {
-            Mode::ReplicatedJob(mode) => self.reconcile_replicated_job(service, mode),
-            Mode::GlobalJob(_) => self.reconcile_global_job(service),
-            _ => {}
-        }
-    }
-
-    fn reconcile_replicated_job(&mut self, service: u32, mode: &JobMode) {
-        let at_once = mode.max_concurrent.unwrap_or(1);
-        let total = mode.total_completions.unwrap_or(at_once);
-        let tasks = self.tasks_of(service);
-        let mut taken: FxHashSet<Place> = FxHashSet::default();
-        let (mut complete, mut running) = (0, 0);
-        let (mut failed, mut old) = (Vec::new(), Vec::new());
-        let version = self.world.services[service as usize].version;
-        for id in tasks {
-            let task = &self.world.tasks[id as usize];
-            if task.version != version {
-                if task.state <= TaskState::Running && task.desired != TaskState::Remove {
-                    old.push(id);
-                }
-            } else if task.state == TaskState::Complete {
-                complete += 1;
-                taken.insert(task.place);
-            } else if task.is_wanted() {
-                running += 1;
-                taken.insert(task.place);
-                if task.state > TaskState::Complete {
-                    failed.push(id);
-                }
-            }
-        }
-        let room = (MOST_TASKS - self.world.tasks.len().min(MOST_TASKS)) as u64;
-        let left = total.saturating_sub(complete).saturating_sub(running);
-        let missing = at_once.saturating_sub(running).min(left);
-        self.is_cut |= missing > room;
-        let free = (0..total).map(Place::Slot).filter(|it| !taken.contains(it));
-        for place in free.take(missing.min(room) as usize).collect::<Vec<_>>() {
+        let record = &self.world.services[service as usize];
+        let (spec, version) = (record.spec, record.version);
+        let task = |id: &u32| &self.world.tasks[*id as usize];
+        let (current, mut earlier): (Vec<u32>, Vec<u32>) =
+            record.places.values().flatten().partition(|&it| task(it).version == version);
+        let has_failed = |id: &u32| task(id).is_wanted() && task(id).state > TaskState::Complete;
+        let failed: Vec<u32> = current.iter().copied().filter(has_failed).collect();
+        earlier.retain(|it| {
+            matches!(spec.mode, Mode::ReplicatedJob(_))
+                && task(it).state <= TaskState::Running
+                && task(it).desired != TaskState::Remove
+        });
+        let places = match &spec.mode {
+            Mode::ReplicatedJob(mode) => self.slots_to_run(mode, &current),
+            Mode::GlobalJob(_) => self.nodes_to_run(version, &current),
+            _ => return,
+        };
+        for place in places {
             self.world.create(service, place, TaskState::Complete);
         }
         for task in failed {
             self.restart(task);
         }
-        for task in old {
+        for task in earlier {
             self.world.want(task, TaskState::Remove);
         }
     }
 
-    fn reconcile_global_job(&mut self, service: u32) {
-        let version = self.world.services[service as usize].version;
-        let mut taken = FxHashSet::default();
-        let mut failed = Vec::new();
-        for id in self.tasks_of(service) {
-            let task = &self.world.tasks[id as usize];
-            if task.version == version && task.is_wanted() {
-                taken.insert(task.place);
-                if task.state > TaskState::Complete {
-                    failed.push(id);
-                }
-            }
-        }
-        for node in 0..self.world.nodes.len() as u32 {
-            let place = Place::Node(node);
-            let is_ready = self.world.node(node).is_some_and(crate::cluster::Node::is_ready);
-            if is_ready && !taken.contains(&place) && self.allows(Some(node), version) {
-                self.world.create(service, place, TaskState::Complete);
-            }
-        }
-        for task in failed {
-            self.restart(task);
-        }
+    /// Returns the slots of a replicated job that get a task now. `current` are the tasks of this
+    /// run.
+    fn slots_to_run(&mut self, mode: &JobMode, current: &[u32]) -> Vec<Place> {
+        let at_once = mode.max_concurrent.unwrap_or(1);
+        let total = mode.total_completions.unwrap_or(at_once);
+        let tasks = current.iter().map(|&it| &self.world.tasks[it as usize]);
+        let counted = tasks.filter(|it| it.state == TaskState::Complete || it.is_wanted());
+        let begun = counted.clone().count() as u64;
+        let unfinished = counted.clone().filter(|it| it.state != TaskState::Complete).count();
+        let taken: FxHashSet<Place> = counted.map(|it| it.place).collect();
+        let missing = at_once.saturating_sub(unfinished as u64).min(total.saturating_sub(begun));
+        let room = MOST_TASKS.saturating_sub(self.world.tasks.len()) as u64;
+        self.is_cut |= missing > room;
+        let free = (0..total).map(Place::Slot).filter(|it| !taken.contains(it));
+        free.take(missing.min(room) as usize).collect()
     }
 
-    fn tasks_of(&self, service: u32) -> Vec<u32> {
-        self.world.services[service as usize].places.values().flatten().copied().collect()
+    /// Returns the nodes that get a task of a global job now. `current` are the tasks of this run.
+    fn nodes_to_run(&self, version: u32, current: &[u32]) -> Vec<Place> {
+        let tasks = current.iter().map(|&it| &self.world.tasks[it as usize]);
+        let taken: FxHashSet<Place> =
+            tasks.filter(|it| it.is_wanted()).map(|it| it.place).collect();
+        let is_due = |&node: &u32| {
+            self.world.node(node).is_some_and(crate::cluster::Node::is_ready)
+                && !taken.contains(&Place::Node(node))
+                && self.allows(Some(node), version)
+        };
+        (0..self.world.nodes.len() as u32).filter(is_due).map(Place::Node).collect()
     }
 }

@@ -65,25 +65,21 @@ impl Run<'_> {
             self.reaper.places.remove(&(service, place));
             return;
         }
-        let mut running = 0;
-        let mut surplus = tasks.len() - kept;
-        for task in tasks {
-            let record = &self.world.tasks[task as usize];
-            if surplus == 0 {
-                break;
-            }
-            if !record.is_over() && record.desired <= TaskState::Running {
-                running += 1;
-                continue;
-            }
-            // A task that is still shutting down is kept.
-            if record.is_over() || !record.occupies() {
-                self.world.delete(task);
-                surplus -= 1;
-            }
-        }
-        if running <= 1 {
+        let record = |task: u32| &self.world.tasks[task as usize];
+        let is_live =
+            |task: u32| !record(task).is_over() && record(task).desired <= TaskState::Running;
+        // A task that is still shutting down is kept.
+        let is_spent =
+            |&task: &u32| record(task).is_over() || !(is_live(task) || record(task).occupies());
+        let surplus = tasks.len() - kept;
+        let oldest: Vec<u32> = tasks.iter().copied().filter(is_spent).take(surplus).collect();
+        // The slot stays queued if several live tasks are older than the history that is left.
+        let older = tasks.iter().take_while(|it| Some(*it) != oldest.get(surplus - 1));
+        if older.filter(|&&it| is_live(it)).count() <= 1 {
             self.reaper.places.remove(&(service, place));
+        }
+        for task in oldest {
+            self.world.delete(task);
         }
     }
 }

@@ -10,7 +10,7 @@ use crate::rollout::timeline::Place;
 use crate::rollout::world::Change;
 use crate::swarm::spec::RestartPolicy;
 use rustc_hash::FxHashMap;
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::BTreeMap;
 
 /// The default restart delay, in milliseconds.
 const DEFAULT_DELAY: u64 = 5_000;
@@ -36,12 +36,27 @@ pub(super) struct Delay {
     is_over: bool,
 }
 
-#[derive(Debug)]
+/// The restarts of a slot or node since it last got another version of the spec.
+#[derive(Debug, Default)]
 struct History {
     version: u32,
-    total: u64,
-    /// The times of the restarts. Recorded only if the policy has a window.
-    at: VecDeque<u64>,
+    /// The times of the restarts in milliseconds, in ascending order.
+    at: Vec<u64>,
+}
+
+impl History {
+    /// Counts the restarts of `version` that are later than `since`, or all of them.
+    fn count(&self, version: u32, since: Option<u64>) -> u64 {
+        let expired = self.at.partition_point(|&at| Some(at) <= since);
+        if self.version == version { (self.at.len() - expired) as u64 } else { 0 }
+    }
+
+    fn add(&mut self, version: u32, at: u64) {
+        if std::mem::replace(&mut self.version, version) != version {
+            self.at.clear();
+        }
+        self.at.push(at);
+    }
 }
 
 impl Run<'_> {
@@ -78,39 +93,22 @@ impl Run<'_> {
             return true;
         };
         let record = &self.world.tasks[task as usize];
-        match policy.condition.as_str() {
-            "none" => return false,
-            "on-failure" if record.state == TaskState::Complete => return false,
-            _ => {}
-        }
-        let most = policy.max_attempts.unwrap_or_default();
-        let history = self.restarts.history.get(&(record.service, record.place));
-        let Some(history) = history.filter(|past| most > 0 && past.version == record.version)
-        else {
-            return true;
+        let is_covered = match policy.condition.as_str() {
+            "on-failure" => record.state != TaskState::Complete,
+            condition => condition != "none",
         };
-        let Some(window) = window(policy) else { return history.total < most };
-        let from = self.world.clock.now.checked_sub(window);
-        let recent = history.at.iter().filter(|&&at| from.is_none_or(|from| at > from));
-        (recent.count() as u64) < most
+        let since = window(policy).and_then(|it| self.world.clock.now.checked_sub(it));
+        let history = self.restarts.history.get(&(record.service, record.place));
+        let used = history.map_or(0, |it| it.count(record.version, since));
+        is_covered && attempts(policy).is_none_or(|most| used < most)
     }
 
     fn record_restart(&mut self, task: u32) {
-        let Some(policy) = &self.world.spec_of(task).task_template.restart_policy else { return };
-        if policy.max_attempts.unwrap_or_default() == 0 {
-            return;
-        }
-        let record = &self.world.tasks[task as usize];
-        let new = || History { version: record.version, total: 0, at: VecDeque::new() };
-        let history =
-            self.restarts.history.entry((record.service, record.place)).or_insert_with(new);
-        // A new spec resets the number of attempts.
-        if history.version != record.version {
-            *history = new();
-        }
-        history.total += 1;
-        if window(policy).is_some() {
-            history.at.push_back(record.created);
+        let policy = self.world.spec_of(task).task_template.restart_policy.as_ref();
+        if policy.and_then(attempts).is_some() {
+            let record = &self.world.tasks[task as usize];
+            let history = self.restarts.history.entry((record.service, record.place));
+            history.or_default().add(record.version, record.created);
         }
     }
 
@@ -197,6 +195,11 @@ impl Run<'_> {
             self.restart(task);
         }
     }
+}
+
+/// Returns the most restarts that the policy allows, or `None` if there is no limit.
+fn attempts(policy: &RestartPolicy) -> Option<u64> {
+    policy.max_attempts.filter(|it| *it > 0)
 }
 
 fn window(policy: &RestartPolicy) -> Option<u64> {

@@ -341,64 +341,41 @@ pub(super) enum WorkerState {
 }
 
 impl Run<'_> {
-    /// Assigns a slot to a worker.
+    /// Assigns a slot to a worker, which leaves one up-to-date task in it. That is a new task, unless
+    /// the slot already has one.
     pub(super) fn assign_slot(&mut self, updater: &mut Updater, worker: usize, slot: Slot) {
-        match self.current_task(updater, &slot) {
-            Some(task) => self.adopt(updater, worker, &slot, task),
-            None => self.replace(updater, worker, slot),
+        let kept = self.current_task(updater, &slot);
+        let is_old = |task: &TaskSnapshot| kept.is_none_or(|it| it.id != task.id);
+        let stops_first = kept.is_some() || !updater.is_start_first;
+        // The tasks that must stop before the up-to-date one starts.
+        let blockers: Vec<_> =
+            slot.tasks.iter().copied().filter(|it| stops_first && is_old(it)).collect();
+        let is_removed = self.world.services[updater.service as usize].is_removed;
+        if (kept.is_none() && is_removed) || self.are_stopped_by_others(&blockers) {
+            return self.pause_worker(updater, worker);
         }
+        let awaited = match kept {
+            Some(it) if it.desired == TaskState::Running => None,
+            Some(it) => Some((it.id, WorkerState::Adopt { task: it.id })),
+            None => {
+                let task = self.world.create(updater.service, slot.place, TaskState::Ready);
+                updater.created_tasks.insert(task, None);
+                Some((task, WorkerState::Start { task, slot }))
+            }
+        };
+        let last = self.stop_all(&blockers);
+        let Some((task, state)) = awaited else { return self.pause_worker(updater, worker) };
+        self.delay(last, task, 0, stops_first);
+        updater.expect(worker, task, state);
     }
 
     /// Finds an up-to-date task in the slot, preferring one whose desired state is `Running`.
     fn current_task(&mut self, updater: &Updater, slot: &Slot) -> Option<TaskSnapshot> {
-        let mut fallback = None;
-        for &record in &slot.tasks {
-            if !self.is_dirty(record.id, updater.version) {
-                if record.desired == TaskState::Running {
-                    return Some(record);
-                }
-                if record.desired < TaskState::Running {
-                    fallback = Some(record);
-                }
-            }
-        }
-        fallback
-    }
-
-    fn adopt(&mut self, updater: &mut Updater, worker: usize, slot: &Slot, task: TaskSnapshot) {
-        let others: Vec<TaskSnapshot> =
-            slot.tasks.iter().filter(|it| it.id != task.id).copied().collect();
-        let mut old = None;
-        if !others.is_empty() {
-            match self.remove_old(&others) {
-                Ok(removed) => old = removed,
-                Err(()) => return self.pause_worker(updater, worker),
-            }
-        }
-        if task.desired == TaskState::Running {
-            return self.pause_worker(updater, worker);
-        }
-        self.delay(old, task.id, 0, true);
-        updater.expect(worker, task.id, WorkerState::Adopt { task: task.id });
-    }
-
-    fn replace(&mut self, updater: &mut Updater, worker: usize, slot: Slot) {
-        if self.world.services[updater.service as usize].is_removed {
-            return self.pause_worker(updater, worker);
-        }
-        // Create no task if another component has already shut down all the old ones.
-        if !updater.is_start_first && !self.can_remove(&slot.tasks) {
-            return self.pause_worker(updater, worker);
-        }
-        let task = self.world.create(updater.service, slot.place, TaskState::Ready);
-        updater.created_tasks.insert(task, None);
-        if updater.is_start_first {
-            self.delay(None, task, 0, false);
-        } else {
-            let old = self.remove_old(&slot.tasks).unwrap_or_default();
-            self.delay(old, task, 0, true);
-        }
-        updater.expect(worker, task, WorkerState::Start { task, slot });
+        let mut tasks = slot.tasks.clone();
+        tasks.retain(|it| {
+            it.desired <= TaskState::Running && !self.is_dirty(it.id, updater.version)
+        });
+        tasks.iter().find(|it| it.desired == TaskState::Running).or(tasks.last()).copied()
     }
 
     /// Advances a worker after the task that it is waiting for has changed.
@@ -422,8 +399,7 @@ impl Run<'_> {
                 updater.created_tasks.insert(task, Some(self.world.clock.now));
                 updater.awaited.remove(&task);
                 if updater.is_start_first && state == TaskState::Running {
-                    // An error means that another component has already shut down the old tasks.
-                    _ = self.remove_old(&slot.tasks);
+                    self.stop_all(&slot.tasks);
                 }
                 self.pause_worker(updater, worker);
             }
@@ -442,9 +418,10 @@ impl Run<'_> {
         self.world.clock.after(updater.delay, Timer::Worker { service, turn, worker });
     }
 
-    fn can_remove(&self, tasks: &[TaskSnapshot]) -> bool {
-        let mut wanted = tasks.iter().filter(|it| it.desired <= TaskState::Running).peekable();
-        wanted.peek().is_none() || wanted.any(|it| self.is_removable(it.id))
+    /// Whether some of `tasks` were live when the update started, and none of those still is.
+    fn are_stopped_by_others(&self, tasks: &[TaskSnapshot]) -> bool {
+        let mut live = tasks.iter().filter(|it| it.desired <= TaskState::Running).peekable();
+        live.peek().is_some() && !live.any(|it| self.is_removable(it.id))
     }
 
     fn is_removable(&self, task: u32) -> bool {
@@ -452,20 +429,14 @@ impl Run<'_> {
         !record.is_deleted && record.desired <= TaskState::Running
     }
 
-    /// Shuts down `tasks` and returns the last one. Fails if all were already shut down by another
-    /// component.
-    fn remove_old(&mut self, tasks: &[TaskSnapshot]) -> Result<Option<u32>, ()> {
-        if !self.can_remove(tasks) {
-            return Err(());
+    /// Shuts down those of `tasks` that are still live, and returns the last of them.
+    fn stop_all(&mut self, tasks: &[TaskSnapshot]) -> Option<u32> {
+        let was_live = tasks.iter().filter(|it| it.desired <= TaskState::Running);
+        let live: Vec<u32> = was_live.map(|it| it.id).filter(|&it| self.is_removable(it)).collect();
+        for &task in &live {
+            self.world.want(task, TaskState::Shutdown);
         }
-        let mut removed = None;
-        for task in tasks.iter().filter(|it| it.desired <= TaskState::Running) {
-            if self.is_removable(task.id) {
-                self.world.want(task.id, TaskState::Shutdown);
-                removed = Some(task.id);
-            }
-        }
-        Ok(removed)
+        live.last().copied()
     }
 }
 

@@ -200,104 +200,94 @@ pub(super) trait Fill {
 
 /// Places up to `wanted` tasks so that sibling branches end up with equal numbers of tasks. `tasks`
 /// holds the number that each branch already has.
-///
-/// This is SwarmKit's recursive `scheduleNTasksOnSubtree`, written with an explicit stack.
 pub(super) fn spread(shape: &TreeShape, tasks: &[i64], wanted: u64, fill: &mut impl Fill) {
-    let mut stack: Vec<SpreadFrame> = Vec::new();
-    let mut request = (0, wanted as i64);
+    // The inner branches from the root to the one that is being served.
+    let mut path: Vec<Division> = Vec::new();
+    let mut next = Some(Offer { branch: 0, count: wanted as i64 });
     loop {
-        let (branch, wanted) = request;
-        let children = &shape.branches[branch].children;
-        let mut got = if children.is_empty() {
-            Some(fill.fill(branch, wanted as u64) as i64)
-        } else {
-            stack.push(SpreadFrame::new(tasks[branch], children, wanted));
-            None
+        let answer = match next {
+            Some(offer) if shape.branches[offer.branch].children.is_empty() => {
+                Some((offer, fill.fill(offer.branch, offer.count as u64) as i64))
+            }
+            Some(offer) => {
+                let open = shape.branches[offer.branch].children.clone();
+                path.push(Division { offer, taken: 0, open, round: Round::default() });
+                None
+            }
+            None => path.pop().map(|it| (it.offer, it.taken)),
         };
-        // Return from finished branches until one has another child to visit.
-        loop {
-            let Some(visit) = stack.last_mut() else { return };
-            if let Some(got) = got.take() {
-                visit.receive(got, tasks);
-            }
-            if let Some(next) = visit.next_request(tasks, fill.choice()) {
-                request = next;
-                break;
-            }
-            got = stack.pop().map(|it| it.placed);
+        let Some(division) = path.last_mut() else { return };
+        if let Some((offer, taken)) = answer {
+            division.settle(offer, taken);
         }
+        next = division.next_offer(tasks, fill.choice());
     }
 }
 
-/// The stack frame of [`spread`] for an inner branch.
-struct SpreadFrame {
-    wanted: i64,
-    placed: i64,
-    /// The number of tasks in the children that may still have room.
-    usable: i64,
-    /// The children that may still have room, sorted by label value.
-    with_room: Vec<usize>,
-    /// The children that turned out to be full during the current pass.
+/// A number of tasks that a branch is asked to take.
+#[derive(Clone, Copy)]
+struct Offer {
+    branch: usize,
+    count: i64,
+}
+
+/// An inner branch that passes an offer on to its children, in rounds.
+struct Division {
+    offer: Offer,
+    /// The number of tasks that the children have taken.
+    taken: i64,
+    /// The children that took all they were offered before this round, sorted by label value.
+    open: Vec<usize>,
+    round: Round,
+}
+
+/// One attempt to raise the open children to the same number of tasks.
+#[derive(Default)]
+struct Round {
+    level: i64,
+    /// While this is positive, children go one above the level.
+    spare: i64,
+    waiting: std::vec::IntoIter<usize>,
+    /// The children that took less than they were offered.
     full: BTreeSet<usize>,
-    /// The children that remain in the current pass, in reverse order.
-    pass: Vec<usize>,
-    share: i64,
-    rest: i64,
-    /// Whether the last pass offered tasks to any child.
-    converging: bool,
-    request: (usize, i64),
 }
 
-impl SpreadFrame {
-    fn new(tasks: i64, children: &[usize], wanted: i64) -> Self {
-        Self {
-            wanted,
-            placed: 0,
-            usable: tasks,
-            with_room: children.to_vec(),
-            full: BTreeSet::new(),
-            pass: Vec::new(),
-            share: 0,
-            rest: 0,
-            converging: true,
-            request: (0, 0),
-        }
+impl Round {
+    /// Returns the offer for the next child that is below its target.
+    fn next_offer(&mut self, tasks: &[i64]) -> Option<Offer> {
+        let target = self.level + i64::from(self.spare > 0);
+        let branch = self.waiting.find(|&it| tasks[it] < target)?;
+        Some(Offer { branch, count: target - tasks[branch] })
+    }
+}
+
+impl Division {
+    /// Returns `None` if the tasks are placed, or if a new round has nothing to offer.
+    fn next_offer(&mut self, tasks: &[i64], choice: &mut Choice) -> Option<Offer> {
+        self.round.next_offer(tasks).or_else(|| {
+            self.open.retain(|it| !self.round.full.contains(it));
+            self.round = self.new_round(tasks, choice)?;
+            self.round.next_offer(tasks)
+        })
     }
 
-    fn next_request(&mut self, tasks: &[i64], choice: &mut Choice) -> Option<(usize, i64)> {
-        loop {
-            while let Some(child) = self.pass.pop() {
-                let own = tasks[child];
-                if own < self.share || (own == self.share && self.rest > 0) {
-                    self.converging = true;
-                    self.request = (child, self.share - own + i64::from(self.rest > 0));
-                    return Some(self.request);
-                }
-            }
-            let full = std::mem::take(&mut self.full);
-            self.with_room.retain(|it| !full.contains(it));
-            if self.placed == self.wanted || self.with_room.is_empty() || !self.converging {
-                return None;
-            }
-            let all = self.usable + self.wanted - self.placed;
-            let children = self.with_room.len() as i64;
-            (self.share, self.rest) = (all / children, all % children);
-            self.converging = false;
-            self.pass.clone_from(&self.with_room);
-            choice.arrange(&mut self.pass);
-            self.pass.reverse();
-        }
+    fn new_round(&self, tasks: &[i64], choice: &mut Choice) -> Option<Round> {
+        let missing = Some(self.offer.count - self.taken).filter(|it| *it != 0)?;
+        let total = missing + self.open.iter().map(|&it| tasks[it]).sum::<i64>();
+        let width = self.open.len() as i64;
+        let (level, spare) = (total.checked_div(width)?, total % width);
+        let mut order = self.open.clone();
+        choice.arrange(&mut order);
+        Some(Round { level, spare, waiting: order.into_iter(), full: BTreeSet::new() })
     }
 
-    /// Records how many tasks the last child placed. If it placed fewer than requested, it is full.
-    fn receive(&mut self, got: i64, tasks: &[i64]) {
-        let (child, request) = self.request;
-        if got < request {
-            self.full.insert(child);
-            self.usable -= tasks[child];
-        } else if self.rest > 0 {
-            self.rest -= 1;
+    /// Records how many tasks of its offer a child has taken.
+    fn settle(&mut self, offer: Offer, taken: i64) {
+        self.taken += taken;
+        if taken < offer.count {
+            self.round.full.insert(offer.branch);
+        } else {
+            self.round.spare -= 1;
         }
-        self.placed += got;
     }
 }
