@@ -125,7 +125,7 @@ main_job "the package for crates.io" "$program"
 
 python3 "$project/.ci/package.py" "$program" --out "$packages"
 python3 - "$project/Cargo.toml" "$packages" << 'PYTHON'
-import email, json, pathlib, sys, tarfile, tomllib, zipfile
+import email, json, pathlib, re, sys, tarfile, tomllib, zipfile
 
 package = tomllib.loads(pathlib.Path(sys.argv[1]).read_text())["package"]
 (wheel,) = map(zipfile.ZipFile, pathlib.Path(sys.argv[2]).glob("*.whl"))
@@ -136,6 +136,19 @@ manifests = [json.load(tarfile.open(it).extractfile("package/package.json")) for
 assert [it["description"] for it in manifests] == [package["description"]] * 2, manifests
 assert [it["keywords"] for it in manifests if it["name"] == "swarm-plan"] == [package["keywords"]], manifests
 print("the wheel and the npm packages have the description of swarm-plan")
+
+readme = metadata.get_payload()
+links = re.findall(r"\]\(([^)]+)\)", readme)
+assert links and all(it.startswith("https://") for it in links), links
+assert "pip install swarm-plan" in readme and "--path" not in readme and "/path/to/swarm-plan" not in readme, readme
+notices = [wheel.read(it) for it in wheel.namelist() if it.endswith("LICENSES-BUNDLED")]
+for archive in map(tarfile.open, pathlib.Path(sys.argv[2]).glob("*.tgz")):
+    files = {it.name.removeprefix("package/"): it for it in archive}
+    assert archive.extractfile(files["README.md"]).read().decode() == readme, archive.name
+    if "swarm-plan" in files:
+        notices.append(archive.extractfile(files["LICENSES-BUNDLED"]).read())
+assert len(notices) == 3 and all(b"\nring " in it and b"\nproptest " not in it for it in notices)
+print("each package has the README for registries, and each program has the notices of its libraries")
 PYTHON
 
 python3 -m venv "$work/venv"

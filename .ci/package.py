@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Builds the wheel, the npm packages and the release archive from a compiled program.
 
-Usage: package.py PROGRAM [--target TRIPLE] [--out FOLDER]
+Usage: package.py PROGRAM [--target TRIPLE] [--out FOLDER] [--no-launcher]
 The target defaults to the host. PROGRAM is run to generate the man pages. Needs only cargo and Python 3.9.
 """
 import argparse
@@ -12,12 +12,19 @@ import io
 import json
 import pathlib
 import subprocess
+import sys
 import tarfile
 import tempfile
 import zipfile
 
+# Importing the scripts next to this one must leave no cache in the checkout.
+sys.dont_write_bytecode = True
+import notices
+import readme
+
 ROOT = pathlib.Path(__file__).resolve().parent.parent
-TEXTS = ["README.md", "CHANGELOG.md", "LICENSE-MIT", "LICENSE-APACHE"]
+# The notices of the libraries. They go wherever the program goes.
+NOTICES = "LICENSES-BUNDLED"
 # Maps a target triple to the wheel's platform tags and npm's `os` and `cpu`. A musl build is static and runs on
 # any Linux. A gnu build depends on the C library of the build machine, so PyPI does not accept it.
 TARGETS = {
@@ -64,13 +71,14 @@ def manual(program):
         return {f"share/man/man1/{it.name}": it.read_bytes() for it in sorted(pathlib.Path(folder).iterdir())}
 
 
-def wheel(out, about, program, data, pages, platforms):
+def wheel(out, about, program, data, pages, texts, platforms):
+    licenses = [it for it in texts if it.startswith("LICENSE")]
+    license_files = "".join(f"License-File: {it}\n" for it in licenses)
     name = f"swarm_plan-{about['version']}"
     tags = "".join(f"Tag: py3-none-{it}\n" for it in platforms.split("."))
     metadata = (
         f"Metadata-Version: 2.4\nName: swarm-plan\nVersion: {about['version']}\n"
-        f"Summary: {about['description']}\nLicense-Expression: {about['license']}\n"
-        "License-File: LICENSE-MIT\nLicense-File: LICENSE-APACHE\n"
+        f"Summary: {about['description']}\nLicense-Expression: {about['license']}\n{license_files}"
         f"Keywords: {','.join(about['keywords'])}\nRequires-Python: >=3.8\n"
         f"Project-URL: Repository, {about['repository']}\n"
         "Description-Content-Type: text/markdown\n\n"
@@ -79,9 +87,9 @@ def wheel(out, about, program, data, pages, platforms):
     files = [
         (f"{name}.data/scripts/{program}", data, True),
         *((f"{name}.data/data/{path}", text, False) for path, text in pages.items()),
-        (f"{info}/METADATA", metadata.encode() + (ROOT / "README.md").read_bytes(), False),
+        (f"{info}/METADATA", metadata.encode() + texts["README.md"], False),
         (f"{info}/WHEEL", f"Wheel-Version: 1.0\nGenerator: swarm-plan\nRoot-Is-Purelib: false\n{tags}".encode(), False),
-        *((f"{info}/licenses/{it}", (ROOT / it).read_bytes(), False) for it in TEXTS[2:]),
+        *((f"{info}/licenses/{it}", texts[it], False) for it in licenses),
     ]
     record = ""
     for path, content, _ in files:
@@ -91,33 +99,27 @@ def wheel(out, about, program, data, pages, platforms):
     zipped(out / f"{name}-py3-none-{platforms}.whl", files)
 
 
-def npm(out, about, program, data, pages, system, processor):
-    """Writes two npm packages: the `swarm-plan` launcher, and the platform package that contains the program."""
+def npm(out, about, name, fields, files, texts):
+    """Writes an npm package. `fields` are added to its package.json."""
     common = {key: about[key] for key in ("version", "description", "license")}
     common["repository"] = {"type": "git", "url": f"git+{about['repository']}.git"}
-    texts = [(f"package/{it}", (ROOT / it).read_bytes(), False) for it in TEXTS]
-    own = f"@swarm-plan/{system}-{processor}"
-    all_of_them = sorted({f"@swarm-plan/{it[1]}-{it[2]}" for it in TARGETS.values()})
-    packages = {
-        "swarm-plan": (
-            {
-                "keywords": about["keywords"],
-                "bin": {"swarm-plan": "run.js"},
-                "man": list(pages),
-                "engines": {"node": ">=18"},
-                "optionalDependencies": {it: about["version"] for it in all_of_them},
-            },
-            [
-                ("package/run.js", (ROOT / ".npm/run.js").read_bytes(), True),
-                *((f"package/{path}", text, False) for path, text in pages.items()),
-            ],
-        ),
-        own: ({"os": [system], "cpu": [processor]}, [(f"package/{program}", data, True)]),
+    manifest = json.dumps({"name": name, **common, **fields}, indent=2).encode()
+    files = [("package.json", manifest, False), *files, *((path, text, False) for path, text in texts.items())]
+    path = name.lstrip("@").replace("/", "-")
+    tarred(out / f"npm-{path}-{about['version']}.tgz", [(f"package/{it}", *rest) for it, *rest in files])
+
+
+def launcher(out, about, pages, texts):
+    """Writes the npm package `swarm-plan`, which depends on the packages of all platforms."""
+    platforms = sorted({f"@swarm-plan/{it[1]}-{it[2]}" for it in TARGETS.values()})
+    fields = {
+        "keywords": about["keywords"],
+        "bin": {"swarm-plan": "run.js"},
+        "man": list(pages),
+        "engines": {"node": ">=18"},
+        "optionalDependencies": {it: about["version"] for it in platforms},
     }
-    for name, (more, files) in packages.items():
-        manifest = json.dumps({"name": name, **common, **more}, indent=2).encode()
-        path = name.lstrip("@").replace("/", "-")
-        tarred(out / f"npm-{path}-{about['version']}.tgz", [("package/package.json", manifest, False), *files, *texts])
+    npm(out, about, "swarm-plan", fields, [("run.js", (ROOT / ".npm/run.js").read_bytes(), True)], pages | texts)
 
 
 def main():
@@ -125,18 +127,23 @@ def main():
     words.add_argument("program", type=pathlib.Path)
     words.add_argument("--target", choices=TARGETS)
     words.add_argument("--out", type=pathlib.Path, default=ROOT / "target/packages")
+    words.add_argument("--no-launcher", action="store_true", help="leave out the npm package that all platforms share")
     args = words.parse_args()
     target = args.target or output("rustc", "-vV").split("host: ")[1].split()[0]
-    packages = json.loads(output("cargo", "metadata", "--no-deps", "--format-version", "1"))["packages"]
-    about = next(it for it in packages if it["name"] == "swarm-plan")
+    about = readme.package()
     platforms, system, processor = TARGETS[target]
     program = "swarm-plan.exe" if system == "win32" else "swarm-plan"
     data, pages = args.program.read_bytes(), manual(args.program.resolve())
     args.out.mkdir(parents=True, exist_ok=True)
-    wheel(args.out, about, program, data, pages, platforms)
-    npm(args.out, about, program, data, pages, system, processor)
-    texts = {it: (ROOT / it).read_bytes() for it in TEXTS} | pages
-    files = [(program, data, True), *((path, text, False) for path, text in texts.items())]
+    texts = {"README.md": readme.published(about)}
+    texts |= {it: (ROOT / it).read_bytes() for it in ("CHANGELOG.md", "LICENSE-MIT", "LICENSE-APACHE")}
+    if not args.no_launcher:
+        launcher(args.out, about, pages, texts)
+    texts[NOTICES] = notices.bundled(target)
+    wheel(args.out, about, program, data, pages, texts, platforms)
+    fields = {"os": [system], "cpu": [processor]}
+    npm(args.out, about, f"@swarm-plan/{system}-{processor}", fields, [(program, data, True)], texts)
+    files = [(program, data, True), *((path, text, False) for path, text in (texts | pages).items())]
     # The names must match `package.metadata.binstall` in Cargo.toml.
     if system == "win32":
         zipped(args.out / f"swarm-plan-{target}.zip", files)

@@ -1,13 +1,14 @@
-# Runs the quick steps of the gate for each pull request, and all steps on main.
+# Runs the quick steps of the gate for each pull request, and all steps on main and for a release.
 name: gate
 on:
   push:
     branches: [main]
   pull_request:
+  workflow_call:
 permissions: {}
 defaults: {run: {shell: bash}}
 concurrency:
-  group: gate-${{ github.ref }}
+  group: gate-${{ github.workflow }}-${{ github.ref }}
   cancel-in-progress: true
 jobs:
   gate:
@@ -27,7 +28,7 @@ jobs:
         if: github.event_name == 'pull_request'
         run: .ci/run quick
       - name: Run all steps
-        if: github.event_name == 'push'
+        if: github.event_name != 'pull_request'
         # The lab needs root.
         run: |
           sudo --preserve-env env "PATH=$PATH" "HOME=$HOME" .ci/run all

@@ -1,15 +1,26 @@
 # Publishes a release from a tag such as `v0.1.0`. The program is compiled once per platform, for its archive, wheel,
 # npm package, VS Code extension and image. Each job skips what is already published, so a failed run can be repeated.
+# Nothing is published before all tests have passed. A manual run builds and tests, and publishes nothing.
 # CONTRIBUTING.md describes the setup before the first release.
 name: release
 on:
   push:
     tags: ["v*"]
+  workflow_dispatch:
 permissions: {}
 defaults: {run: {shell: bash}}
 jobs:
+  gate:
+    uses: ./.github/workflows/gate.yml
+    permissions: {contents: read}
+
+  test:
+    uses: ./.github/workflows/test.yml
+    permissions: {contents: read}
+
   build:
     strategy:
+      fail-fast: false
       matrix:
         include:
           - {runner: ubuntu-24.04, target: x86_64-unknown-linux-musl}
@@ -25,6 +36,7 @@ jobs:
       - uses: actions/checkout@v7
         with: {persist-credentials: false}
       - name: The tag is the version
+        if: github.event_name == 'push'
         run: grep -x "version = \"${GITHUB_REF_NAME#v}\"" Cargo.toml
       - name: A C compiler for musl
         if: runner.os == 'Linux'
@@ -38,12 +50,49 @@ jobs:
           program=target/$TARGET/dist/swarm-plan
           [ "$RUNNER_OS" != Windows ] || program+=.exe
           "$program" config -c fixtures/readme/shop/1/stack.yml
-          python3 .ci/package.py "$program" --target "$TARGET" --out dist
+          # The artifacts are merged into one folder, so only one of them may have the launcher for npm.
+          options=(--target "$TARGET" --out dist)
+          [ "$TARGET" = x86_64-unknown-linux-musl ] || options+=(--no-launcher)
+          python3 .ci/package.py "$program" "${options[@]}"
       - uses: actions/upload-artifact@v7
         with: {name: "${{ matrix.target }}", path: dist, if-no-files-found: error}
 
-  archives:
+  # Builds what is made from the packages of several platforms, and publishes none of it.
+  assemble:
     needs: build
+    runs-on: ubuntu-24.04
+    permissions: {contents: read}
+    steps:
+      - uses: actions/checkout@v7
+        with: {persist-credentials: false}
+      - uses: actions/download-artifact@v8
+        with: {path: dist, merge-multiple: true}
+      - run: pipx run --spec 'twine>=6.1,<7' twine check --strict dist/*.whl
+      - run: cargo package --workspace --locked --no-verify
+      - name: One extension for each platform, with its program, and one without
+        working-directory: editors/vscode
+        run: npm run package -- ../../dist/npm-swarm-plan-{linux,darwin,win32}-*.tgz
+      - uses: actions/upload-artifact@v7
+        with: {name: vscode, path: editors/vscode/*.vsix, if-no-files-found: error}
+      - uses: docker/setup-qemu-action@96fe6ef7f33517b61c61be40b68a1882f3264fb8 # v4.2.0
+      - name: The image
+        run: |
+          mkdir -p programs/amd64 programs/arm64
+          tar xzf dist/swarm-plan-x86_64-unknown-linux-musl.tgz -C programs/amd64
+          tar xzf dist/swarm-plan-aarch64-unknown-linux-musl.tgz -C programs/arm64
+          docker buildx create --use
+          docker buildx build --platform linux/amd64,linux/arm64 --build-context programs=programs .
+
+  # Every job that publishes needs this one.
+  ready:
+    needs: [gate, test, assemble]
+    if: github.event_name == 'push'
+    runs-on: ubuntu-24.04
+    steps:
+      - run: echo "Publishing $GITHUB_REF_NAME"
+
+  archives:
+    needs: ready
     runs-on: ubuntu-24.04
     permissions: {contents: write}
     steps:
@@ -51,14 +100,14 @@ jobs:
         with: {path: dist, merge-multiple: true}
       - run: |
           gh release view "$GITHUB_REF_NAME" > /dev/null 2>&1 || gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes
-          gh release upload "$GITHUB_REF_NAME" --clobber dist/swarm-plan-*
+          gh release upload "$GITHUB_REF_NAME" --clobber dist/swarm-plan*
         env:
           GH_REPO: ${{ github.repository }}
           GH_TOKEN: ${{ github.token }}
 
   # This workflow is a trusted publisher at PyPI, npm and crates.io, so it needs no passwords.
   wheels:
-    needs: build
+    needs: ready
     runs-on: ubuntu-24.04
     environment: release
     permissions: {id-token: write}
@@ -68,7 +117,7 @@ jobs:
       - run: pipx run --spec 'twine>=6.1,<7' twine upload --non-interactive --skip-existing dist/*.whl
 
   npm:
-    needs: build
+    needs: ready
     runs-on: ubuntu-24.04
     environment: release
     permissions: {id-token: write}
@@ -87,25 +136,21 @@ jobs:
           done
 
   vscode:
-    needs: [build, archives]
+    needs: ready
     runs-on: ubuntu-24.04
     environment: release
-    permissions: {contents: write, id-token: write}
+    permissions: {contents: read, id-token: write}
     steps:
       - uses: actions/checkout@v7
         with: {persist-credentials: false}
       - uses: actions/download-artifact@v8
-        with: {path: dist, merge-multiple: true}
-      - name: One package for each platform, with its program, and one without
-        id: package
+        with: {name: vscode, path: editors/vscode}
+      - id: package
         working-directory: editors/vscode
-        run: npm run package -- ../../dist/npm-swarm-plan-{linux,darwin,win32}-*.tgz
-      - run: gh release upload "$GITHUB_REF_NAME" --clobber editors/vscode/*.vsix
-        env:
-          GH_TOKEN: ${{ github.token }}
+        run: npm ci --no-audit --no-fund
       # Each marketplace is tried even if an earlier step of publishing failed.
       - name: Sign in to Microsoft Entra ID
-        if: ${{ !cancelled() && steps.package.outcome == 'success' && vars.AZURE_CLIENT_ID != '' }}
+        if: ${{ !cancelled() && steps.package.outcome == 'success' }}
         uses: azure/login@v2
         with:
           client-id: ${{ vars.AZURE_CLIENT_ID }}
@@ -114,10 +159,7 @@ jobs:
       - name: Visual Studio Marketplace
         if: ${{ !cancelled() && steps.package.outcome == 'success' }}
         working-directory: editors/vscode
-        run: npx vsce publish --skip-duplicate ${AZURE_CLIENT_ID:+--azure-credential} --packagePath ./*.vsix
-        env:
-          AZURE_CLIENT_ID: ${{ vars.AZURE_CLIENT_ID }}
-          VSCE_PAT: ${{ secrets.VSCE_PAT }}
+        run: npx vsce publish --skip-duplicate --azure-credential --packagePath ./*.vsix
       - name: Open VSX
         if: ${{ !cancelled() && steps.package.outcome == 'success' }}
         working-directory: editors/vscode
@@ -126,7 +168,7 @@ jobs:
           OVSX_PAT: ${{ secrets.OVSX_PAT }}
 
   crate:
-    needs: build
+    needs: ready
     runs-on: ubuntu-24.04
     environment: release
     permissions: {contents: read, id-token: write}
@@ -136,18 +178,20 @@ jobs:
       - uses: rust-lang/crates-io-auth-action@c6f97d42243bad5fab37ca0427f495c86d5b1a18 # v1.0.5
         id: registry
       - run: |
+          python3 .ci/readme.py > "$RUNNER_TEMP/README.md"
+          cp "$RUNNER_TEMP/README.md" README.md
           for crate in swarm-plan-core swarm-plan; do
             if cargo info --registry crates-io "$crate@${GITHUB_REF_NAME#v}" > /dev/null 2>&1; then
               echo "$crate is already published"
             else
-              cargo publish --package "$crate" --locked --no-verify
+              cargo publish --package "$crate" --locked --no-verify --allow-dirty
             fi
           done
         env:
           CARGO_REGISTRY_TOKEN: ${{ steps.registry.outputs.token }}
 
   image:
-    needs: build
+    needs: ready
     runs-on: ubuntu-24.04
     permissions: {contents: read, packages: write}
     steps:

@@ -21,7 +21,7 @@ for (const archive of process.argv.slice(2)) {
   if (platform === undefined) throw new Error(`${archive} is not the npm package of a platform`);
   const program = platform.startsWith("win32") ? "swarm-plan.exe" : "swarm-plan";
   mkdirSync("bin");
-  execFileSync("tar", ["-xmzf", archive, "-C", "bin", "--strip-components=1", `package/${program}`]);
+  execFileSync("tar", ["-xmzf", archive, "-C", "bin", "--strip-components=1", `package/${program}`, "package/LICENSES-BUNDLED"]);
   for (const it of [platform, ...(SAME[platform] ?? [])]) vsce("--target", it, "--out", `swarm-plan-${it}.vsix`);
   clean();
 }
