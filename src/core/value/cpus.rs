@@ -149,35 +149,20 @@ impl<'a> Digits<'a> {
             (true, Some(_)) if !fraction => (8, 0),
             _ => (10, 0),
         };
-        let (mut digits, mut point, mut end) = (Vec::new(), None, prefix);
-        let mut previous = if prefix > 0 { b'0' } else { b'.' };
-        for byte in &bytes[prefix..] {
-            match (byte, char::from(*byte).to_digit(radix)) {
-                (b'.', _) if fraction && point.is_none() => {
-                    if previous == b'_' {
-                        return None;
-                    }
-                    point = Some(digits.len());
-                    previous = b'.';
-                }
-                (b'_', _) if previous == b'0' => previous = b'_',
-                (b'_', _) => return None,
-                (_, Some(digit)) => {
-                    digits.push(digit as u8);
-                    previous = b'0';
-                }
-                (_, None) => break,
-            }
-            end += 1;
-        }
-        let fraction_length = point.map_or(0, |it| digits.len() - it);
-        let rest = text.get(end..)?;
-        (previous != b'_' && !digits.is_empty()).then_some(Self {
-            values: digits,
-            radix,
-            fraction_length,
-            rest,
-        })
+        let split = |text: &'a str| {
+            text.split_at(text.find(|c: char| c != '_' && !c.is_digit(radix)).unwrap_or(text.len()))
+        };
+        let (whole, rest) = split(&text[prefix..]);
+        let (part, rest) = rest.strip_prefix('.').filter(|_| fraction).map_or(("", rest), split);
+        // An underscore stands between two digits, or between the prefix and a digit.
+        let whole =
+            whole.strip_prefix('_').filter(|it| prefix > 0 && !it.is_empty()).unwrap_or(whole);
+        let is_grouped = |run: &str| run.is_empty() || !run.split('_').any(str::is_empty);
+        let digits = whole.chars().chain(part.chars()).filter_map(|c| c.to_digit(radix));
+        let values: Vec<u8> = digits.map(|it| it as u8).collect();
+        let fraction_length = part.len() - part.matches('_').count();
+        let is_valid = is_grouped(whole) && is_grouped(part) && !values.is_empty();
+        is_valid.then_some(Self { values, radix, fraction_length, rest })
     }
 
     fn value(&self) -> Option<BigUint> {
