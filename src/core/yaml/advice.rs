@@ -1,9 +1,8 @@
 //! Turns go-yaml's syntax errors into precise locations, plain messages and advice.
 
 use crate::source::{SourceId, Span};
-use crate::yaml::problem::Problem;
+use crate::yaml::problem::{Failure, Problem, Stage};
 use crate::yaml::recover::{Cause, Fault};
-use crate::yaml::token::{Failure, Stage};
 use crate::yaml::{Correction, Error};
 
 /// The longest line, in bytes, from which a help message quotes the key.

@@ -3,9 +3,9 @@
 use std::ops::Range;
 
 use crate::source::{SourceId, Span};
-use crate::yaml::compose::Graph;
 use crate::yaml::cursor::{break_width, is_blank};
 use crate::yaml::decode::decode;
+use crate::yaml::graph::Graph;
 use crate::yaml::{Anchor, Comment, Document, Error};
 
 /// The longest anchor name that a help message repeats, in bytes.

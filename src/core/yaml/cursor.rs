@@ -1,17 +1,23 @@
-//! A cursor over the input that counts lines and columns as libyaml does.
+//! A cursor over the input that counts lines and columns as Docker does.
 
-/// A position in the input. All fields are 0-based, and `index` and `column` count characters.
+/// A position in the input. All fields are 0-based, and `column` counts characters.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Mark {
     /// The byte offset.
     pub(super) at: u32,
-    pub(super) index: u32,
     pub(super) line: u32,
     pub(super) column: u32,
 }
 
+impl Mark {
+    /// Returns the position after the punctuation mark at this one.
+    pub(super) fn next(self) -> Self {
+        Self { at: self.at + 1, column: self.column + 1, ..self }
+    }
+}
+
 /// The current read position. Bytes past the end read as zero.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct Cursor<'t> {
     text: &'t str,
     bytes: &'t [u8],
@@ -36,13 +42,7 @@ impl<'t> Cursor<'t> {
 
     #[inline]
     pub(super) fn mark(&self) -> Mark {
-        let index = self.at - self.inner;
-        Mark {
-            at: self.at as u32,
-            index: index as u32,
-            line: self.line as u32,
-            column: (index - self.line_index) as u32,
-        }
+        Mark { at: self.at as u32, line: self.line as u32, column: self.column() as u32 }
     }
 
     #[inline]
@@ -91,6 +91,28 @@ impl<'t> Cursor<'t> {
             self.inner += passed.iter().filter(|&&byte| byte & 0xC0 == 0x80).count();
         }
         self.at = end;
+    }
+
+    /// Skips `expected` if it is at the cursor.
+    pub(super) fn eat(&mut self, expected: &str) -> bool {
+        let is_there = self.rest().starts_with(expected.as_bytes());
+        if is_there {
+            self.advance(expected.len());
+        }
+        is_there
+    }
+
+    /// Skips and returns the bytes that `accepts`, which must not include a line break.
+    pub(super) fn take_while(&mut self, accepts: impl Fn(u8) -> bool) -> &'t str {
+        let start = self.at;
+        self.advance(self.rest().iter().take_while(|&&it| accepts(it)).count());
+        self.since(start)
+    }
+
+    /// Returns the number with `digits` hexadecimal digits that is `ahead` bytes after the cursor.
+    pub(super) fn hexadecimal(&self, ahead: usize, digits: usize) -> Option<u32> {
+        let digit = |at: usize| char::from(self.peek(ahead + at)).to_digit(16);
+        (0..digits).try_fold(0, |number, at| Some(number << 4 | digit(at)?))
     }
 
     /// Returns the length of the line break `ahead` bytes after the cursor, or 0 if there is none.

@@ -1,9 +1,9 @@
 //! A YAML parser for the dialect of go-yaml 3, the library that Docker uses. It keeps the location
 //! of every key and value and recovers from errors. It knows nothing about stacks.
 //!
-//! The stages follow libyaml: `scan` produces tokens, `parse` produces events, `compose` builds a
-//! node graph, and `decode` builds the typed tree. After a syntax error, `recover` repairs the
-//! input and the stages run again.
+//! `outline` divides the input into pieces and marks blocks and keys on them, `compose` builds a
+//! node graph from the pieces, and `decode` builds the typed tree. After a syntax error, `recover`
+//! repairs the input and the stages run again.
 
 mod advice;
 mod assemble;
@@ -13,14 +13,15 @@ mod decode;
 mod depth;
 pub mod emit;
 pub mod format;
+mod graph;
+mod lexeme;
 mod node;
-mod parse;
+mod outline;
+mod piece;
 mod problem;
 mod recover;
 mod resolve;
-mod scan;
 pub(crate) mod syntax;
-mod token;
 mod trace;
 
 pub use depth::{DEEP_STACK, deeply, usually};
@@ -30,7 +31,8 @@ pub use trace::{Step, trace};
 
 use crate::sentence::Sentence;
 use crate::source::{SourceId, Span};
-use crate::yaml::compose::{Graph, ParseEnd, UnknownAlias};
+use crate::yaml::compose::ParseEnd;
+use crate::yaml::graph::{Graph, UnknownAlias};
 use crate::yaml::recover::Repair;
 
 /// The size in bytes above which only the first syntax error of a file is reported, without a tree.

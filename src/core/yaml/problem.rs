@@ -1,5 +1,7 @@
 //! The syntax errors of go-yaml, with its exact messages.
 
+use crate::yaml::cursor::{Cursor, Mark};
+
 /// The kind of a syntax error.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub(super) enum Problem {
@@ -51,8 +53,6 @@ pub(super) enum Problem {
     NoBlank,
     #[error("found a tab character that violates indentation")]
     TabInText,
-    #[error("no token")]
-    NoToken,
     #[error("could not find expected ':'")]
     NoColon,
     #[error("exceeded max depth of 10000")]
@@ -88,3 +88,42 @@ pub(super) enum Problem {
     #[error("did not find expected ',' or '}}'")]
     OpenMapping,
 }
+
+/// The stage of go-yaml that failed. It affects the reported line number.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Stage {
+    Reader,
+    Scanner,
+    Parser,
+}
+
+/// A syntax error as go-yaml reports it.
+#[derive(Clone, Debug)]
+pub(super) struct Failure {
+    pub(super) stage: Stage,
+    pub(super) problem: Problem,
+    /// The start of the construct that was being read.
+    pub(super) context: Option<Mark>,
+    pub(super) at: Mark,
+}
+
+impl Failure {
+    /// Creates an error in spelling or layout at `cursor`, for a construct that began at `start`.
+    #[cold]
+    pub(super) fn within(problem: Problem, start: Mark, cursor: &Cursor) -> Box<Self> {
+        Box::new(Self { stage: Stage::Scanner, problem, context: Some(start), at: cursor.mark() })
+    }
+
+    /// Returns the error that Docker prints.
+    pub(super) fn docker(&self) -> String {
+        let context = self.context.map_or(0, |it| it.line);
+        let line = if context > 0 { context } else { self.at.line };
+        let shift = u32::from(self.stage == Stage::Scanner);
+        match (self.stage, line) {
+            (Stage::Reader, _) | (_, 0) => format!("yaml: {}", self.problem),
+            _ => format!("yaml: line {}: {}", line + shift, self.problem),
+        }
+    }
+}
+
+pub(super) type ParseResult<T> = Result<T, Box<Failure>>;

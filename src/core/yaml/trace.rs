@@ -1,9 +1,10 @@
 //! Lists nodes as go-yaml reports them, so that tests can compare the two parsers.
 
-use crate::yaml::compose::{Graph, Id, Shape, read_document};
-use crate::yaml::parse::Parser;
+use crate::yaml::compose::Composer;
+use crate::yaml::graph::{Graph, Id, Shape};
+use crate::yaml::outline::Extent;
+use crate::yaml::piece::Style;
 use crate::yaml::resolve;
-use crate::yaml::token::Style;
 
 /// An event in the traversal of a document. Lines and columns are 1-based.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -20,11 +21,12 @@ pub enum Step {
 /// Lists the nodes of all documents up to the first error, and returns Docker's message for that
 /// error.
 pub fn trace(text: &str) -> (Vec<Step>, Option<String>) {
-    let mut parser = Parser::new(text);
-    let mut graph = Graph::default();
+    let mut composer = Composer::new(text, Extent::Everything, false);
     let mut steps = Vec::new();
     loop {
-        match read_document(&mut parser, &mut graph) {
+        let outcome = composer.document();
+        let graph = &composer.graph;
+        match outcome {
             Ok(true) if graph.unknown.is_empty() => {}
             Ok(true) => {
                 let name = graph.unknown[0].name;
@@ -35,7 +37,7 @@ pub fn trace(text: &str) -> (Vec<Step>, Option<String>) {
         }
         steps.push(Step::Document);
         if let Some(root) = graph.root {
-            walk(&graph, root, &mut steps);
+            walk(graph, root, &mut steps);
         }
     }
 }

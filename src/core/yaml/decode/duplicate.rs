@@ -4,7 +4,7 @@ use std::fmt::Write;
 
 use super::Decoder;
 use crate::yaml::Duplicate;
-use crate::yaml::compose::{Id, Shape};
+use crate::yaml::graph::{Id, Shape};
 
 /// The maximum number of lines kept of go-yaml's error about duplicates.
 const MAX_REFUSALS: usize = 1000;

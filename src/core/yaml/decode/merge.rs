@@ -4,10 +4,10 @@ use std::collections::HashSet;
 
 use super::{Decoder, TargetMap};
 use crate::source::Span;
-use crate::yaml::compose::{Id, NONE, Shape};
+use crate::yaml::graph::{Id, NONE, Shape};
 use crate::yaml::node::Map;
+use crate::yaml::piece::Style;
 use crate::yaml::resolve;
-use crate::yaml::token::Style;
 
 /// The keys that a mapping already has, as `(is a string, text)`.
 pub(super) type SeenKeys = HashSet<(bool, String)>;

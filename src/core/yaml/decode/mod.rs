@@ -9,11 +9,11 @@ use base64::alphabet::STANDARD;
 use base64::engine::{GeneralPurpose, GeneralPurposeConfig};
 
 use crate::source::{Place, SourceId, Span, Written};
-use crate::yaml::compose::{Graph, Id, NONE, Shape};
 use crate::yaml::depth;
+use crate::yaml::graph::{Graph, Id, NONE, Shape};
 use crate::yaml::node::{Entry, Key, Map, Node, Value};
+use crate::yaml::piece::Style;
 use crate::yaml::resolve;
-use crate::yaml::token::Style;
 use crate::yaml::{Duplicate, Error, syntax};
 use merge::SeenKeys;
 

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::yaml::format::line::Line;
-use crate::yaml::token::{Kind, Token};
+use crate::yaml::format::line::{Line, last_line};
+use crate::yaml::piece::{Kind, Piece};
 
 /// A mapping or a list without brackets.
 #[derive(Clone, Debug)]
@@ -20,33 +20,31 @@ pub(super) struct Block {
 }
 
 /// Returns all blocks in the order in which they start.
-pub(super) fn blocks(tokens: &[Token], lines: &[Line]) -> Vec<Block> {
+pub(super) fn blocks(pieces: &[Piece], lines: &[Line]) -> Vec<Block> {
     let mut found: Vec<Block> = Vec::new();
     let mut open: Vec<usize> = Vec::new();
-    let mut last_line = 0;
-    for token in tokens {
-        let (line, column) = (token.start.line as usize, token.start.column as usize);
-        match token.kind {
-            Kind::BlockListStart | Kind::BlockMapStart => {
-                let begins_line = lines.get(line).is_some_and(|it| it.indent == column);
-                found.push(Block {
-                    is_list: matches!(token.kind, Kind::BlockListStart),
-                    old: column,
-                    new: column,
-                    first_line: line,
-                    last_line: line,
-                    begins_line,
-                    parent: open.last().copied(),
-                });
-                open.push(found.len() - 1);
-            }
-            Kind::BlockEnd => {
-                if let Some(block) = open.pop().and_then(|at| found.get_mut(at)) {
-                    block.last_line = last_line;
-                }
-            }
-            _ if token.end.at > token.start.at => last_line = token.end.line as usize,
-            _ => {}
+    let mut last = 0;
+    for piece in pieces {
+        let (line, column) = (piece.start.line as usize, piece.start.column as usize);
+        if piece.opens_block {
+            let begins_line = lines.get(line).is_some_and(|it| it.indent == column);
+            found.push(Block {
+                is_list: piece.kind == Kind::Dash,
+                old: column,
+                new: column,
+                first_line: line,
+                last_line: line,
+                begins_line,
+                parent: open.last().copied(),
+            });
+            open.push(found.len() - 1);
+        }
+        if piece.is_written() {
+            last = last_line(piece, lines);
+        } else if piece.kind == Kind::Dedent
+            && let Some(block) = open.pop().and_then(|at| found.get_mut(at))
+        {
+            block.last_line = last;
         }
     }
     found

@@ -5,10 +5,10 @@ use std::ops::Range;
 use crate::yaml::cursor::Mark;
 use crate::yaml::format::Change;
 use crate::yaml::format::block::{Block, IndentWidths, blocks, steps};
-use crate::yaml::format::line::{Line, LineRole};
-use crate::yaml::token::{Kind, Style, Token};
+use crate::yaml::format::line::{Line, LineRole, last_line};
+use crate::yaml::piece::{Kind, Piece, Style};
 
-/// The state of the pass over all tokens.
+/// The state of the pass over all pieces.
 struct Columns<'a> {
     text: &'a str,
     lines: &'a mut [Line],
@@ -16,7 +16,7 @@ struct Columns<'a> {
     wanted: Range<usize>,
     blocks: Vec<Block>,
     steps: IndentWidths,
-    /// The indexes of the blocks that enclose the current token.
+    /// The indexes of the blocks that enclose the current piece.
     open: Vec<usize>,
     /// The number of open brackets. `bracket_shift` is the shift of the line with the outermost
     /// one.
@@ -32,9 +32,9 @@ pub(super) fn place(
     text: &str,
     lines: &mut [Line],
     wanted: Range<usize>,
-    tokens: &[Token],
+    pieces: &[Piece],
 ) -> Vec<Change> {
-    let blocks = blocks(tokens, lines);
+    let blocks = blocks(pieces, lines);
     let steps = steps(&blocks);
     let mut columns = Columns {
         text,
@@ -48,33 +48,29 @@ pub(super) fn place(
         shift: 0,
         changes: Vec::new(),
     };
-    columns.visit_tokens(tokens);
+    columns.visit_pieces(pieces);
     columns.changes
 }
 
 impl Columns<'_> {
-    fn visit_tokens(&mut self, tokens: &[Token]) {
+    fn visit_pieces(&mut self, pieces: &[Piece]) {
         let mut begun = 0;
-        let mut placed = None;
-        let mut last: Option<&Token> = None;
-        for token in tokens {
-            match token.kind {
-                Kind::BlockListStart | Kind::BlockMapStart => {
-                    self.start(begun, token, last);
-                    placed = Some(token.start.at);
-                    begun += 1;
-                }
-                Kind::BlockEnd => drop(self.open.pop()),
-                // A zero-width token marks the start of a key.
-                _ if token.end.at == token.start.at => {}
-                _ => {
-                    if placed != Some(token.start.at) {
-                        self.token(token, last);
-                    }
-                    self.within(token);
-                    last = Some(token);
-                }
+        let mut last: Option<&Piece> = None;
+        for piece in pieces {
+            if piece.kind == Kind::Dedent {
+                self.open.pop();
             }
+            if !piece.is_written() {
+                continue;
+            }
+            if piece.opens_block {
+                self.start(begun, piece, last);
+                begun += 1;
+            } else {
+                self.piece(piece, last);
+            }
+            self.within(piece);
+            last = Some(piece);
         }
     }
 
@@ -87,11 +83,11 @@ impl Columns<'_> {
         self.open.last().and_then(|&at| self.blocks.get(at))
     }
 
-    /// Chooses the new column of the block `number`, which starts at `token`.
-    fn start(&mut self, number: usize, token: &Token, last: Option<&Token>) {
+    /// Chooses the new column of the block `number`, which starts at `piece`.
+    fn start(&mut self, number: usize, piece: &Piece, last: Option<&Piece>) {
         let Some(block) = self.blocks.get(number).cloned() else { return };
         let is_free = self.is_free(&block);
-        let new = if self.begins_line(token.start) {
+        let new = if self.begins_line(piece.start) {
             let new = match self.innermost() {
                 _ if !is_free => block.old,
                 None => 0,
@@ -99,11 +95,11 @@ impl Columns<'_> {
                 Some(parent) if block.is_list => parent.new + self.steps.list,
                 Some(parent) => parent.new + self.steps.map,
             };
-            self.begin(token.start, new);
+            self.begin(piece.start, new);
             new
         } else {
             if is_free {
-                self.gap(token, last);
+                self.gap(piece, last);
             }
             block.old.saturating_add_signed(self.shift)
         };
@@ -113,14 +109,14 @@ impl Columns<'_> {
         self.open.push(number);
     }
 
-    /// Positions a token that does not start a block.
-    fn token(&mut self, token: &Token, last: Option<&Token>) {
-        if !self.begins_line(token.start) {
-            return self.gap(token, last);
+    /// Positions a piece that does not start a block.
+    fn piece(&mut self, piece: &Piece, last: Option<&Piece>) {
+        if !self.begins_line(piece.start) {
+            return self.gap(piece, last);
         }
-        let old = token.start.column as usize;
-        let is_wanted = self.wanted.contains(&(token.start.line as usize))
-            && self.wanted.contains(&(token.end.line as usize));
+        let old = piece.start.column as usize;
+        let is_wanted = self.wanted.contains(&(piece.start.line as usize))
+            && self.wanted.contains(&last_line(piece, self.lines));
         let new = match self.innermost() {
             _ if self.brackets > 0 => old.saturating_add_signed(self.bracket_shift),
             Some(block) if block.old == old => block.new,
@@ -130,7 +126,7 @@ impl Columns<'_> {
             }
             _ => old,
         };
-        self.begin(token.start, new);
+        self.begin(piece.start, new);
     }
 
     fn begins_line(&self, at: Mark) -> bool {
@@ -146,43 +142,43 @@ impl Columns<'_> {
     }
 
     /// Leaves exactly one space after a `-`, `:` or `,` on the same line.
-    fn gap(&mut self, token: &Token, last: Option<&Token>) {
-        let Some(last) = last.filter(|last| last.end.line == token.start.line) else { return };
+    fn gap(&mut self, piece: &Piece, last: Option<&Piece>) {
+        let Some(last) = last.filter(|last| last.start.line == piece.start.line) else { return };
         let wants = match last.kind {
-            Kind::BlockEntry | Kind::Value => true,
-            Kind::FlowEntry => !matches!(token.kind, Kind::FlowListEnd | Kind::FlowMapEnd),
+            Kind::Dash | Kind::Colon => true,
+            Kind::Comma => !matches!(piece.kind, Kind::CloseList | Kind::CloseMap),
             _ => false,
         };
-        if wants && self.wanted.contains(&(token.start.line as usize)) {
-            let range = last.end.at as usize..token.start.at as usize;
+        if wants && self.wanted.contains(&(piece.start.line as usize)) {
+            let range = last.end as usize..piece.start.at as usize;
             self.shift += 1 - range.len() as isize;
             self.changes.push(Change { range, new: " ".to_owned() });
         }
     }
 
     /// Tracks open brackets, and moves the continuation lines of a scalar with the enclosing block.
-    fn within(&mut self, token: &Token) {
-        match &token.kind {
-            Kind::FlowListStart | Kind::FlowMapStart => {
+    fn within(&mut self, piece: &Piece) {
+        match piece.kind {
+            Kind::OpenList | Kind::OpenMap => {
                 if self.brackets == 0 {
-                    let line = self.lines.get(token.start.line as usize);
+                    let line = self.lines.get(piece.start.line as usize);
                     self.bracket_shift = line.map_or(0, |it| it.shift);
                 }
                 self.brackets += 1;
             }
-            Kind::FlowListEnd | Kind::FlowMapEnd => {
+            Kind::CloseList | Kind::CloseMap => {
                 self.brackets = self.brackets.saturating_sub(1);
             }
-            Kind::Scalar(scalar) => self.scalar(token, scalar.style),
+            Kind::Scalar(style) => self.scalar(piece, style),
             _ => {}
         }
     }
 
-    fn scalar(&mut self, token: &Token, style: Style) {
-        let (first, mut last) = (token.start.line as usize, token.end.line as usize);
+    fn scalar(&mut self, piece: &Piece, style: Style) {
+        let (first, mut last) = (piece.start.line as usize, last_line(piece, self.lines));
         let is_block = matches!(style, Style::Literal | Style::Folded);
         let header = self.lines.get(first).map_or(0, |it| it.end);
-        let header = self.text.get(token.start.at as usize..header).unwrap_or_default();
+        let header = self.text.get(piece.start.at as usize..header).unwrap_or_default();
         if is_block && header.split(' ').next().is_some_and(|it| it.contains('+')) {
             // With `+` chomping, trailing empty lines are part of the value.
             while self.lines.get(last + 1).is_some_and(|it| it.role == LineRole::Blank) {
@@ -205,6 +201,6 @@ impl Columns<'_> {
     }
 }
 
-fn follows_dash(last: Option<&Token>) -> bool {
-    last.is_some_and(|it| matches!(it.kind, Kind::BlockEntry))
+fn follows_dash(last: Option<&Piece>) -> bool {
+    last.is_some_and(|it| matches!(it.kind, Kind::Dash))
 }

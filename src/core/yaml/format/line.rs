@@ -1,13 +1,14 @@
 //! The lines of a document that is being formatted.
 
 use crate::yaml::cursor::break_width;
+use crate::yaml::piece::Piece;
 
 /// The kind of content on a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum LineRole {
     Blank,
     Comment,
-    /// A token starts on the line.
+    /// A piece starts on the line.
     Content,
     /// The line continues a scalar.
     Inner,
@@ -28,6 +29,12 @@ pub(super) struct Line {
     pub(super) shift: isize,
     /// Whether a scalar continues after this line, so that trailing whitespace may be significant.
     pub(super) is_open: bool,
+}
+
+/// Returns the index of the line on which `piece` ends.
+pub(super) fn last_line(piece: &Piece, lines: &[Line]) -> usize {
+    let first = piece.start.line as usize;
+    first + lines.iter().skip(first + 1).take_while(|it| it.start <= piece.end as usize).count()
 }
 
 /// Splits `text` into lines, with go-yaml's definition of a line break.

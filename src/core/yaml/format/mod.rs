@@ -10,8 +10,7 @@ use std::ops::Range;
 
 use crate::source::SourceId;
 use crate::yaml::format::line::{Line, lines};
-use crate::yaml::scan::{CommentRange, Scanner};
-use crate::yaml::token::{Kind, Token};
+use crate::yaml::outline::{Extent, Outline};
 use crate::yaml::{Document, parse};
 
 /// Replaces the whitespace in a byte range.
@@ -62,30 +61,24 @@ pub fn apply(text: &str, changes: &[Change]) -> String {
 }
 
 fn changes(text: &str, range: Range<usize>) -> Option<Vec<Change>> {
-    let (tokens, comments) = tokens(text)?;
+    let Outline { pieces, comments, failure: None, .. } =
+        Outline::of(text, Extent::Everything, false)
+    else {
+        return None;
+    };
     let mut lines = lines(text);
     let line_of = |at: usize| lines.partition_point(|it| it.start <= at).saturating_sub(1);
     let last = line_of(range.end.max(range.start + 1) - 1);
     let wanted = line_of(range.start)..last + 1;
-    let mut changes = column::place(text, &mut lines, wanted.clone(), &tokens);
+    let mut changes = column::place(text, &mut lines, wanted.clone(), &pieces);
     whitespace::comments(&mut lines);
     let wanted: Vec<&Line> = lines.get(wanted)?.iter().collect();
     whitespace::tidy(text, &wanted, &mut changes);
     whitespace::hashes(text, &wanted, &comments, &mut changes);
-    whitespace::end(text, &tokens, &wanted, &mut changes);
+    whitespace::end(text, &pieces, &wanted, &mut changes);
     changes.retain(|it| text.get(it.range.clone()) != Some(&it.new));
     changes.sort_by_key(|it| (it.range.start, it.range.end));
     Some(changes)
-}
-
-/// Returns all tokens and comments, or `None` after a scanner error.
-fn tokens(text: &str) -> Option<(Vec<Token<'_>>, Vec<CommentRange>)> {
-    let mut scanner = Scanner::new(text);
-    let mut found = Vec::new();
-    while !matches!(scanner.peek().ok()?.kind, Kind::StreamEnd) {
-        found.extend(scanner.take());
-    }
-    Some((found, scanner.comments))
 }
 
 /// Whether two documents have the same values and comments.

@@ -2,8 +2,7 @@
 
 use crate::yaml::format::Change;
 use crate::yaml::format::line::{Line, LineRole};
-use crate::yaml::scan::CommentRange;
-use crate::yaml::token::{Kind, Style, Token};
+use crate::yaml::piece::{CommentRange, Kind, Piece, Style};
 
 /// The number of preceding lines to search for the line to which a comment belongs.
 const MAX_LINES_ABOVE: usize = 200;
@@ -82,14 +81,11 @@ pub(super) fn hashes(text: &str, lines: &[&Line], all: &[CommentRange], changes:
 }
 
 /// Makes the file end with exactly one line break.
-pub(super) fn end(text: &str, tokens: &[Token], lines: &[&Line], changes: &mut Vec<Change>) {
+pub(super) fn end(text: &str, pieces: &[Piece], lines: &[&Line], changes: &mut Vec<Change>) {
     let Some(last) = lines.last().filter(|it| it.next == text.len()) else { return };
     // After a block scalar, a new line break would become part of its value.
-    let content = tokens.iter().rfind(|it| it.end.at > it.start.at);
-    let is_text = |token: &Token| match &token.kind {
-        Kind::Scalar(token) => matches!(token.style, Style::Literal | Style::Folded),
-        _ => false,
-    };
+    let content = pieces.iter().rfind(|it| it.is_written());
+    let is_text = |it: &Piece| matches!(it.kind, Kind::Scalar(Style::Literal | Style::Folded));
     let ends_text = last.role == LineRole::Inner && content.is_some_and(is_text);
     if last.end == last.next && !ends_text && last.role != LineRole::Blank {
         let new = if text.contains("\r\n") { "\r\n" } else { "\n" };

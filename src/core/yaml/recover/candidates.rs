@@ -8,8 +8,7 @@ use super::repairs::{
     close_bracket, close_quote, indent_like_neighbors, quote_item, quote_value, replace_tabs,
 };
 use crate::yaml::compose::ParseEnd;
-use crate::yaml::problem::Problem;
-use crate::yaml::token::{Failure, Stage};
+use crate::yaml::problem::{Failure, Problem, Stage};
 
 /// The number of lines before a failure that are considered as its cause.
 const LINES_ABOVE: usize = 3;

@@ -9,11 +9,9 @@ mod window;
 
 use std::ops::Range;
 
-use crate::yaml::compose::ParseEnd;
+use crate::yaml::compose::{ParseEnd, first_failure};
 use crate::yaml::cursor::Mark;
-use crate::yaml::parse::{EventKind, Parser};
-use crate::yaml::problem::Problem;
-use crate::yaml::token::{Failure, Stage};
+use crate::yaml::problem::{Failure, Problem, Stage};
 use candidates::candidates;
 use lines::Line;
 use patch::{Edit, Patch};
@@ -208,20 +206,6 @@ fn original_fault(failure: &Failure, cause: Cause, patch: &Patch) -> Fault {
     Fault { failure, cause, edits: Vec::new() }
 }
 
-/// Parses the first document without building a graph, and returns its first error.
-fn read(text: &str) -> Option<Box<Failure>> {
-    let mut parser = Parser::new(text);
-    loop {
-        match parser.next() {
-            Ok(event) if matches!(event.what, EventKind::DocumentEnd | EventKind::StreamEnd) => {
-                return None;
-            }
-            Ok(_) => {}
-            Err(failure) => return Some(failure),
-        }
-    }
-}
-
 /// Returns the first repair that lets parsing get furthest. Whole blocks are dropped only if
 /// nothing else helps.
 fn best_repair(
@@ -275,7 +259,7 @@ fn try_candidates(
         *effort = left;
         let mut patch = Patch::new(part);
         patch.apply_all(&edits);
-        let Some(failure) = read(&patch.text) else {
+        let Some(failure) = first_failure(&patch.text) else {
             results.push((candidate, END));
             break;
         };

@@ -3,9 +3,9 @@
 
 use super::lines::Line;
 use super::patch::Edit;
-use super::read;
 use super::repairs::Candidate;
-use crate::yaml::token::Failure;
+use crate::yaml::compose::first_failure;
+use crate::yaml::problem::Failure;
 
 /// The minimum number of lines after the failure that a repair is tested on.
 const LINES_BELOW: usize = 30;
@@ -30,7 +30,7 @@ impl Window {
             other.problem == failure.problem
                 && other.at.at as usize + window.start == failure.at.at as usize
         };
-        if read(window.text(text)).is_some_and(|it| same(&it)) { window } else { whole }
+        if first_failure(window.text(text)).is_some_and(|it| same(&it)) { window } else { whole }
     }
 
     fn blocks(text: &str, failure: &Failure, candidates: &[Candidate]) -> Option<Self> {

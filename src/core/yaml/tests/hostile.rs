@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 
 use proptest::prelude::{any, prop, proptest};
 use proptest::sample::select;
-use proptest::test_runner::Config;
+use proptest::test_runner::{Config, RngSeed};
 
 use super::{docker, read};
 use crate::source::Place;
@@ -189,13 +189,18 @@ const BITS: &[&str] = &[
 ];
 
 proptest! {
-    #![proptest_config(Config { failure_persistence: None, ..Config::with_cases(400) })]
+    #![proptest_config(Config {
+        failure_persistence: None,
+        rng_seed: RngSeed::Fixed(1),
+        ..Config::with_cases(2000)
+    })]
 
     #[test]
     fn spans_are_always_within_the_input(bits in prop::collection::vec(select(BITS), 0..40)) {
         let text = bits.concat();
         let document = read(&text);
         assert_spans(&document.root, &text);
+        crate::yaml::trace(&text);
         for error in &document.errors {
             assert!(text.get(error.span.range()).is_some());
         }

@@ -1,12 +1,11 @@
-//! Builds a node graph from parser events. Aliases are linked to anchors, but scalars have no types
+//! The nodes of a document as written. Aliases are linked to anchors, but scalars have no types
 //! yet.
 
 use std::borrow::Cow;
 use std::collections::HashMap;
 
-use crate::yaml::parse::{Event, EventKind, Parser, Properties};
-use crate::yaml::scan::CommentRange;
-use crate::yaml::token::{Failure, ParseResult, Style};
+use crate::yaml::cursor::Mark;
+use crate::yaml::piece::{CommentRange, Style};
 
 /// An index into [`Graph::nodes`].
 pub(super) type Id = u32;
@@ -18,7 +17,7 @@ pub(super) const NONE: Id = u32::MAX;
 pub(super) const MAX_NODES: usize = 1_000_000;
 
 /// The most nodes for which room is made in advance. A large text may be a single value.
-const MANY_NODES: usize = MAX_NODES / 8;
+pub(super) const MANY_NODES: usize = MAX_NODES / 8;
 
 /// The maximum number of aliases with an unknown anchor that are recorded.
 const MAX_UNKNOWN: usize = 1000;
@@ -84,119 +83,18 @@ pub(super) struct Graph<'t> {
     names: HashMap<&'t str, usize>,
 }
 
-/// A list or mapping that is still being read.
-struct OpenCollection {
+/// The children that a list or mapping has so far.
+pub(super) struct Children {
     id: Id,
     /// The most recently added child.
     last: Id,
-    len: u32,
+    pub(super) len: u32,
 }
 
-/// The reason why parsing stopped.
-#[derive(Clone, Debug, Default)]
-pub(super) struct ParseEnd {
-    pub(super) failure: Option<Box<Failure>>,
-    /// The last quoted scalar that spans several lines. Its closing quote may really be the opening
-    /// quote of a later scalar.
-    pub(super) long_quote: Option<(usize, usize)>,
-}
-
-/// Parses the first document. After a failure, the graph holds the nodes before it.
-pub(super) fn compose(text: &str) -> (Graph<'_>, ParseEnd) {
-    compose_by(Parser::new(text), text)
-}
-
-/// Like [`compose`], but also accepts JSON's surrogate pairs.
-pub(super) fn compose_json(text: &str) -> (Graph<'_>, ParseEnd) {
-    compose_by(Parser::for_json(text), text)
-}
-
-fn compose_by<'t>(mut parser: Parser<'t>, text: &'t str) -> (Graph<'t>, ParseEnd) {
-    let mut graph = Graph::default();
-    graph.nodes.reserve((text.len() / 8).min(MANY_NODES));
-    let failure = read_document(&mut parser, &mut graph).err();
-    if failure.is_some() || graph.beyond.is_some() {
-        graph.end = text.len() as u32;
-    }
-    let long_quote = parser.long_quote();
-    graph.comments = parser.into_comments();
-    graph.beyond = graph.beyond.or(graph.comments.get(MAX_NODES).map(|it| (it.start, it.end)));
-    (graph, ParseEnd { failure, long_quote })
-}
-
-/// Reads one document into `graph`. Returns `false` at the end of the input.
-pub(super) fn read_document<'t>(
-    parser: &mut Parser<'t>,
-    graph: &mut Graph<'t>,
-) -> ParseResult<bool> {
-    let mut open = Vec::new();
-    let outcome = read_nodes(parser, graph, &mut open);
-    while let Some(innermost) = open.pop() {
-        graph.close(&innermost, None);
-    }
-    outcome
-}
-
-fn read_nodes<'t>(
-    parser: &mut Parser<'t>,
-    graph: &mut Graph<'t>,
-    open: &mut Vec<OpenCollection>,
-) -> ParseResult<bool> {
-    loop {
-        let Event { what, mark, start, end, properties } = parser.next()?;
-        let shape = match what {
-            EventKind::DocumentStart => continue,
-            EventKind::StreamEnd => {
-                graph.end = start;
-                return Ok(false);
-            }
-            EventKind::DocumentEnd => {
-                graph.end = start;
-                return Ok(true);
-            }
-            EventKind::ListEnd | EventKind::MapEnd => {
-                let flow_end = (end > start).then_some(end);
-                if let Some(innermost) = open.pop() {
-                    graph.close(&innermost, flow_end);
-                }
-                continue;
-            }
-            EventKind::Alias(name) => graph.alias(name, start, end),
-            EventKind::Scalar(scalar) => {
-                Shape::Scalar { text: scalar.text, style: scalar.style, verbatim: scalar.verbatim }
-            }
-            EventKind::ListStart { flow } => Shape::List { flow, first: NONE, len: 0 },
-            EventKind::MapStart { flow } => Shape::Map { flow, first: NONE, len: 0 },
-        };
-        // Growing by steps would need twice the memory at the limit.
-        if graph.nodes.len() == MANY_NODES {
-            graph.nodes.reserve_exact(MAX_NODES - MANY_NODES);
-        }
-        if graph.nodes.len() >= MAX_NODES {
-            graph.beyond = Some((start, end));
-            return Ok(true);
-        }
-        let opens = matches!(shape, Shape::List { .. } | Shape::Map { .. });
-        let id = graph.add(RawNode {
-            shape,
-            tag: None,
-            start,
-            end,
-            line: mark.line + 1,
-            column: mark.column + 1,
-            has_properties: false,
-            next: NONE,
-        });
-        if let Some(properties) = properties {
-            graph.set_properties(id, *properties);
-        }
-        match open.last_mut() {
-            Some(parent) => graph.link(parent, id),
-            None => graph.root = Some(id),
-        }
-        if opens {
-            open.push(OpenCollection { id, last: NONE, len: 0 });
-        }
+impl Children {
+    /// Starts the children of the node `id`.
+    pub(super) fn of(id: Id) -> Self {
+        Self { id, last: NONE, len: 0 }
     }
 }
 
@@ -273,23 +171,49 @@ impl<'t> Graph<'t> {
         moved(&mut self.end);
     }
 
-    fn add(&mut self, node: RawNode<'t>) -> Id {
-        self.nodes.push(node);
-        self.nodes.len() as Id - 1
+    /// Adds a node that Docker reports at `mark`. Returns `None` if the graph is full.
+    #[inline]
+    pub(super) fn add(&mut self, shape: Shape<'t>, mark: Mark, start: u32, end: u32) -> Option<Id> {
+        let id = self.nodes.len();
+        // Growing by steps would need twice the memory at the limit.
+        if id == MANY_NODES {
+            self.nodes.reserve_exact(MAX_NODES - MANY_NODES);
+        }
+        if id >= MAX_NODES {
+            return None;
+        }
+        self.nodes.push(RawNode {
+            shape,
+            tag: None,
+            start,
+            end,
+            line: mark.line + 1,
+            column: mark.column + 1,
+            has_properties: false,
+            next: NONE,
+        });
+        Some(id as Id)
     }
 
-    fn set_properties(&mut self, id: Id, properties: Properties<'t>) {
+    /// Gives a node its anchor, as a name with a byte range, and its tag.
+    pub(super) fn set_properties(
+        &mut self,
+        id: Id,
+        anchor: Option<(&'t str, u32, u32)>,
+        tag: Option<String>,
+    ) {
         let node = &mut self.nodes[id as usize];
         // go-yaml treats a lone `!` as no tag.
-        node.tag = properties.tag.filter(|it| it != "!").map(|it| it.into_owned().into());
-        node.has_properties = node.tag.is_some() || properties.anchor.is_some();
-        if let Some((name, start, end)) = properties.anchor {
+        node.tag = tag.filter(|it| it != "!").map(Into::into);
+        node.has_properties = node.tag.is_some() || anchor.is_some();
+        if let Some((name, start, end)) = anchor {
             self.names.insert(name, self.anchors.len());
             self.anchors.push(RawAnchor { name, start, end, target: id, uses: Vec::new() });
         }
     }
 
-    fn alias(&mut self, name: &'t str, start: u32, end: u32) -> Shape<'t> {
+    /// Records the use of an anchor, and returns the shape of the alias.
+    pub(super) fn alias(&mut self, name: &'t str, start: u32, end: u32) -> Shape<'t> {
         let Some(&at) = self.names.get(name) else {
             if self.unknown.len() < MAX_UNKNOWN {
                 self.unknown.push(UnknownAlias { name, start, end });
@@ -306,7 +230,9 @@ impl<'t> Graph<'t> {
         Shape::Alias { name, target: anchor.target }
     }
 
-    fn link(&mut self, parent: &mut OpenCollection, id: Id) {
+    /// Makes the node `id` the next child of `parent`.
+    #[inline]
+    pub(super) fn link(&mut self, parent: &mut Children, id: Id) {
         if parent.last == NONE {
             if let Shape::List { first, .. } | Shape::Map { first, .. } =
                 &mut self.nodes[parent.id as usize].shape
@@ -321,8 +247,8 @@ impl<'t> Graph<'t> {
     }
 
     /// Finishes a collection. It ends at its closing bracket, or else with its last child.
-    fn close(&mut self, open: &OpenCollection, flow_end: Option<u32>) {
-        let &OpenCollection { id, last, len } = open;
+    pub(super) fn close(&mut self, open: &Children, flow_end: Option<u32>) {
+        let &Children { id, last, len } = open;
         let inner = if last == NONE { 0 } else { self.nodes[last as usize].end };
         let node = &mut self.nodes[id as usize];
         node.end = flow_end.unwrap_or_else(|| inner.max(node.end));

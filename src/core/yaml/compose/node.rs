@@ -1,0 +1,178 @@
+//! Reads the start of a node: its anchor and tag, and then a scalar, an alias or an opening.
+
+use std::borrow::Cow;
+
+use super::Composer;
+use super::collection::{Collection, Form};
+use super::walk::{Ahead, Outcome, Stop};
+use crate::yaml::cursor::Mark;
+use crate::yaml::graph::{Id, NONE, Shape};
+use crate::yaml::lexeme::Detail;
+use crate::yaml::piece::{Kind, Piece, Style};
+use crate::yaml::problem::Problem;
+
+/// The prefix that `!!` stands for.
+const STANDARD_TAGS: &str = "tag:yaml.org,2002:";
+
+/// The place of a node, which decides the collections that may start there.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Position {
+    /// The root, or an item of a list without brackets.
+    Block,
+    /// A key or value of a mapping without brackets. A list may have the mapping's own column.
+    Entry,
+    Brackets,
+}
+
+/// The anchor and tag of a node.
+#[derive(Default)]
+struct Properties {
+    anchor: Option<Piece>,
+    tag: Option<String>,
+}
+
+impl<'t> Composer<'t> {
+    /// Adds the node that starts at the next step. A list or mapping is left open.
+    #[inline]
+    pub(super) fn node(&mut self, position: Position) -> Outcome<()> {
+        let ahead = self.walk.ahead()?;
+        let mark = self.walk.piece().start;
+        match ahead {
+            Ahead::Piece(Kind::Alias) => {
+                let Piece { end, .. } = *self.walk.piece();
+                let shape = self.graph.alias(self.name(self.walk.piece()), mark.at, end);
+                self.walk.advance();
+                self.add(shape, mark, mark.at, end)?;
+            }
+            Ahead::Piece(Kind::Anchor | Kind::Tag) => self.node_with_properties(position, mark)?,
+            _ => {
+                if self.content(position, mark)?.is_none() {
+                    return Err(self.walk.unexpected(Problem::NoNode, Some(mark)));
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn node_with_properties(&mut self, position: Position, mark: Mark) -> Outcome<()> {
+        let Properties { anchor, tag } = self.properties(mark)?;
+        let id = match self.content(position, mark)? {
+            Some(id) => id,
+            None => self.add(EMPTY, mark, self.walk.last_end(), self.walk.last_end())?,
+        };
+        let anchor = anchor.map(|it| (self.name(&it), it.start.at, it.end));
+        self.graph.set_properties(id, anchor, tag);
+        Ok(())
+    }
+
+    /// Reads at most one anchor and one tag, in either order, for the node that starts at `mark`.
+    fn properties(&mut self, mark: Mark) -> Outcome<Properties> {
+        let mut found = Properties::default();
+        let mut written = None;
+        loop {
+            let ahead = self.walk.ahead()?;
+            let piece = *self.walk.piece();
+            match ahead {
+                Ahead::Piece(Kind::Anchor) if found.anchor.is_none() => found.anchor = Some(piece),
+                Ahead::Piece(Kind::Tag) if written.is_none() => {
+                    written = self.walk.detail().map(|it| (it, piece.start));
+                }
+                _ => break,
+            }
+            self.walk.advance();
+        }
+        if let Some((Detail::Tag { handle, suffix }, at)) = written {
+            let unknown = || Stop::at(Problem::UnknownHandle, Some(mark), at);
+            found.tag = Some(self.expand(handle, &suffix).ok_or_else(unknown)?);
+        }
+        Ok(found)
+    }
+
+    /// Returns a tag in its short form, such as `!!str`, or `None` if its handle is not defined.
+    fn expand(&self, handle: &str, suffix: &str) -> Option<String> {
+        let prefix = match (self.handles.get(handle), handle) {
+            (Some(prefix), _) => prefix,
+            (None, "" | "!") => handle,
+            (None, "!!") => STANDARD_TAGS,
+            (None, _) => return None,
+        };
+        let tag = format!("{prefix}{suffix}");
+        Some(tag.strip_prefix(STANDARD_TAGS).map(|it| format!("!!{it}")).unwrap_or(tag))
+    }
+
+    /// Adds the scalar or collection at the next step, if there is one. Docker reports it at `mark`.
+    #[inline]
+    fn content(&mut self, position: Position, mark: Mark) -> Outcome<Option<Id>> {
+        let ahead = self.walk.ahead()?;
+        let piece = *self.walk.piece();
+        let form = match ahead {
+            Ahead::Piece(Kind::Scalar(style)) => {
+                let shape = self.scalar(&piece, style);
+                self.walk.advance();
+                return self.add(shape, mark, piece.start.at, piece.end).map(Some);
+            }
+            Ahead::Piece(Kind::Dash) if position == Position::Entry => {
+                return self.begin(Form::FlushList, mark, &piece).map(Some);
+            }
+            Ahead::Piece(Kind::OpenList) => Form::Brackets,
+            Ahead::Piece(Kind::OpenMap) => Form::Braces,
+            Ahead::Block if position == Position::Brackets => return Ok(None),
+            Ahead::Block if piece.kind == Kind::Dash => Form::List,
+            Ahead::Block => Form::Map,
+            _ => return Ok(None),
+        };
+        self.walk.advance();
+        self.begin(form, mark, &piece).map(Some)
+    }
+
+    #[inline]
+    fn scalar(&mut self, piece: &Piece, style: Style) -> Shape<'t> {
+        if let Some(Detail::Text(text, verbatim)) = self.walk.detail() {
+            return Shape::Scalar { text, style, verbatim };
+        }
+        let quote = u32::from(style != Style::Plain);
+        let (start, end) = (piece.start.at + quote, piece.end - quote);
+        let text = Cow::Borrowed(&self.text[start as usize..end as usize]);
+        Shape::Scalar { text, style, verbatim: Some(start) }
+    }
+
+    /// Returns the name of an anchor or alias.
+    fn name(&self, piece: &Piece) -> &'t str {
+        &self.text[piece.start.at as usize + 1..piece.end as usize]
+    }
+
+    /// Adds a node that was left out, such as the value of `key:`. Docker reports it at `mark`.
+    pub(super) fn empty(&mut self, mark: Mark) -> Outcome<()> {
+        let at = self.walk.last_end();
+        self.add(EMPTY, mark, at, at).map(drop)
+    }
+
+    /// Adds a collection whose first piece is `first`, and leaves it open.
+    pub(super) fn begin(&mut self, form: Form, mark: Mark, first: &Piece) -> Outcome<Id> {
+        let flow = matches!(form, Form::Brackets | Form::Braces | Form::Pair);
+        let shape = match form {
+            Form::List | Form::FlushList | Form::Brackets => {
+                Shape::List { flow, first: NONE, len: 0 }
+            }
+            Form::Map | Form::Braces | Form::Pair => Shape::Map { flow, first: NONE, len: 0 },
+        };
+        let start = first.start;
+        let id = self.add(shape, mark, start.at, start.at)?;
+        self.open.push(Collection::new(id, form, start));
+        Ok(id)
+    }
+
+    /// Adds a node to the innermost open collection, or else as the root.
+    #[inline]
+    fn add(&mut self, shape: Shape<'t>, mark: Mark, start: u32, end: u32) -> Outcome<Id> {
+        let id = self.graph.add(shape, mark, start, end).ok_or(Stop::Full(start, end))?;
+        match self.open.last_mut() {
+            Some(parent) => self.graph.link(&mut parent.children, id),
+            None => self.graph.root = Some(id),
+        }
+        Ok(id)
+    }
+}
+
+/// The shape of a node without content.
+const EMPTY: Shape = Shape::Scalar { text: Cow::Borrowed(""), style: Style::Plain, verbatim: None };

@@ -1,0 +1,72 @@
+//! Reads anchors, aliases and tags. After an error, the cursor is at the offending character.
+
+use super::Detail;
+use crate::yaml::cursor::{Cursor, is_name};
+use crate::yaml::problem::Problem;
+
+/// Returns `problem` unless the condition holds.
+pub(super) fn require(condition: bool, problem: Problem) -> Result<(), Problem> {
+    if condition { Ok(()) } else { Err(problem) }
+}
+
+/// Reads `&name` or `*name`.
+pub(in crate::yaml) fn anchor(cursor: &mut Cursor) -> Result<(), Problem> {
+    cursor.advance(1);
+    let name = cursor.take_while(is_name);
+    let is_complete = cursor.is_blank_or_end(0) || b",]}:?%@`".contains(&cursor.byte());
+    require(!name.is_empty() && is_complete, Problem::NoAnchorName)
+}
+
+/// Reads `!<uri>`, `!handle!suffix`, `!suffix` or `!`.
+pub(in crate::yaml) fn tag<'t>(cursor: &mut Cursor<'t>) -> Result<Detail<'t>, Problem> {
+    let (handle, suffix) = if cursor.eat("!<") {
+        let whole = uri(cursor)?;
+        require(cursor.eat(">"), Problem::OpenTag)?;
+        ("", whole)
+    } else {
+        match handle(cursor) {
+            "!" if !is_uri(cursor.byte()) => ("", "!".to_owned()),
+            handle => (handle, uri(cursor)?),
+        }
+    };
+    require(cursor.is_blank_or_end(0), Problem::NoBlankOrBreak)?;
+    Ok(Detail::Tag { handle, suffix })
+}
+
+/// Reads `!name!` or `!!`, or else only the `!` at the cursor.
+pub(super) fn handle<'t>(cursor: &mut Cursor<'t>) -> &'t str {
+    let start = cursor.at;
+    let name = cursor.rest().iter().skip(1).take_while(|&&it| is_name(it)).count();
+    cursor.advance(if cursor.peek(name + 1) == b'!' { name + 2 } else { 1 });
+    cursor.since(start)
+}
+
+/// Reads a URI that is not empty, and decodes its `%` escapes.
+pub(super) fn uri(cursor: &mut Cursor) -> Result<String, Problem> {
+    require(is_uri(cursor.byte()), Problem::NoTagUri)?;
+    let mut bytes = Vec::new();
+    // The number of bytes that the current UTF-8 sequence still needs.
+    let mut missing = 0;
+    while missing > 0 || is_uri(cursor.byte()) {
+        if missing == 0 && cursor.byte() != b'%' {
+            bytes.extend(cursor.take_while(|it| it != b'%' && is_uri(it)).bytes());
+            continue;
+        }
+        let escaped = cursor.hexadecimal(1, 2).filter(|_| cursor.byte() == b'%');
+        let byte = escaped.ok_or(Problem::NoEscapedOctet)? as u8;
+        missing = match (missing, byte.leading_ones()) {
+            (0, 0) => 0,
+            (0, length @ 2..=4) => length - 1,
+            (0, _) => return Err(Problem::WrongLeadingOctet),
+            (_, 1) => missing - 1,
+            _ => return Err(Problem::WrongTrailingOctet),
+        };
+        bytes.push(byte);
+        cursor.advance(3);
+    }
+    Ok(String::from_utf8_lossy(&bytes).into_owned())
+}
+
+fn is_uri(byte: u8) -> bool {
+    is_name(byte) || b"!$%&'()*+,./:;=?@[]~".contains(&byte)
+}

@@ -1,0 +1,92 @@
+//! Reads scalars without quotes.
+
+use super::{Detail, fold};
+use crate::yaml::cursor::{Cursor, Mark, is_blank};
+use crate::yaml::problem::{Failure, ParseResult, Problem};
+
+/// A plain scalar that has been read.
+pub(in crate::yaml) struct Plain<'t> {
+    /// The byte offset after its last character.
+    pub(in crate::yaml) end: usize,
+    /// Its value, if it has several lines.
+    pub(in crate::yaml) detail: Option<Detail<'t>>,
+    /// Whether the cursor has moved on to a later line than that of its last character.
+    pub(in crate::yaml) ends_line: bool,
+}
+
+/// For each byte, whether it can end the text on a line.
+const MAY_END: [bool; 256] = {
+    let bytes = b":#,?[]{}\n\r\xC2\xE2";
+    let mut table = [false; 256];
+    let mut at = 0;
+    while at < bytes.len() {
+        table[bytes[at] as usize] = true;
+        at += 1;
+    }
+    table
+};
+
+/// Reads a plain scalar and the whitespace after it. Outside brackets, the scalar continues on
+/// lines that start at the column `margin` or later.
+#[inline]
+pub(in crate::yaml) fn read<'t>(
+    cursor: &mut Cursor<'t>,
+    margin: usize,
+    in_brackets: bool,
+) -> ParseResult<Plain<'t>> {
+    let first = cursor.clone();
+    let (mut end, mut last_line) = (cursor.at, cursor.line);
+    loop {
+        let rest = cursor.rest();
+        let width = width_on_line(cursor, in_brackets);
+        let Some(last) = rest[..width].iter().rposition(|&it| !is_blank(it)) else { break };
+        (end, last_line) = (cursor.at + last + 1, cursor.line);
+        cursor.advance(width);
+        if !cursor.is_break() {
+            break;
+        }
+        skip_to_text(cursor, margin, first.mark())?;
+        if !in_brackets && cursor.column() < margin || cursor.is_document_indicator() {
+            break;
+        }
+    }
+    let ends_line = cursor.line > last_line;
+    let detail =
+        (last_line > first.line).then(|| Detail::Text(fold::plain(first, end).into(), None));
+    Ok(Plain { end, detail, ends_line })
+}
+
+/// Returns the number of bytes on this line that belong to the scalar, with trailing whitespace.
+#[inline]
+fn width_on_line(cursor: &Cursor, in_brackets: bool) -> usize {
+    let rest = cursor.rest();
+    let ends = |at: usize| match rest[at] {
+        b':' => cursor.is_blank_or_end(at + 1),
+        b'#' => at == 0 || is_blank(rest[at - 1]),
+        b',' | b'?' | b'[' | b']' | b'{' | b'}' => in_brackets,
+        _ => cursor.break_width(at) > 0,
+    };
+    let mut from = 0;
+    while let Some(skipped) = rest[from..].iter().position(|&it| MAY_END[usize::from(it)]) {
+        if ends(from + skipped) {
+            return from + skipped;
+        }
+        from += skipped + 1;
+    }
+    rest.len()
+}
+
+/// Moves from the end of a line to the next visible character. Fails at a tab before `margin`.
+#[inline]
+fn skip_to_text(cursor: &mut Cursor, margin: usize, scalar: Mark) -> ParseResult<()> {
+    while !cursor.skip_break().is_empty() {
+        cursor.skip_spaces();
+        if cursor.byte() == b'\t' {
+            if cursor.column() < margin {
+                return Err(Failure::within(Problem::TabInText, scalar, cursor));
+            }
+            cursor.skip_blanks();
+        }
+    }
+    Ok(())
+}

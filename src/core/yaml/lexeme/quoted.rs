@@ -1,0 +1,112 @@
+//! Reads scalars in single or double quotes.
+
+use super::{Detail, fold};
+use crate::yaml::cursor::Cursor;
+use crate::yaml::problem::{Failure, ParseResult, Problem};
+
+/// The characters that may follow a backslash, and what they stand for. Docker has no `\/`.
+const ESCAPES: [(u8, char); 18] = [
+    (b'"', '"'),
+    (b'\\', '\\'),
+    (b'n', '\n'),
+    (b't', '\t'),
+    (b'r', '\r'),
+    (b'\'', '\''),
+    (b' ', ' '),
+    (b'\t', '\t'),
+    (b'0', '\0'),
+    (b'a', '\u{7}'),
+    (b'b', '\u{8}'),
+    (b'e', '\u{1b}'),
+    (b'f', '\u{c}'),
+    (b'v', '\u{b}'),
+    (b'L', '\u{2028}'),
+    (b'N', '\u{85}'),
+    (b'P', '\u{2029}'),
+    (b'_', '\u{a0}'),
+];
+
+/// Reads a quoted scalar. Returns its value, unless that is exactly the text between the quotes.
+/// With `is_json`, two `\u` escapes may form a surrogate pair.
+pub(in crate::yaml) fn read<'t>(
+    cursor: &mut Cursor<'t>,
+    is_json: bool,
+) -> ParseResult<Option<Detail<'t>>> {
+    let (start, quote) = (cursor.mark(), cursor.byte());
+    let fail = |problem, cursor: &Cursor| Err(Failure::within(problem, start, cursor));
+    cursor.advance(1);
+    let inside = cursor.at;
+    let mut value = String::new();
+    loop {
+        let from = cursor.at;
+        cursor.advance(ordinary_width(cursor, quote));
+        let run = cursor.since(from);
+        if cursor.is_at_end() {
+            return fail(Problem::EndInQuotes, cursor);
+        }
+        if cursor.byte() == quote && (quote == b'"' || cursor.peek(1) != quote) {
+            cursor.advance(1);
+            return Ok((from > inside).then(|| Detail::Text((value + run).into(), None)));
+        }
+        value.push_str(if cursor.is_break() { run.trim_end_matches([' ', '\t']) } else { run });
+        match cursor.byte() {
+            b'\'' => {
+                value.push('\'');
+                cursor.advance(2);
+            }
+            b'\\' if cursor.break_width(1) > 0 => {
+                cursor.advance(1);
+                cursor.skip_break();
+                fold::empty_lines(cursor, &mut value);
+            }
+            b'\\' => match escape(cursor, is_json) {
+                Ok(character) => value.push(character),
+                Err(problem) => return fail(problem, cursor),
+            },
+            _ => fold::whitespace(cursor, &mut value),
+        }
+        if cursor.is_document_indicator() {
+            return fail(Problem::DocumentInQuotes, cursor);
+        }
+    }
+}
+
+/// Returns the number of bytes before the next quote, escape or line break.
+fn ordinary_width(cursor: &Cursor, quote: u8) -> usize {
+    let rest = cursor.rest();
+    let is_special = |(at, &byte): (usize, &u8)| match byte {
+        b'\\' => quote == b'"',
+        b'\n' | b'\r' | 0xC2 | 0xE2 => cursor.break_width(at) > 0,
+        _ => byte == quote,
+    };
+    rest.iter().enumerate().position(is_special).unwrap_or(rest.len())
+}
+
+/// Reads the escape at the cursor. An invalid number leaves the cursor at its first digit.
+fn escape(cursor: &mut Cursor, is_json: bool) -> Result<char, Problem> {
+    let letter = cursor.peek(1);
+    let digits = match letter {
+        b'x' => 2,
+        b'u' => 4,
+        b'U' => 8,
+        _ => {
+            let known = ESCAPES.iter().find(|it| it.0 == letter).ok_or(Problem::UnknownEscape)?;
+            cursor.advance(2);
+            return Ok(known.1);
+        }
+    };
+    cursor.advance(2);
+    let code = cursor.hexadecimal(0, digits).ok_or(Problem::NoHexadecimalNumber)?;
+    let pair = || surrogate_pair(cursor, code).filter(|_| is_json && letter == b'u');
+    let single = char::from_u32(code).map(|it| (it, digits));
+    let (character, width) = single.or_else(pair).ok_or(Problem::InvalidCharacterCode)?;
+    cursor.advance(width);
+    Ok(character)
+}
+
+/// Combines `high`, whose digits are at the cursor, with the next `\u` escape. Returns the
+/// character and the number of bytes to skip.
+fn surrogate_pair(cursor: &Cursor, high: u32) -> Option<(char, usize)> {
+    let low = cursor.hexadecimal(6, 4).filter(|_| cursor.rest()[4..].starts_with(b"\\u"))?;
+    Some((char::decode_utf16([high as u16, low as u16]).next()?.ok()?, 10))
+}

@@ -1,0 +1,187 @@
+//! Decides how far to read, and which of two errors Docker reports.
+//!
+//! Docker checks the grammar a little behind its reading position. So an error in spelling or
+//! layout hides an error in the grammar shortly before it, and even counts if it is at the very
+//! start of the second document. The distance is measured in steps: each piece is one, and so is
+//! each mark for a block or key on it. The grammar stays [`LAG`] steps behind, and also waits at a
+//! piece that may still turn out to be a key.
+
+use super::layout::is_within_reach;
+use super::{Outline, Outliner};
+use crate::yaml::cursor::Mark;
+use crate::yaml::graph::MAX_NODES;
+use crate::yaml::piece::{Kind, Piece};
+use crate::yaml::problem::{Failure, Problem, Stage};
+
+/// The number of steps that Docker has read beyond the one that its grammar is checking.
+const LAG: usize = 2;
+
+/// More pieces than fit on the rest of a line that may be a key.
+const SLACK: usize = 2048;
+
+/// More pieces than a document within the limit on nodes has. A node has at most six, as in
+/// `? &a !b [],`.
+const MAX_PIECES: usize = 6 * MAX_NODES + SLACK;
+
+/// The part of an input to outline.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::yaml) enum Extent {
+    Everything,
+    /// What Docker reads to load the first document, within the limit on nodes.
+    FirstDocument,
+    /// What Docker has read when its grammar checks the step with this 0-based number.
+    Step(usize),
+}
+
+/// The state of the pass between two pieces.
+#[derive(Clone, Copy)]
+struct Progress {
+    pieces: usize,
+    marks: usize,
+    at: Mark,
+}
+
+impl<'t> Outliner<'t> {
+    /// Reads pieces until `extent` is covered or an error is found.
+    pub(super) fn run(mut self, mut extent: Extent) -> Outline<'t> {
+        let mut has_begun = false;
+        loop {
+            let before = self.progress();
+            if self.covers(extent, before) {
+                return self.stop(before, None);
+            }
+            let outcome = self.piece();
+            if let Some(failure) = self.control_character() {
+                return self.stop(before, Some(failure));
+            }
+            let kind = match outcome {
+                Ok(kind) => kind,
+                Err(failure) => return self.stop(before, Some(failure)),
+            };
+            if let Some(index) = self.owes_colon
+                && self.is_overdue(index, kind)
+            {
+                let failure = self.failure(Problem::NoColon, self.outline.pieces[index].start);
+                let steps = steps(&self.outline.pieces[..self.waiting_place(index)]);
+                return Outline { steps, failure: Some(failure), ..self.outline };
+            }
+            match kind {
+                Kind::End => return Outline { steps: usize::MAX, ..self.outline },
+                Kind::Directive | Kind::Dashes | Kind::Dots
+                    if has_begun && extent == Extent::FirstDocument =>
+                {
+                    extent = Extent::Step(self.outline.pieces.len() + self.marks - 1);
+                }
+                _ => has_begun |= kind != Kind::Directive,
+            }
+        }
+    }
+
+    #[inline]
+    fn progress(&self) -> Progress {
+        Progress { pieces: self.outline.pieces.len(), marks: self.marks, at: self.cursor.mark() }
+    }
+
+    #[inline]
+    fn covers(&self, extent: Extent, now: Progress) -> bool {
+        match extent {
+            Extent::Everything => false,
+            Extent::FirstDocument => self.values > MAX_NODES + SLACK || now.pieces > MAX_PIECES,
+            Extent::Step(step) => now.pieces + now.marks > step + LAG && self.checked(now) > step,
+        }
+    }
+
+    fn stop(self, progress: Progress, failure: Option<Box<Failure>>) -> Outline<'t> {
+        Outline { steps: self.checked(progress), failure, ..self.outline }
+    }
+
+    /// Returns the number of steps that Docker's grammar has checked when it has to read on.
+    fn checked(&self, progress: Progress) -> usize {
+        let Progress { pieces, marks, at } = progress;
+        let read = &self.outline.pieces[..pieces];
+        // The outermost piece that may be a key is either in the last phrase or in one that leads
+        // to an open bracket.
+        let mut waiting = None;
+        let mut count = pieces;
+        let brackets = self.brackets.iter().rev().map(|&it| it as usize);
+        let mut brackets = brackets.filter(|&it| it < pieces);
+        loop {
+            waiting = self.key_before(count, at).filter(|&it| is_awaited(&read[it..])).or(waiting);
+            let Some(bracket) = brackets.next() else { break };
+            if !is_within_reach(read[bracket].start, at) {
+                break;
+            }
+            if read[bracket].may_be_key {
+                waiting = Some(bracket);
+            }
+            count = if read[bracket].may_be_key { 0 } else { bracket };
+        }
+        let behind = waiting.map_or(0, |it| steps(&read[self.waiting_place(it)..]));
+        (pieces + marks).saturating_sub(behind.max(LAG))
+    }
+
+    /// Returns the index of the piece at which Docker's grammar waits for the colon of the piece
+    /// `index`. After a single piece and a colon that came too late for it, that is this piece.
+    fn waiting_place(&self, index: usize) -> usize {
+        match &self.outline.pieces[..index] {
+            [.., Piece { may_be_key: true, is_key: false, kind, .. }, colon]
+                if colon.kind == Kind::Colon
+                    && !colon.opens_block
+                    && !matches!(kind, Kind::OpenList | Kind::OpenMap) =>
+            {
+                index - 2
+            }
+            _ => index,
+        }
+    }
+
+    /// Whether Docker's grammar waits for the colon of the piece `index`, although none can follow
+    /// any more. `last` is the kind of the latest piece.
+    #[inline]
+    fn is_overdue(&self, index: usize, last: Kind) -> bool {
+        let pieces = &self.outline.pieces;
+        !is_within_reach(pieces[index].start, self.cursor.mark())
+            && (last == Kind::End || pieces.len() - self.waiting_place(index) > LAG)
+            && is_awaited(&pieces[index..])
+    }
+
+    /// Whether Docker's grammar has already passed the piece `index`, at which a key starts.
+    #[inline]
+    pub(super) fn is_missed(&self, index: usize) -> bool {
+        let (phrase, now) = (&self.outline.pieces[index..], self.progress());
+        !is_awaited(phrase) && self.checked(now) + steps(phrase) > now.pieces + now.marks
+    }
+
+    /// Returns the error for a control character once the cursor is at the block that contains it.
+    #[inline]
+    fn control_character(&self) -> Option<Box<Failure>> {
+        let at = self.unreadable.filter(|_| self.cursor.is_at_end())?;
+        let at = Mark { at: at as u32, ..self.cursor.mark() };
+        let problem = Problem::ControlCharacter;
+        Some(Box::new(Failure { stage: Stage::Reader, problem, context: None, at }))
+    }
+}
+
+/// Whether Docker's grammar waits for a colon after `phrase`. It does not if the phrase starts with
+/// closed brackets in which no key may start, such as `{}`.
+fn is_awaited(phrase: &[Piece]) -> bool {
+    let mut depth = 0_usize;
+    for piece in phrase.iter().take(SLACK) {
+        if depth == 1 && piece.may_be_key {
+            return true;
+        }
+        match piece.kind {
+            Kind::OpenList | Kind::OpenMap => depth += 1,
+            _ if depth == 0 => return true,
+            Kind::CloseList | Kind::CloseMap if depth == 1 => return false,
+            Kind::CloseList | Kind::CloseMap => depth -= 1,
+            _ => {}
+        }
+    }
+    true
+}
+
+/// Returns the number of steps in `pieces`.
+fn steps(pieces: &[Piece]) -> usize {
+    pieces.iter().map(|it| 1 + usize::from(it.is_key) + usize::from(it.opens_block)).sum()
+}

@@ -1,0 +1,168 @@
+//! Finds blocks and keys. A key is only recognized at its colon, which looks back along the line
+//! and marks the piece at which the key starts.
+
+use super::Outliner;
+use crate::yaml::cursor::Mark;
+use crate::yaml::piece::{Kind, NO_LINK, Piece, Style};
+use crate::yaml::problem::{ParseResult, Problem};
+
+/// The most blocks that Docker lets enclose each other, and the most brackets.
+const MAX_DEPTH: usize = 10_000;
+
+/// The most characters from the start of a key without `?` to its colon.
+const MAX_KEY_WIDTH: u32 = 1024;
+
+impl Outliner<'_> {
+    /// Returns the first column that is indented more than the innermost block.
+    #[inline]
+    pub(super) fn margin(&self) -> usize {
+        self.columns.last().map_or(0, |&it| it as usize + 1)
+    }
+
+    /// Ends blocks until the margin is at most `margin`. Brackets ignore indentation.
+    #[inline]
+    pub(super) fn close_blocks(&mut self, margin: usize, start: Mark) {
+        while self.margin() > margin && self.brackets.is_empty() {
+            self.columns.pop();
+            self.outline.pieces.push(Piece::new(Kind::Dedent, start));
+        }
+    }
+
+    /// Checks that `piece` may stand at the cursor, and records its effect on the layout.
+    #[inline]
+    pub(super) fn place(&mut self, piece: &mut Piece) -> ParseResult<()> {
+        let in_block = self.brackets.is_empty();
+        self.is_fresh = match piece.kind {
+            Kind::Colon => !self.mark_key(piece)? && self.entry(piece, Problem::NoValueHere)?,
+            Kind::Question => self.entry(piece, Problem::NoKeyHere)?,
+            Kind::Dash => {
+                self.entry(piece, Problem::NoListHere)?;
+                true
+            }
+            Kind::Comma | Kind::Scalar(Style::Literal | Style::Folded) => {
+                self.end_phrase()?;
+                self.values += usize::from(piece.kind != Kind::Comma);
+                true
+            }
+            Kind::CloseList | Kind::CloseMap => {
+                self.end_phrase()?;
+                piece.link = self.brackets.pop().unwrap_or(NO_LINK);
+                false
+            }
+            Kind::Directive | Kind::Dashes | Kind::Dots | Kind::Dedent | Kind::End => {
+                self.end_phrase()?;
+                false
+            }
+            kind => {
+                let index = self.outline.pieces.len();
+                if self.is_fresh {
+                    self.end_phrase()?;
+                    piece.may_be_key = true;
+                    if in_block && piece.start.column as usize + 1 == self.margin() {
+                        self.owes_colon = Some(index);
+                    }
+                }
+                self.values += usize::from(!matches!(kind, Kind::Anchor | Kind::Tag));
+                let opens = matches!(kind, Kind::OpenList | Kind::OpenMap);
+                if opens {
+                    if self.brackets.len() == MAX_DEPTH {
+                        return Err(self.failure(Problem::TooDeep, piece.start));
+                    }
+                    self.brackets.push(index as u32);
+                }
+                opens
+            }
+        };
+        Ok(())
+    }
+
+    /// Places a `-`, a `?` or a `:` without a key. Returns whether it is outside brackets.
+    fn entry(&mut self, piece: &mut Piece, misplaced: Problem) -> ParseResult<bool> {
+        if !self.brackets.is_empty() {
+            return Ok(false);
+        }
+        if !self.is_fresh {
+            return Err(self.failure(misplaced, piece.start));
+        }
+        piece.opens_block = self.open_block(piece.start)?;
+        self.end_phrase()?;
+        Ok(true)
+    }
+
+    /// Starts a block at `start` if that is indented more than the innermost one.
+    #[inline]
+    fn open_block(&mut self, start: Mark) -> ParseResult<bool> {
+        if (start.column as usize) < self.margin() || !self.brackets.is_empty() {
+            return Ok(false);
+        }
+        if self.columns.len() == MAX_DEPTH {
+            return Err(self.failure(Problem::TooDeep, start));
+        }
+        self.columns.push(start.column);
+        self.marks += 1;
+        Ok(true)
+    }
+
+    /// Marks the key of `colon`. Returns whether there is one.
+    #[inline]
+    fn mark_key(&mut self, colon: &mut Piece) -> ParseResult<bool> {
+        let Some(index) = self.key_before(self.outline.pieces.len(), colon.start) else {
+            return self.end_phrase().map(|()| false);
+        };
+        let start = self.outline.pieces[index].start;
+        if self.is_missed(index) {
+            // Docker takes the pieces for a value, and finds an empty key before the colon.
+            self.outline.pieces.push(Piece::new(Kind::Question, start));
+            colon.opens_block = self.open_block(start)?;
+        } else {
+            let opens_block = self.open_block(start)?;
+            let key = &mut self.outline.pieces[index];
+            (key.is_key, key.opens_block) = (true, opens_block);
+            self.marks += 1;
+        }
+        self.owes_colon.take_if(|it| *it == index);
+        Ok(true)
+    }
+
+    /// Returns the index at which the key starts if a colon at `colon` follows the first `count`
+    /// pieces.
+    #[inline]
+    pub(super) fn key_before(&self, count: usize, colon: Mark) -> Option<usize> {
+        let mut index = count;
+        loop {
+            index = index.checked_sub(1)?;
+            let mut piece = self.outline.pieces.get(index)?;
+            match piece.kind {
+                Kind::CloseList | Kind::CloseMap => {
+                    index = piece.link as usize;
+                    piece = self.outline.pieces.get(index)?;
+                }
+                Kind::Scalar(_) | Kind::Alias | Kind::Anchor | Kind::Tag => {}
+                _ => return None,
+            }
+            if !is_within_reach(piece.start, colon) {
+                return None;
+            }
+            if piece.may_be_key {
+                return Some(index);
+            }
+        }
+    }
+
+    /// Notes that no later colon can belong to the pieces so far. Fails if one is still owed.
+    #[inline]
+    fn end_phrase(&self) -> ParseResult<()> {
+        match self.owes_colon {
+            Some(index) if self.brackets.is_empty() => {
+                Err(self.failure(Problem::NoColon, self.outline.pieces[index].start))
+            }
+            _ => Ok(()),
+        }
+    }
+}
+
+/// Whether a colon at `colon` is close enough to belong to a key that starts at `key`.
+#[inline]
+pub(super) fn is_within_reach(key: Mark, colon: Mark) -> bool {
+    key.line == colon.line && colon.column - key.column <= MAX_KEY_WIDTH
+}

@@ -1,0 +1,193 @@
+//! The first pass: divides the input into a flat list of pieces, and marks on them where blocks
+//! and keys start. It checks spelling and layout, but not whether the pieces form a tree.
+
+mod gap;
+mod horizon;
+mod layout;
+
+use crate::yaml::cursor::{Cursor, Mark, first_unreadable};
+use crate::yaml::lexeme::{Detail, block, directive, finish_line, name, plain, quoted};
+use crate::yaml::piece::{CommentRange, Kind, Piece, Style};
+use crate::yaml::problem::{Failure, ParseResult, Problem};
+pub(super) use horizon::Extent;
+
+/// The most pieces for which room is made in advance. A large text may be a single value.
+const MANY_PIECES: usize = 1 << 18;
+
+/// The pieces of an input, up to its first error in spelling or layout.
+#[derive(Debug, Default)]
+pub(super) struct Outline<'t> {
+    pub(super) pieces: Vec<Piece>,
+    pub(super) details: Vec<Detail<'t>>,
+    pub(super) comments: Vec<CommentRange>,
+    /// The byte range of the last quoted scalar that spans several lines.
+    pub(super) long_quote: Option<(usize, usize)>,
+    /// The number of steps that the grammar may take before `failure` applies. See [`horizon`].
+    pub(super) steps: usize,
+    pub(super) failure: Option<Box<Failure>>,
+}
+
+impl<'t> Outline<'t> {
+    /// Outlines `extent` of `text`. With `is_json`, it accepts JSON's surrogate pairs.
+    pub(super) fn of(text: &'t str, extent: Extent, is_json: bool) -> Self {
+        let unreadable = first_unreadable(text);
+        let pieces = Vec::with_capacity((text.len() / 6).min(MANY_PIECES) + 4);
+        let cursor = Cursor::new(text, unreadable.map_or(text.len(), |it| it.0));
+        let outliner = Outliner {
+            outline: Self { pieces, ..Self::default() },
+            cursor,
+            is_json,
+            unreadable: unreadable.map(|it| it.1),
+            columns: Vec::new(),
+            brackets: Vec::new(),
+            is_fresh: true,
+            owes_colon: None,
+            marks: 0,
+            values: 0,
+        };
+        outliner.run(extent)
+    }
+}
+
+/// The state of the pass.
+struct Outliner<'t> {
+    outline: Outline<'t>,
+    cursor: Cursor<'t>,
+    is_json: bool,
+    /// The byte offset of the first control character. The cursor's input ends before it.
+    unreadable: Option<usize>,
+    /// The columns of the enclosing blocks.
+    columns: Vec<u32>,
+    /// The indexes of the brackets that are not closed yet.
+    brackets: Vec<u32>,
+    /// Whether an entry may start at the cursor, as at the start of a line or after a dash.
+    is_fresh: bool,
+    /// The index of a piece that is aligned with its block and thus must be a key, until its colon
+    /// is found.
+    owes_colon: Option<usize>,
+    /// The number of marks for blocks and keys that have been set on pieces.
+    marks: usize,
+    /// The number of scalars, aliases and opening brackets. Each becomes a node.
+    values: usize,
+}
+
+impl<'t> Outliner<'t> {
+    /// Reads the next piece, and returns its kind.
+    #[inline]
+    fn piece(&mut self) -> ParseResult<Kind> {
+        let before = self.cursor.mark();
+        self.skip_gap();
+        self.close_blocks(self.cursor.column() + 1, before);
+        let kind = self.classify();
+        if kind == Some(Kind::End) {
+            self.cursor.force_new_line();
+        }
+        let start = self.cursor.mark();
+        let Some(kind) = kind else {
+            return Err(Failure::within(Problem::CannotStart, start, &self.cursor));
+        };
+        if matches!(kind, Kind::Directive | Kind::Dashes | Kind::Dots | Kind::End) {
+            self.close_blocks(0, start);
+        }
+        let mut piece = Piece::new(kind, start);
+        self.place(&mut piece)?;
+        self.spell(&mut piece)?;
+        self.outline.pieces.push(piece);
+        self.trailing_comment(&piece);
+        Ok(kind)
+    }
+
+    /// Returns the kind of the piece at the cursor, or `None` if no piece can start there.
+    #[inline]
+    fn classify(&self) -> Option<Kind> {
+        let cursor = &self.cursor;
+        let in_block = self.brackets.is_empty();
+        Some(match cursor.byte() {
+            0 => Kind::End,
+            b'-' if cursor.is_blank_or_end(1) => Kind::Dash,
+            b'-' if cursor.is_document_indicator() => Kind::Dashes,
+            b'.' if cursor.is_document_indicator() => Kind::Dots,
+            b':' if !in_block || cursor.is_blank_or_end(1) => Kind::Colon,
+            b'?' if !in_block || cursor.is_blank_or_end(1) => Kind::Question,
+            b',' => Kind::Comma,
+            b'[' => Kind::OpenList,
+            b']' => Kind::CloseList,
+            b'{' => Kind::OpenMap,
+            b'}' => Kind::CloseMap,
+            b'"' => Kind::Scalar(Style::DoubleQuoted),
+            b'\'' => Kind::Scalar(Style::SingleQuoted),
+            b'|' if in_block => Kind::Scalar(Style::Literal),
+            b'>' if in_block => Kind::Scalar(Style::Folded),
+            b'*' => Kind::Alias,
+            b'&' => Kind::Anchor,
+            b'!' => Kind::Tag,
+            b'%' if cursor.column() == 0 => Kind::Directive,
+            b'%' | b'|' | b'>' | b'@' | b'`' | b'\t' => return None,
+            _ => Kind::Scalar(Style::Plain),
+        })
+    }
+
+    /// Moves past the text of `piece`, and sets its end and its detail.
+    #[inline]
+    fn spell(&mut self, piece: &mut Piece) -> ParseResult<()> {
+        let (start, margin) = (piece.start, self.margin());
+        let cursor = &mut self.cursor;
+        let (end, detail) = match piece.kind {
+            Kind::Scalar(Style::Plain) => {
+                let plain = plain::read(cursor, margin, !self.brackets.is_empty())?;
+                self.is_fresh = plain.ends_line;
+                (plain.end, plain.detail)
+            }
+            Kind::Scalar(Style::SingleQuoted | Style::DoubleQuoted) => {
+                let detail = quoted::read(cursor, self.is_json)?;
+                if cursor.line > start.line as usize {
+                    self.outline.long_quote = Some((start.at as usize, cursor.at));
+                }
+                (cursor.at, detail)
+            }
+            Kind::Scalar(Style::Literal | Style::Folded) => self.block_scalar()?,
+            Kind::Alias | Kind::Anchor => {
+                name::anchor(cursor).map_err(|it| Failure::within(it, start, cursor))?;
+                (cursor.at, None)
+            }
+            Kind::Tag => {
+                let tag = name::tag(cursor).map_err(|it| Failure::within(it, start, cursor))?;
+                (cursor.at, Some(tag))
+            }
+            Kind::Directive => {
+                let detail =
+                    directive::read(cursor).map_err(|it| Failure::within(it, start, cursor))?;
+                let end = cursor.at;
+                if let Some(comment) = finish_line(cursor, start)? {
+                    self.keep_comment(comment);
+                }
+                (end, Some(detail))
+            }
+            kind => {
+                cursor.advance(if matches!(kind, Kind::Dashes | Kind::Dots) { 3 } else { 1 });
+                (cursor.at, None)
+            }
+        };
+        piece.end = end as u32;
+        if let Some(detail) = detail {
+            piece.link = self.outline.details.len() as u32;
+            self.outline.details.push(detail);
+        }
+        Ok(())
+    }
+
+    fn block_scalar(&mut self) -> ParseResult<(usize, Option<Detail<'t>>)> {
+        let margin = self.margin();
+        let header = block::header(&mut self.cursor)?;
+        if let Some(comment) = header.comment {
+            self.keep_comment(comment);
+        }
+        let (end, value) = block::body(&mut self.cursor, &header, margin)?;
+        Ok((end, Some(value)))
+    }
+
+    /// Returns an error at the cursor, for a construct that began at `start`.
+    fn failure(&self, problem: Problem, start: Mark) -> Box<Failure> {
+        Failure::within(problem, start, &self.cursor)
+    }
+}
