@@ -5,27 +5,42 @@ use std::cmp::Ordering;
 /// Compares keys in the order in which go-yaml prints them. Runs of digits compare as numbers.
 /// Letters sort after other characters, except directly after a digit, where they sort first.
 pub fn natural(a: &str, b: &str) -> Ordering {
-    let (a, b): (Vec<char>, Vec<char>) = (a.chars().collect(), b.chars().collect());
-    let Some(at) = a.iter().zip(&b).position(|(a, b)| a != b) else {
-        return a.len().cmp(&b.len());
-    };
-    let same = &a[..at];
-    match (a[at].is_alphabetic(), b[at].is_alphabetic()) {
-        (true, true) => return a[at].cmp(&b[at]),
-        (false, false) => {}
-        (left, right) if same.last().is_some_and(char::is_ascii_digit) => return right.cmp(&left),
-        (left, right) => return left.cmp(&right),
-    }
-    // A zero is significant if a non-zero digit precedes it in the same number.
-    let begun = same.iter().rev().take_while(|it| it.is_ascii_digit()).any(|it| *it != '0');
-    let first = i64::from(begun && (a[at] == '0' || b[at] == '0'));
-    let number = |key: &[char]| {
-        let digits = key[at..].iter().map_while(|it| it.to_digit(10)).map(i64::from);
-        digits.fold((first, 0), |(value, count), digit| {
-            (value.wrapping_mul(10).wrapping_add(digit), count + 1)
-        })
-    };
-    number(&a).cmp(&number(&b)).then(a[at].cmp(&b[at]))
+    parts(a).cmp(parts(b))
+}
+
+/// A character of a key, or a run of digits. The variants are in their sort order.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum Part {
+    LetterAfterNumber(char),
+    /// A number, or a symbol, which counts as a number without digits. As in Docker, the value
+    /// wraps around.
+    Other {
+        value: i64,
+        digits: usize,
+        first: char,
+    },
+    Letter(char),
+}
+
+fn parts(key: &str) -> impl Iterator<Item = Part> {
+    let mut rest = key;
+    let mut follows_number = false;
+    std::iter::from_fn(move || {
+        let first = rest.chars().next()?;
+        let digits = rest.bytes().take_while(u8::is_ascii_digit).count();
+        let append =
+            |sum: i64, digit: u8| sum.wrapping_mul(10).wrapping_add(i64::from(digit - b'0'));
+        let part = match (first.is_alphabetic(), follows_number) {
+            (true, true) => Part::LetterAfterNumber(first),
+            (true, false) => Part::Letter(first),
+            (false, _) => {
+                Part::Other { value: rest.bytes().take(digits).fold(0, append), digits, first }
+            }
+        };
+        follows_number = digits > 0;
+        rest = &rest[digits.max(first.len_utf8())..];
+        Some(part)
+    })
 }
 
 #[cfg(test)]

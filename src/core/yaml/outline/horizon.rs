@@ -8,9 +8,9 @@
 
 use super::layout::is_within_reach;
 use super::{Outline, Outliner};
-use crate::yaml::cursor::Mark;
+use crate::yaml::cursor::{Mark, break_width};
 use crate::yaml::graph::MAX_NODES;
-use crate::yaml::piece::{Kind, Piece};
+use crate::yaml::piece::{Kind, Piece, Style};
 use crate::yaml::problem::{Failure, Problem, Stage};
 
 /// The number of steps that Docker has read beyond the one that its grammar is checking.
@@ -22,6 +22,12 @@ const SLACK: usize = 2048;
 /// More pieces than a document within the limit on nodes has. A node has at most six, as in
 /// `? &a !b [],`.
 const MAX_PIECES: usize = 6 * MAX_NODES + SLACK;
+
+/// The most possible keys in a row that are searched for an earlier colon.
+const MAX_PHRASES: usize = 16;
+
+/// The number of bytes that Docker has decoded beyond its reading position.
+const READ_AHEAD: usize = 4;
 
 /// The part of an input to outline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -121,18 +127,44 @@ impl<'t> Outliner<'t> {
     }
 
     /// Returns the index of the piece at which Docker's grammar waits for the colon of the piece
-    /// `index`. After a single piece and a colon that came too late for it, that is this piece.
+    /// `index`. If a single piece had its colon too late, the grammar keeps waiting there for as
+    /// long as one possible key follows another.
     fn waiting_place(&self, index: usize) -> usize {
-        match &self.outline.pieces[..index] {
-            [.., Piece { may_be_key: true, is_key: false, kind, .. }, colon]
-                if colon.kind == Kind::Colon
-                    && !colon.opens_block
-                    && !matches!(kind, Kind::OpenList | Kind::OpenMap) =>
-            {
-                index - 2
+        let pieces = &self.outline.pieces;
+        let mut phrase = index;
+        // The nearest single piece on the way that has lost its chance of being a key.
+        let mut expired = None;
+        for _ in 0..MAX_PHRASES {
+            let Some(at) = pieces[..phrase].iter().rposition(|it| it.kind != Kind::Dedent) else {
+                break;
+            };
+            let last = &pieces[at];
+            if last.kind == Kind::Colon {
+                let is_late = |it: &Piece| {
+                    it.may_be_key
+                        && !it.is_key
+                        && !matches!(it.kind, Kind::OpenList | Kind::OpenMap)
+                };
+                let waits = !last.opens_block && pieces[..at].last().is_some_and(is_late);
+                return if waits { expired.unwrap_or(at - 1) } else { index };
             }
-            _ => index,
+            match self.key_before(at + 1, last.start).filter(|_| self.stays_on_line(last)) {
+                Some(start) => phrase = start,
+                None if last.may_be_key && matches!(last.kind, Kind::Scalar(_)) => {
+                    expired = expired.or(Some(at));
+                    phrase = at;
+                }
+                None => break,
+            }
         }
+        index
+    }
+
+    /// Whether reading the last piece of a line left the cursor on that line.
+    fn stays_on_line(&self, piece: &Piece) -> bool {
+        let text = self.cursor.slice(piece.start.at as usize, piece.end as usize).as_bytes();
+        !matches!(piece.kind, Kind::Scalar(Style::Plain | Style::Literal | Style::Folded))
+            && (0..text.len()).all(|at| break_width(text, at) == 0)
     }
 
     /// Whether Docker's grammar waits for the colon of the piece `index`, although none can follow
@@ -152,10 +184,10 @@ impl<'t> Outliner<'t> {
         !is_awaited(phrase) && self.checked(now) + steps(phrase) > now.pieces + now.marks
     }
 
-    /// Returns the error for a control character once the cursor is at the block that contains it.
+    /// Returns the error for a control character once the cursor is near the block that contains it.
     #[inline]
     fn control_character(&self) -> Option<Box<Failure>> {
-        let at = self.unreadable.filter(|_| self.cursor.is_at_end())?;
+        let at = self.unreadable.filter(|_| self.cursor.rest().len() < READ_AHEAD)?;
         let at = Mark { at: at as u32, ..self.cursor.mark() };
         let problem = Problem::ControlCharacter;
         Some(Box::new(Failure { stage: Stage::Reader, problem, context: None, at }))

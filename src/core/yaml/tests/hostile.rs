@@ -44,6 +44,21 @@ fn deep_nesting_does_not_overflow_the_stack() {
 }
 
 #[test]
+fn a_misspelling_hides_a_mistake_in_the_grammar_shortly_before_it() {
+    let cannot_start = "yaml: line 2: found character that cannot start any token";
+    for (text, expected) in [
+        ("a: 1\n] @", Some(cannot_start)),
+        ("a: 1\n] ] ] @", Some("yaml: line 1: did not find expected key")),
+        ("a: 1\n--- @", Some(cannot_start)),
+        ("a: 1\n--- [[ @", None),
+        ("- a\n: &b\nc", Some("yaml: line 3: could not find expected ':'")),
+        ("a: 1\n[? b]: c", Some("yaml: line 1: did not find expected key")),
+    ] {
+        assert_eq!(docker(text).as_deref(), expected, "{text:?}");
+    }
+}
+
+#[test]
 fn alias_bombs_are_refused() {
     for item in ["[x, x, x, x, x, x, x, x, x]", "{a: 1, b: 2, c: 3, d: 4}"] {
         let mut text = format!("a0: &a0 {item}\n");
