@@ -148,14 +148,18 @@ impl<'t> Outliner<'t> {
                 let waits = !last.opens_block && pieces[..at].last().is_some_and(is_late);
                 return if waits { expired.unwrap_or(at - 1) } else { index };
             }
-            match self.key_before(at + 1, last.start).filter(|_| self.stays_on_line(last)) {
-                Some(start) => phrase = start,
-                None if last.may_be_key && matches!(last.kind, Kind::Scalar(_)) => {
-                    expired = expired.or(Some(at));
-                    phrase = at;
-                }
-                None => break,
+            if let Some(start) =
+                self.key_before(at + 1, last.start).filter(|_| self.stays_on_line(last))
+            {
+                phrase = start;
+                continue;
             }
+            let is_entry = matches!(last.kind, Kind::Dash | Kind::Question) && !last.opens_block;
+            phrase = at.saturating_sub(usize::from(is_entry));
+            if !matches!(pieces[phrase], Piece { may_be_key: true, kind: Kind::Scalar(_), .. }) {
+                break;
+            }
+            expired = expired.or(Some(phrase));
         }
         index
     }
