@@ -96,11 +96,26 @@ impl Outliner<'_> {
             return Ok(false);
         }
         if self.columns.len() == MAX_DEPTH {
-            return Err(self.failure(Problem::TooDeep, start));
+            return Err(self.failure(Problem::TooDeep, self.last_possible_key()));
         }
         self.columns.push(start.column);
         self.marks += 1;
         Ok(true)
+    }
+
+    /// Returns the last place outside brackets at which a key may start, or the start of the input.
+    fn last_possible_key(&self) -> Mark {
+        let mut pieces = &self.outline.pieces[..];
+        while let [before @ .., last] = pieces {
+            pieces = match last.kind {
+                _ if last.may_be_key => return last.start,
+                Kind::CloseList | Kind::CloseMap if last.link != NO_LINK => {
+                    &pieces[..=last.link as usize]
+                }
+                _ => before,
+            };
+        }
+        Mark::default()
     }
 
     /// Marks the key of `colon`. Returns whether there is one.
