@@ -68,7 +68,7 @@ pub(crate) enum Flaw {
     AfterName(char),
     /// A character that is neither part of a name nor visible ASCII.
     Character(char),
-    /// A number that runs into a letter.
+    /// A number that runs into a letter, or a sum that does not end with `i`.
     Number,
     LoneColon,
     /// A literal that starts with this quote does not end.
@@ -158,17 +158,21 @@ fn name(rest: &str, first: char) -> (Class, usize) {
 }
 
 fn number(rest: &str) -> (Class, usize) {
-    let outline = NUMBER.as_ref().and_then(|it| it.find(rest));
-    let length = outline.map_or(1, |it| it.end());
+    let first = number_length(rest);
+    // A complex number such as `1+2i` is one word.
+    let is_sum = rest[first..].starts_with(['+', '-']);
+    let length = if is_sum { first + number_length(&rest[first..]) } else { first };
     match rest[length..].chars().next() {
         Some(c) if is_in_name(c) => (Class::Invalid(Flaw::Number), length + c.len_utf8()),
-        // A sum such as `1+2` is one word.
-        Some('+' | '-') => {
-            let after = rest[length..].trim_start_matches(|c| is_in_name(c) || "+-.".contains(c));
-            (Class::Number, rest.len() - after.len())
-        }
+        _ if is_sum && !rest[..length].ends_with('i') => (Class::Invalid(Flaw::Number), length),
         _ => (Class::Number, length),
     }
+}
+
+/// Returns the length in bytes of the number that `text` starts with. Of a complex number, that is
+/// the first part.
+pub(crate) fn number_length(text: &str) -> usize {
+    NUMBER.as_ref().and_then(|it| it.find(text)).map_or(1, |it| it.end())
 }
 
 /// Reads a literal in which a backslash escapes the next character. It must end on its line.

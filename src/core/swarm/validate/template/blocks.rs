@@ -1,79 +1,99 @@
-//! Arranges the actions of a template into a tree, with a stack of the blocks that wait for their
-//! `{{end}}`.
+//! Follows the actions of a template for the sample task, with a stack of the blocks that wait for
+//! their `{{end}}`.
 
 use super::expression;
-use super::node::{ControlKeyword, Node, Pipeline};
-use super::scope::{Scope, check_depth};
+use super::scope::{Branch, Scope};
 use super::stop::Stop;
+use super::value::Value;
 use crate::stack::refused::TemplateFault;
 use crate::value::template::action::actions;
 use crate::value::template::word::{Class, Word};
 
-/// Returns the nodes of a template, or `None` if it is too complex to be checked. Fails with the
-/// first error that Docker reports.
-pub(super) fn read(template: &str) -> Result<Option<Vec<Node>>, TemplateFault> {
-    let mut tree = Tree { nodes: Vec::new(), open: Vec::new(), scope: Scope::new(), action: 0 };
-    match tree.fill(template) {
-        Ok(()) => Ok(Some(tree.nodes)),
-        Err(stop) => stop.fault(template, tree.action).map_or(Ok(None), Err),
-    }
+/// Returns the expanded template, or `None` if that is unknown. Fails with the first error that
+/// Docker reports.
+pub(super) fn expand(template: &str) -> Result<Option<String>, TemplateFault> {
+    let mut reader = Reader {
+        template,
+        open: Vec::new(),
+        scope: Scope::new(template),
+        action: 0,
+        result: Ok(Some(String::new())),
+        is_over: false,
+    };
+    reader.read().map_err(|stop| stop.fault(template, reader.action))?;
+    reader.result
 }
 
-struct Tree<'a> {
-    /// The nodes of the innermost open branch.
-    nodes: Vec<Node>,
-    open: Vec<Block>,
+struct Reader<'a> {
+    template: &'a str,
+    open: Vec<Block<'a>>,
     scope: Scope<'a>,
     /// The byte offset of the latest action that is not a comment.
     action: usize,
+    /// The result so far, unless a syntax error follows.
+    result: Result<Option<String>, TemplateFault>,
+    /// Whether the result is final, so that the rest is only checked for syntax errors.
+    is_over: bool,
 }
 
 /// A block that waits for its `{{end}}`.
-struct Block {
-    kind: BlockKind,
-    /// The nodes before the block, in the branch that contains it.
-    siblings: Vec<Node>,
-}
-
-enum BlockKind {
-    Control(Control),
+enum Block<'a> {
+    Control(Control<'a>),
     /// `define` or `block`, with Docker's name for the construct. Its content is only checked.
     Definition(&'static str),
 }
 
 /// An open `if`, `with` or `range`.
-struct Control {
-    word: ControlKeyword,
-    pipeline: Pipeline,
-    /// The first branch, once `{{else}}` has ended it.
-    then: Option<Vec<Node>>,
+struct Control<'a> {
+    keyword: &'a str,
+    /// The branch that contains the block.
+    outer: Branch,
+    /// The branch after `{{else}}`, until it starts.
+    other: Option<Branch>,
     /// Whether it was opened by `else if` or `else with`, and so shares its parent's `{{end}}`.
     is_chained: bool,
-    /// The size of the scope before the block.
-    outer_variables: usize,
+    /// The numbers of names and of values in the scope before the block.
+    outer_variables: (usize, usize),
 }
 
-impl<'a> Tree<'a> {
-    fn fill(&mut self, template: &'a str) -> Result<(), Stop> {
+impl<'a> Reader<'a> {
+    fn read(&mut self) -> Result<(), Stop> {
         let mut end = 0;
-        for action in actions(template) {
-            self.text(action.before);
+        for action in actions(self.template) {
+            self.write(Some(action.before));
             end = action.range.end;
             if !action.is_comment() {
                 self.action = action.range.start;
             }
             self.add(&action.words)?;
         }
-        self.text(&template[end..]);
+        self.write(Some(&self.template[end..]));
         if self.open.is_empty() {
             return Ok(());
         }
-        Err(Stop::Syntax { at: template.len(), message: "unexpected EOF".to_owned() })
+        Err(Stop::Syntax { at: self.template.len(), message: "unexpected EOF".to_owned() })
     }
 
-    fn text(&mut self, text: &str) {
-        if !text.is_empty() {
-            self.nodes.push(Node::Text(text.to_owned()));
+    fn is_reached(&self) -> bool {
+        !self.is_over && self.scope.is_reached()
+    }
+
+    /// Appends to the result. `None` is text that is unknown.
+    fn write(&mut self, text: Option<&str>) {
+        if self.is_reached()
+            && let Ok(Some(result)) = &mut self.result
+        {
+            match text.and_then(|it| self.scope.join(&[it], "")) {
+                Some(text) => result.push_str(&text),
+                None => self.result = Ok(None),
+            }
+        }
+    }
+
+    /// Makes `result` final, if the sample task gets here.
+    fn settle(&mut self, result: Result<Option<String>, TemplateFault>) {
+        if self.is_reached() {
+            (self.result, self.is_over) = (result, true);
         }
     }
 
@@ -84,69 +104,88 @@ impl<'a> Tree<'a> {
             [first, _, ..] if first.class == Class::Keyword => first.text,
             _ => "",
         };
+        if matches!(keyword, "template" | "block" | "define") {
+            // Named templates are not modeled.
+            self.settle(Ok(None));
+        }
         match keyword {
             "if" | "with" | "range" => self.open_control(words, false),
             "else" => self.add_else(words),
             "end" => self.close(&words[1]),
-            "break" | "continue" => self.add_jump(keyword, &words[1]),
+            "break" | "continue" => self.check_jump(keyword, &words[1]),
             "template" => self.add_call(&words[1..]),
             "block" => self.open_block(&words[1..]),
             "define" => self.open_define(&words[1..]),
             _ => {
-                let pipeline = self.pipeline(words, "command")?;
-                self.nodes.push(Node::Action(pipeline));
+                let value = self.pipeline(words, "command")?;
+                if words[1].class != Class::Assignment {
+                    self.write(value.print());
+                }
                 Ok(())
             }
         }
     }
 
-    fn pipeline(&mut self, words: &[Word<'a>], context: &'a str) -> Result<Pipeline, Stop> {
-        expression::read(words, context, &mut self.scope, self.open.len())
-    }
-
-    fn push(&mut self, kind: BlockKind) -> Result<(), Stop> {
-        check_depth(self.open.len())?;
-        self.open.push(Block { kind, siblings: std::mem::take(&mut self.nodes) });
-        Ok(())
+    /// Reads a pipeline and returns its value. If it has none, the result is Docker's error.
+    fn pipeline(&mut self, words: &[Word<'a>], context: &'a str) -> Result<Value, Stop> {
+        let outcome = expression::read(words, context, &mut self.scope)?;
+        let value = self.is_reached().then(|| outcome.report(self.template));
+        let value = value.and_then(|it| it.map_err(|fault| self.settle(Err(fault))).ok());
+        Ok(value.unwrap_or(Value::Unknown))
     }
 
     /// Opens the `if`, `with` or `range` that `words` start with.
     fn open_control(&mut self, words: &[Word<'a>], is_chained: bool) -> Result<(), Stop> {
-        let word = match words[0].text {
-            "if" => ControlKeyword::If,
-            "with" => ControlKeyword::With,
-            _ => ControlKeyword::Range,
+        let (keyword, outer) = (words[0].text, self.scope.branch.clone());
+        let outer_variables = (self.scope.names.size(), self.scope.values.size());
+        let value = self.pipeline(&words[1..], keyword)?;
+        // The value of `.` in each of the two branches.
+        let (first, second) = match (keyword, value.truth()) {
+            (_, Some(false)) => (None, outer.dot.clone()),
+            ("if", Some(true)) => (outer.dot.clone(), None),
+            ("with", Some(true)) => (Some(value), None),
+            _ => {
+                self.settle(Ok(None));
+                (None, None)
+            }
         };
-        let outer_variables = self.scope.size();
-        let pipeline = self.pipeline(&words[1..], words[0].text)?;
-        let control = Control { word, pipeline, then: None, is_chained, outer_variables };
-        self.push(BlockKind::Control(control))
+        self.scope.branch =
+            Branch { dot: first, is_in_loop: outer.is_in_loop || keyword == "range" };
+        let other = Some(Branch { dot: second, ..outer });
+        self.open.push(Block::Control(Control {
+            keyword,
+            outer,
+            other,
+            is_chained,
+            outer_variables,
+        }));
+        Ok(())
     }
 
     /// Adds `{{else}}`, `{{else if …}}` or `{{else with …}}`.
     fn add_else(&mut self, words: &[Word<'a>]) -> Result<(), Stop> {
         let next = &words[1];
-        let chained = match (next.class, next.text) {
-            (Class::Keyword, "if") => Some(ControlKeyword::If),
-            (Class::Keyword, "with") => Some(ControlKeyword::With),
-            _ => expect_end(next, "else").map(|()| None)?,
-        };
-        let refuse = |message: &str| {
-            Err(Stop::syntax(if chained.is_some() { &words[0] } else { next }, message))
-        };
-        let control = match self.open.last_mut().map(|it| &mut it.kind) {
-            Some(BlockKind::Control(control)) if control.then.is_none() => control,
-            Some(BlockKind::Control(_)) => return refuse("expected end; found {{else}}"),
-            Some(BlockKind::Definition(context)) => {
-                return refuse(&format!("unexpected {{{{else}}}} in {context}"));
+        let is_chained = next.class == Class::Keyword && matches!(next.text, "if" | "with");
+        if !is_chained {
+            expect_end(next, "else")?;
+        }
+        let refuse =
+            |message: &str| Stop::syntax(if is_chained { &words[0] } else { next }, message);
+        let control = match self.open.last_mut() {
+            Some(Block::Control(control)) => control,
+            Some(Block::Definition(context)) => {
+                return Err(refuse(&format!("unexpected {{{{else}}}} in {context}")));
             }
-            None => return refuse("unexpected {{else}}"),
+            None => return Err(refuse("unexpected {{else}}")),
         };
-        control.then = Some(std::mem::take(&mut self.nodes));
-        match chained {
-            None => Ok(()),
-            Some(word) if word == control.word => self.open_control(&words[1..], true),
-            Some(_) => Err(Stop::unexpected(next, "input")),
+        self.scope.branch =
+            control.other.take().ok_or_else(|| refuse("expected end; found {{else}}"))?;
+        if !is_chained {
+            Ok(())
+        } else if next.text == control.keyword {
+            self.open_control(&words[1..], true)
+        } else {
+            Err(Stop::unexpected(next, "input"))
         }
     }
 
@@ -155,38 +194,23 @@ impl<'a> Tree<'a> {
         expect_end(next, "end")?;
         loop {
             let block = self.open.pop().ok_or_else(|| Stop::syntax(next, "unexpected {{end}}"))?;
-            let last = std::mem::replace(&mut self.nodes, block.siblings);
-            let BlockKind::Control(control) = block.kind else {
-                self.nodes.push(Node::Other);
-                return Ok(());
-            };
-            let Control { word, pipeline, then, is_chained, outer_variables } = control;
-            let (then, other) = match then {
-                Some(then) => (then, last),
-                None => (last, Vec::new()),
-            };
-            self.nodes.push(Node::Control { word, pipeline, then, other });
-            self.scope.keep(outer_variables);
-            if !is_chained {
+            let Block::Control(control) = block else { return Ok(()) };
+            self.scope.branch = control.outer;
+            self.scope.names.keep(control.outer_variables.0);
+            self.scope.values.keep(control.outer_variables.1);
+            if !control.is_chained {
                 return Ok(());
             }
         }
     }
 
-    /// Adds `{{break}}` or `{{continue}}`, which need the first branch of a `range` around them.
-    fn add_jump(&mut self, keyword: &str, next: &Word) -> Result<(), Stop> {
+    /// Checks `{{break}}` or `{{continue}}`, which need the first branch of a `range` around them.
+    fn check_jump(&self, keyword: &str, next: &Word) -> Result<(), Stop> {
         let action = format!("{{{{{keyword}}}}}");
         expect_end(next, &action)?;
-        let is_loop = |it: &Block| {
-            matches!(
-                it.kind,
-                BlockKind::Control(Control { word: ControlKeyword::Range, then: None, .. })
-            )
-        };
-        if !self.open.iter().any(is_loop) {
+        if !self.scope.branch.is_in_loop {
             return Err(Stop::syntax(next, action + " outside {{range}}"));
         }
-        self.nodes.push(Node::Other);
         Ok(())
     }
 
@@ -197,7 +221,6 @@ impl<'a> Tree<'a> {
         if argument[0].class != Class::End {
             self.pipeline(argument, context)?;
         }
-        self.nodes.push(Node::Other);
         Ok(())
     }
 
@@ -205,14 +228,16 @@ impl<'a> Tree<'a> {
     fn open_block(&mut self, words: &[Word<'a>]) -> Result<(), Stop> {
         let context = "block clause";
         self.pipeline(after_name(words, context)?, context)?;
-        self.push(BlockKind::Definition(context))
+        self.open.push(Block::Definition(context));
+        Ok(())
     }
 
     /// Opens `{{define NAME}}`. `words` follow the keyword.
     fn open_define(&mut self, words: &[Word]) -> Result<(), Stop> {
         let context = "define clause";
         expect_end(&after_name(words, context)?[0], context)?;
-        self.push(BlockKind::Definition(context))
+        self.open.push(Block::Definition(context));
+        Ok(())
     }
 }
 

@@ -1,4 +1,4 @@
-//! Builds a pipeline from the words of an action, in one pass and without recursion.
+//! Reads a pipeline and finds its outcome, in one pass and without recursion.
 //!
 //! ```text
 //! pipeline = [ variable [ "," variable ] ( "=" | ":=" ) ] command { "|" command } [ "|" ]
@@ -6,84 +6,102 @@
 //! term     = literal | ( field | variable | function | "(" pipeline ")" ) { field }
 //! ```
 
-use super::node::{Command, Operand, OperandKind, Pipeline};
-use super::scope::{Scope, check_depth};
+use super::command::{self, Term};
+use super::outcome::{Outcome, Place};
+use super::scope::Scope;
 use super::stop::Stop;
+use super::value::Value;
 use super::{function, literal};
 use crate::value::quote::quote;
 use crate::value::template::word::{Class, Word};
 
+/// The most parentheses that can be open at once. Engines before 29 may accept more.
+const MAX_PARENTHESES: usize = 10_000;
+
 /// Reads the pipeline that reaches to the end of an action.
 ///
-/// `context` is Docker's name for the construct that has the pipeline, and `depth` is the number of
-/// blocks around it. The variables that it declares are added to `scope`.
-pub(super) fn read<'a>(
-    mut words: &[Word<'a>],
+/// `context` is Docker's name for the construct that has the pipeline. The variables that it declares
+/// are added to `scope`.
+pub(super) fn read<'w, 'a>(
+    mut words: &'w [Word<'a>],
     context: &'a str,
     scope: &mut Scope<'a>,
-    depth: usize,
-) -> Result<Pipeline, Stop> {
-    let mut draft = Draft::start(&mut words, context, scope)?;
-    // The pipelines around `draft`, each with the offset of the `(` that interrupted it.
-    let mut outer: Vec<(Draft, usize)> = Vec::new();
-    while let Some((word, fields)) = take_term(&mut words) {
-        let end = fields.last().unwrap_or(word).end();
-        let is_apart = draft.operands.is_empty() || draft.end < word.at;
+) -> Result<Outcome<'w>, Stop> {
+    let mut draft = Draft::start(&mut words, context, true, scope)?;
+    // The pipelines around `draft`, each with the words from the `(` that interrupted it.
+    let mut outer: Vec<(Draft, &[Word])> = Vec::new();
+    loop {
+        let rest = words;
+        let term = take_term(&mut words);
+        // An action ends with `}}` or an invalid word, and both leave the loop.
+        let (word, fields) = (&term[0], &term[1..]);
+        let is_apart = draft.last_word().is_none_or(|it| it.end() < word.at);
         match word.class {
-            Class::End => return draft.finish(word),
-            Class::Pipe if !draft.operands.is_empty() => draft.end_command(),
+            Class::End => return draft.finish(rest, scope),
+            Class::Pipe if !draft.terms.is_empty() => draft.end_command(),
+            Class::Open if is_apart && outer.len() == MAX_PARENTHESES => {
+                return Err(Stop::syntax(word, "max expression depth exceeded"));
+            }
             Class::Open if is_apart => {
-                check_depth(depth + outer.len())?;
-                let inner = Draft::start(&mut words, "parenthesized pipeline", scope)?;
-                outer.push((std::mem::replace(&mut draft, inner), word.at));
+                let is_used = draft.is_used && draft.terms.first().is_none_or(Term::uses_arguments);
+                let inner = Draft::start(&mut words, "parenthesized pipeline", is_used, scope)?;
+                outer.push((std::mem::replace(&mut draft, inner), rest));
             }
             Class::Close => {
-                let (around, at) = outer.pop().ok_or_else(|| draft.unexpected(word))?;
-                let inner = std::mem::replace(&mut draft, around).finish(word)?;
-                draft.push(Operand { at, what: OperandKind::Pipeline(inner) }, fields, end)?;
+                let (around, open) = outer.pop().ok_or_else(|| draft.unexpected(word))?;
+                let inner = std::mem::replace(&mut draft, around).finish(rest, scope)?;
+                draft
+                    .terms
+                    .push(Term { words: before(open, words), outcome: inner.select(fields) });
             }
             _ => {
-                let what = if is_apart { value(word, scope)? } else { None };
-                let what = what.ok_or_else(|| draft.unexpected(word))?;
-                draft.push(Operand { at: word.at, what }, fields, end)?;
+                let term = if is_apart { simple_term(term, scope)? } else { None };
+                draft.terms.push(term.ok_or_else(|| draft.unexpected(word))?);
             }
         }
     }
-    // An action ends with `}}` or an invalid word, and both leave the loop.
-    Err(Stop::TooComplex)
 }
 
 /// Removes the first word, and the fields that are attached to it if it ends a value.
-fn take_term<'w, 'a>(words: &mut &'w [Word<'a>]) -> Option<(&'w Word<'a>, &'w [Word<'a>])> {
+fn take_term<'w, 'a>(words: &mut &'w [Word<'a>]) -> &'w [Word<'a>] {
     let joins = |left: &Word, right: &Word| {
         !matches!(left.class, Class::Open | Class::Pipe) && left.is_followed_by_field(right)
     };
-    let term = words.chunk_by(joins).next()?;
+    let term = words.chunk_by(joins).next().unwrap_or_default();
     *words = &words[term.len()..];
-    term.split_first()
+    term
+}
+
+/// Returns `words` without their end `rest`.
+fn before<'w, 'a>(words: &'w [Word<'a>], rest: &[Word]) -> &'w [Word<'a>] {
+    &words[..words.len() - rest.len()]
 }
 
 /// A pipeline whose end has not been reached.
-struct Draft<'a> {
+struct Draft<'w, 'a> {
     context: &'a str,
-    pipeline: Pipeline,
-    /// The operands of the last command.
-    operands: Vec<Operand>,
-    /// The byte offset after the last operand.
-    end: usize,
+    /// The words from the start of the pipeline to the end of the action.
+    words: &'w [Word<'a>],
+    /// The variables that get the result, with the punctuation after each.
+    declaration: &'w [Word<'a>],
+    /// Whether it is certain that the pipelines around this one evaluate it.
+    is_used: bool,
+    commands: Vec<Vec<Term<'w>>>,
+    /// The terms of the last command.
+    terms: Vec<Term<'w>>,
 }
 
-impl<'a> Draft<'a> {
-    /// Starts a pipeline, and removes the declaration of its variables from `words`.
+impl<'w, 'a> Draft<'w, 'a> {
+    /// Starts a pipeline, and removes the declaration of its variables from `rest`.
     fn start(
-        words: &mut &[Word<'a>],
+        rest: &mut &'w [Word<'a>],
         context: &'a str,
+        is_used: bool,
         scope: &mut Scope<'a>,
     ) -> Result<Self, Stop> {
         use Class::{Assignment, Comma, End, Variable};
 
-        let mut pipeline =
-            Pipeline { at: words.first().map_or(0, |it| it.at), ..Pipeline::default() };
+        let words = *rest;
         let too_many = |comma| Stop::syntax(comma, format!("too many declarations in {context}"));
         let class = |index: usize| words.get(index).map_or(End, |it| it.class);
         let length = match [0, 1, 2, 3].map(class) {
@@ -96,93 +114,88 @@ impl<'a> Draft<'a> {
             }
             _ => 0,
         };
-        let (declaration, rest) = words.split_at(length);
-        *words = rest;
-        pipeline.assigns = declaration.last().is_some_and(|it| it.text == "=");
+        let declaration = &words[..length];
+        *rest = &words[length..];
         for variable in declaration.iter().step_by(2) {
-            scope.declare(variable.text)?;
-            pipeline.variables.push(variable.text.to_owned());
+            scope.names.declare(variable.text, ());
         }
-        Ok(Self { context, pipeline, operands: Vec::new(), end: 0 })
+        Ok(Self { context, words, declaration, is_used, commands: Vec::new(), terms: Vec::new() })
     }
 
-    /// Adds an operand with the `fields` that follow it, up to the byte offset `end`.
-    fn push(&mut self, operand: Operand, fields: &[Word], end: usize) -> Result<(), Stop> {
-        self.operands.push(with_fields(operand, fields)?);
-        self.end = end;
-        Ok(())
+    /// Returns the last word of the last command, unless that has ended.
+    fn last_word(&self) -> Option<&Word<'w>> {
+        self.terms.last()?.words.last()
     }
 
     fn end_command(&mut self) {
-        if !self.operands.is_empty() {
-            self.pipeline.commands.push(Command(std::mem::take(&mut self.operands)));
+        if !self.terms.is_empty() {
+            self.commands.push(std::mem::take(&mut self.terms));
         }
     }
 
-    /// Ends the pipeline at the word `last`. Fails if it is empty, or passes a value to a literal.
-    fn finish(mut self, last: &Word) -> Result<Pipeline, Stop> {
+    /// Ends the pipeline before the words `rest`. Fails if it is empty, or passes a value to a
+    /// literal.
+    fn finish(mut self, rest: &[Word], scope: &mut Scope<'a>) -> Result<Outcome<'w>, Stop> {
         self.end_command();
-        let Some((_, later)) = self.pipeline.commands.split_first() else {
-            return Err(Stop::syntax(last, format!("missing value for {}", self.context)));
+        let Some((first, later)) = self.commands.split_first() else {
+            return Err(Stop::syntax(&rest[0], format!("missing value for {}", self.context)));
         };
-        match later.iter().position(|it| it.0.first().is_some_and(is_literal)) {
-            Some(index) => {
-                let message = format!("non executable command in pipeline stage {}", index + 2);
-                Err(Stop::syntax(last, message))
-            }
-            None => Ok(self.pipeline),
+        if let Some(index) = later.iter().position(|it| it[0].is_literal()) {
+            let message = format!("non executable command in pipeline stage {}", index + 2);
+            return Err(Stop::syntax(&rest[0], message));
         }
+        let whole = Place { at: self.words[0].at, words: before(self.words, rest) };
+        let start = command::outcome(&first[0], &first[1..], None, whole, scope);
+        let outcome = later.iter().fold(start, |last, terms| match last.value {
+            Ok(piped) => command::outcome(&terms[0], &terms[1..], Some(&piped), last.place, scope),
+            Err(_) => last,
+        });
+        let assigns = self.declaration.last().is_some_and(|it| it.text == "=");
+        for variable in self.declaration.iter().step_by(2) {
+            let value = outcome.value.clone().ok().filter(|_| self.is_used);
+            scope.store(variable.text, value.unwrap_or(Value::Unknown), assigns);
+        }
+        Ok(outcome)
     }
 
     fn unexpected(&self, word: &Word) -> Stop {
-        Stop::unexpected(word, if self.operands.is_empty() { self.context } else { "operand" })
+        Stop::unexpected(word, if self.terms.is_empty() { self.context } else { "operand" })
     }
 }
 
-/// Whether the operand has no fields and takes no arguments.
-fn is_literal(operand: &Operand) -> bool {
-    use OperandKind::{Bool, Dot, Nil, Number, Text};
-    matches!(operand.what, Dot | Nil | Bool(_) | Number(_) | Text(..))
-}
-
-/// Returns what a word stands for, or `None` if it is not a value. Fails for an undefined name or
-/// an invalid literal.
-fn value(word: &Word, scope: &Scope) -> Result<Option<OperandKind>, Stop> {
-    let text = word.text.to_owned();
-    let refuse = |message: String| Err(Stop::syntax(word, message));
-    let is_one_character = || literal::unquote(&text).is_some_and(|it| it.chars().count() == 1);
-    Ok(Some(match word.class {
-        Class::Dot => OperandKind::Dot,
-        Class::Nil => OperandKind::Nil,
-        Class::Bool => OperandKind::Bool(text),
-        Class::Field => OperandKind::Field(vec![text[1..].to_owned()]),
-        Class::Variable if scope.has(&text) => OperandKind::Variable(vec![text]),
-        Class::Variable => return refuse(format!("undefined variable {}", quote(&text))),
-        Class::Function if function::exists(&text) => OperandKind::Function(text),
-        Class::Function => return Err(Stop::UnknownFunction { at: word.at, name: text }),
-        Class::Number if literal::is_number(&text) => OperandKind::Number(text),
-        Class::Number => return refuse(format!("illegal number syntax: {}", quote(&text))),
-        Class::Character if is_one_character() => OperandKind::Number(text),
-        Class::Character => return refuse(format!("malformed character constant: {text}")),
-        Class::Text => match literal::unquote(&text) {
-            Some(content) => OperandKind::Text(text, content),
-            None => return refuse("invalid syntax".to_owned()),
+/// Returns the term of a word and its fields, or `None` if the word is not a value. Fails for an
+/// undefined name or an invalid literal.
+fn simple_term<'w>(words: &'w [Word<'w>], scope: &mut Scope) -> Result<Option<Term<'w>>, Stop> {
+    let (word, fields) = (&words[0], &words[1..]);
+    let Word { class, at, text } = *word;
+    let refuse = |message: String| Stop::syntax(word, message);
+    // Docker locates a term with fields at the first of them.
+    let place = Place { at: fields.first().map_or(at, |it| it.at), words };
+    let known = |value: Option<&Value>| Outcome {
+        value: Ok(value.cloned().unwrap_or(Value::Unknown)),
+        place,
+    };
+    let outcome = match class {
+        Class::Nil | Class::Bool => known(None),
+        Class::Dot => known(scope.branch.dot.as_ref()),
+        Class::Field => known(scope.branch.dot.as_ref()).select(&words[..1]),
+        Class::Variable if scope.names.get(text).is_some() => known(scope.values.get(text)),
+        Class::Variable => return Err(refuse(format!("undefined variable {}", quote(text)))),
+        Class::Function if function::exists(text) => {
+            command::call(text, Place { at, words: &words[..1] }, &[], None, scope)
+        }
+        Class::Function => return Err(Stop::UnknownFunction { at, name: text.to_owned() }),
+        Class::Number => literal::check_number(text).map(|()| known(None)).map_err(refuse)?,
+        Class::Character => literal::check_character(text).map(|()| known(None)).map_err(refuse)?,
+        Class::Text => match literal::unquote(text) {
+            Some(content) => known(Some(&Value::Text(content.into()))),
+            None => return Err(refuse("invalid syntax".to_owned())),
         },
         _ => return Ok(None),
-    }))
-}
-
-/// Appends `fields` to an operand. Docker then locates the operand at the first of them.
-fn with_fields(mut operand: Operand, fields: &[Word]) -> Result<Operand, Stop> {
-    let Some((first, last)) = fields.first().zip(fields.last()) else { return Ok(operand) };
-    if is_literal(&operand) {
-        let term = quote(&operand.to_string());
-        return Err(Stop::syntax(last, format!("unexpected . after term {term}")));
+    };
+    let term = Term { words, outcome: outcome.select(fields) };
+    match fields.last().filter(|_| term.is_literal()) {
+        Some(last) => Err(Stop::syntax(last, format!("unexpected . after term {}", quote(text)))),
+        None => Ok(Some(term)),
     }
-    let names = fields.iter().map(|it| it.text[1..].to_owned());
-    if let OperandKind::Field(path) | OperandKind::Variable(path) = &mut operand.what {
-        path.extend(names);
-        return Ok(Operand { at: first.at, ..operand });
-    }
-    Ok(Operand { at: first.at, what: OperandKind::Chain(Box::new(operand), names.collect()) })
 }

@@ -1,5 +1,9 @@
 //! The functions that placeholders can call: Go's built-in ones and Swarm's `join`.
 
+use super::outcome::Problem;
+use super::scope::Scope;
+use super::value::Value;
+
 /// A function and how many arguments it takes.
 struct Function {
     name: &'static str,
@@ -39,12 +43,34 @@ pub(super) fn exists(name: &str) -> bool {
     FUNCTIONS.iter().any(|it| it.name == name)
 }
 
-/// Returns Go's error if the function does not accept `count` arguments.
-pub(super) fn refuses(name: &str, count: usize) -> Option<String> {
-    let Function { least, more, .. } = FUNCTIONS.iter().find(|it| it.name == name)?;
-    if count == *least || (*more && count > *least) {
-        return None;
+/// Whether the function evaluates all its arguments. `and` and `or` may stop early.
+pub(super) fn is_eager(name: &str) -> bool {
+    !matches!(name, "and" | "or")
+}
+
+/// Fails if the function does not accept the `given` number of arguments.
+pub(super) fn check_count(name: &str, given: usize) -> Result<(), Problem<'_>> {
+    match FUNCTIONS.iter().find(|it| it.name == name) {
+        Some(&Function { least, more, .. }) if given < least || (given > least && !more) => {
+            Err(Problem::Count { name, least, more, given })
+        }
+        _ => Ok(()),
     }
-    let want = if *more { "at least " } else { "" };
-    Some(format!("wrong number of args for {name}: want {want}{least} got {count}"))
+}
+
+/// Returns the result of a function, as far as it is modeled.
+pub(super) fn result(name: &str, arguments: &[&Value], scope: &mut Scope) -> Value {
+    let strings: Option<Vec<&str>> = arguments
+        .iter()
+        .map(|it| if let Value::Text(text) = it { Some(&**text) } else { None })
+        .collect();
+    let text = match (name, arguments, strings.as_deref()) {
+        ("index", [only], _) => return (*only).clone(),
+        // The sample service has no labels, so every lookup gives an empty string.
+        ("index", [Value::Labels, Value::Text(_)], _) => Some("".into()),
+        ("join", _, Some([separator, parts @ ..])) => scope.join(parts, separator),
+        ("print", _, Some(parts)) => scope.join(parts, ""),
+        _ => None,
+    };
+    text.map_or(Value::Unknown, Value::Text)
 }

@@ -1,5 +1,9 @@
 //! Go's number and string literals.
 
+use crate::value::number::read_float;
+use crate::value::quote::quote;
+use crate::value::template::word::number_length;
+
 /// Returns the value of a quoted literal, or `None` if it has an invalid escape.
 pub(super) fn unquote(written: &str) -> Option<String> {
     let inner = written.get(1..written.len().checked_sub(1)?)?;
@@ -41,28 +45,61 @@ fn escape(rest: &mut std::str::Chars, mark: char) -> Option<char> {
     char::from_u32(code)
 }
 
-/// Whether `text` is a valid Go integer, float or imaginary literal.
-pub(super) fn is_number(text: &str) -> bool {
-    let text = text.strip_prefix(['+', '-']).unwrap_or(text);
-    let text = text.strip_suffix('i').unwrap_or(text);
-    for (prefix, radix) in [("0x", 16), ("0o", 8), ("0b", 2)] {
-        let lower = text.get(..2).map(str::to_ascii_lowercase);
-        if lower.as_deref() == Some(prefix) {
-            let digits = &text[2..];
-            return is_digits(digits.strip_prefix('_').unwrap_or(digits), radix);
-        }
+/// Checks a literal such as `'a'`. Fails with Docker's message.
+pub(super) fn check_character(text: &str) -> Result<(), String> {
+    match unquote(text) {
+        Some(it) if it.chars().count() == 1 => Ok(()),
+        _ => Err(format!("malformed character constant: {text}")),
     }
-    let (mantissa, exponent) = match text.split_once(['e', 'E']) {
-        Some((mantissa, exponent)) => (mantissa, Some(exponent)),
-        None => (text, None),
+}
+
+/// Checks a word that has the outline of a number. Fails with Docker's message.
+pub(super) fn check_number(text: &str) -> Result<(), String> {
+    let (real, imaginary) = text.split_at(number_length(text));
+    if let Some(imaginary) = imaginary.strip_suffix('i') {
+        return check_sum([real, imaginary]);
+    }
+    let is_float = read_float(text.strip_suffix('i').unwrap_or(text)).is_ok();
+    if is_integer(text) || (is_float && text.contains(['.', 'e', 'E', 'p', 'P', 'i'])) {
+        return Ok(());
+    }
+    // Docker also calls an octal number with the digit 8 or 9 an overflow.
+    let fault = if is_float { "integer overflow" } else { "illegal number syntax" };
+    Err(format!("{fault}: {}", quote(text)))
+}
+
+/// Checks the two floats of a complex number such as `1+2i`.
+fn check_sum(parts: [&str; 2]) -> Result<(), String> {
+    let has_prefix = |it: &&str| matches!(split_radix(it).0, 2 | 8);
+    if parts[0].ends_with('i') || matches!(parts[1], "+" | "-") || parts.iter().any(has_prefix) {
+        return Err("syntax error scanning complex number".to_owned());
+    }
+    parts.into_iter().try_for_each(|it| read_float(it).map(|_| ())).map_err(|it| it.to_string())
+}
+
+/// Whether `text` is an integer of 64 bits. With a sign, it must fit a signed one.
+fn is_integer(text: &str) -> bool {
+    let (radix, digits) = split_radix(text);
+    let radix = if radix == 10 && digits.starts_with('0') { 8 } else { radix };
+    let most = match text.chars().next() {
+        Some('-') => i64::MIN.unsigned_abs(),
+        Some('+') => i64::MAX.unsigned_abs(),
+        _ => u64::MAX,
     };
-    let exponent = exponent.map(|it| it.strip_prefix(['+', '-']).unwrap_or(it));
-    let (whole, fraction) = mantissa.split_once('.').unwrap_or((mantissa, ""));
-    let part = |it: &str| it.is_empty() || is_digits(it, 10);
-    !(whole.is_empty() && fraction.is_empty())
-        && part(whole)
-        && part(fraction)
-        && exponent.is_none_or(|it| is_digits(it, 10))
+    is_digits(digits, radix)
+        && u64::from_str_radix(&digits.replace('_', ""), radix).is_ok_and(|it| it <= most)
+}
+
+/// Returns the radix that a prefix such as `0x` gives a number, or else 10, and its digits.
+fn split_radix(text: &str) -> (u32, &str) {
+    let unsigned = text.strip_prefix(['+', '-']).unwrap_or(text);
+    let radix = match unsigned.as_bytes() {
+        [b'0', b'x' | b'X', ..] => 16,
+        [b'0', b'o' | b'O', ..] => 8,
+        [b'0', b'b' | b'B', ..] => 2,
+        _ => return (10, unsigned),
+    };
+    (radix, unsigned[2..].strip_prefix('_').unwrap_or(&unsigned[2..]))
 }
 
 /// Whether `text` has at least one digit, with underscores only between digits.

@@ -3,13 +3,16 @@
 //!
 //! Only the common subset of Go's templates is evaluated. Anything else is accepted, with an
 //! unknown result.
+//!
+//! The sample never changes, so each part of a template gets its value as soon as it is read, and no
+//! syntax tree is built. Docker reports a syntax error anywhere before a value that is missing.
 
 mod blocks;
-mod eval;
+mod command;
 mod expression;
 mod function;
 mod literal;
-mod node;
+mod outcome;
 mod scope;
 mod stop;
 mod value;
@@ -25,8 +28,5 @@ pub(crate) fn expand(text: &str) -> Result<Option<String>, TemplateFault> {
     if !text.contains("{{") {
         return Ok(Some(text.to_owned()));
     }
-    match blocks::read(text)? {
-        Some(nodes) => eval::run(text, &nodes),
-        None => Ok(None),
-    }
+    blocks::expand(text)
 }

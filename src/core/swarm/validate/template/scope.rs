@@ -1,45 +1,105 @@
-//! The variables that an action can use, and the limits on the size of a template.
+//! What an action can use: the variables, the value of `.`, and memory for the text that it builds.
 
-use super::stop::Stop;
+use std::rc::Rc;
 
-/// The most blocks and parentheses that can be open at once. Evaluation recurses for each.
-const MAX_DEPTH: usize = 60;
+use rustc_hash::FxHashMap;
 
-/// The most variables that can be visible at once. Each use of a variable searches all of them.
-const MAX_VARIABLES: usize = 200;
+use super::value::Value;
 
-/// The declared variables, from the outermost block to the innermost.
-#[derive(Debug)]
-pub(super) struct Scope<'a>(Vec<&'a str>);
+/// The bytes of text that a template can build beyond its own length. Further text is unknown.
+const SPARE_BYTES: usize = 1 << 20;
+
+/// The state at one point of a template.
+pub(super) struct Scope<'a> {
+    /// The variables that may be named. They include those of a branch that is not taken.
+    pub(super) names: Variables<'a, ()>,
+    /// The variables that have a value for the sample task.
+    pub(super) values: Variables<'a, Value>,
+    pub(super) branch: Branch,
+    spare_bytes: usize,
+}
+
+/// The part of a template between two keywords, such as `if` and `else`.
+#[derive(Clone)]
+pub(super) struct Branch {
+    /// The value of `.`, or `None` unless it is certain that the sample task gets here.
+    pub(super) dot: Option<Value>,
+    pub(super) is_in_loop: bool,
+}
 
 impl<'a> Scope<'a> {
-    /// Returns the scope at the start of a template, which has only `$`.
-    pub(super) fn new() -> Self {
-        Self(vec!["$"])
+    /// Returns the scope at the start of `template`, which has only `$`.
+    pub(super) fn new(template: &str) -> Self {
+        let mut scope = Self {
+            names: Variables::new(),
+            values: Variables::new(),
+            branch: Branch { dot: Some(Value::Context), is_in_loop: false },
+            spare_bytes: template.len() + SPARE_BYTES,
+        };
+        scope.names.declare("$", ());
+        scope.values.declare("$", Value::Context);
+        scope
     }
 
-    pub(super) fn has(&self, name: &str) -> bool {
-        self.0.contains(&name)
+    /// Whether it is certain that the sample task gets here.
+    pub(super) fn is_reached(&self) -> bool {
+        self.branch.dot.is_some()
     }
 
-    /// Adds a variable. Fails if there are too many.
-    pub(super) fn declare(&mut self, name: &'a str) -> Result<(), Stop> {
-        self.0.push(name);
-        if self.0.len() > MAX_VARIABLES { Err(Stop::TooComplex) } else { Ok(()) }
+    /// Stores a value, as `=` does if `assigns` is set, and else as `:=`.
+    pub(super) fn store(&mut self, name: &'a str, value: Value, assigns: bool) {
+        if !self.is_reached() {
+            return;
+        }
+        match self.values.innermost(name).filter(|_| assigns) {
+            Some(old) => *old = value,
+            None => self.values.declare(name, value),
+        }
+    }
+
+    /// Joins `parts`. Returns `None` once the template has built too much text.
+    pub(super) fn join(&mut self, parts: &[&str], separator: &str) -> Option<Rc<str>> {
+        let lengths = parts.iter().map(|it| it.len() + separator.len());
+        let length = lengths.fold(0, usize::saturating_add);
+        self.spare_bytes = self.spare_bytes.checked_sub(length)?;
+        Some(parts.join(separator).into())
+    }
+}
+
+/// Variables of which a later one hides an earlier one with the same name.
+pub(super) struct Variables<'a, T> {
+    by_name: FxHashMap<&'a str, Vec<T>>,
+    /// The names in the order of their declarations.
+    order: Vec<&'a str>,
+}
+
+impl<'a, T> Variables<'a, T> {
+    fn new() -> Self {
+        Self { by_name: FxHashMap::default(), order: Vec::new() }
+    }
+
+    pub(super) fn get(&self, name: &str) -> Option<&T> {
+        self.by_name.get(name)?.last()
+    }
+
+    fn innermost(&mut self, name: &str) -> Option<&mut T> {
+        self.by_name.get_mut(name)?.last_mut()
+    }
+
+    pub(super) fn declare(&mut self, name: &'a str, value: T) {
+        self.by_name.entry(name).or_default().push(value);
+        self.order.push(name);
     }
 
     /// Returns the number of variables, for [`Self::keep`].
     pub(super) fn size(&self) -> usize {
-        self.0.len()
+        self.order.len()
     }
 
     /// Forgets all but the first `size` variables.
     pub(super) fn keep(&mut self, size: usize) {
-        self.0.truncate(size);
+        for name in self.order.drain(size..) {
+            self.by_name.get_mut(name).and_then(Vec::pop);
+        }
     }
-}
-
-/// Fails if no further block or parenthesis can be opened inside `depth` others.
-pub(super) fn check_depth(depth: usize) -> Result<(), Stop> {
-    if depth < MAX_DEPTH { Ok(()) } else { Err(Stop::TooComplex) }
 }

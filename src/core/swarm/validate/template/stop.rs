@@ -21,8 +21,6 @@ pub(super) enum Stop {
         flaw: Flaw,
         text: String,
     },
-    /// The template nests deeper or has more variables than is modeled. It may be valid.
-    TooComplex,
 }
 
 impl Stop {
@@ -42,12 +40,10 @@ impl Stop {
         Self::syntax(word, format!("unexpected {shown} in {context}"))
     }
 
-    /// Returns Docker's error, unless the template may be valid. The latest action starts at the
-    /// offset `action`.
-    pub(super) fn fault(self, template: &str, action: usize) -> Option<TemplateFault> {
+    /// Returns Docker's error. The latest action starts at the offset `action`.
+    pub(super) fn fault(self, template: &str, action: usize) -> TemplateFault {
         let line = |at: usize| 1 + template[..at].matches('\n').count();
         let (at, kind, message) = match self {
-            Self::TooComplex => return None,
             Self::Syntax { at, message } => (at, TemplateFaultKind::Syntax, message),
             Self::UnknownFunction { at, name } => {
                 let message = format!("function {} not defined", quote(&name));
@@ -62,7 +58,7 @@ impl Stop {
                 (at, TemplateFaultKind::Syntax, describe(flaw, &text) + &origin)
             }
         };
-        Some(TemplateFault::new(kind, format!("template: expansion:{}: {message}", line(at))))
+        TemplateFault::new(kind, format!("template: expansion:{}: {message}", line(at)))
     }
 }
 

@@ -183,12 +183,66 @@ fn syntax_errors_match_go() {
     }
 }
 
+/// The expected results were recorded from Go's template package.
 #[test]
-fn nesting_has_a_bound() {
-    let text = format!("{}{}", "{{if .Task.ID}}".repeat(100_000), "{{end}}".repeat(100_000));
-    assert_eq!(expand(&text), Ok(None));
-    let text = format!("{{{{{}.Task.ID{}}}}}", "(".repeat(100_000), ")".repeat(100_000));
-    assert_eq!(expand(&text), Ok(None));
+fn numbers_are_checked_as_in_go() {
+    for number in
+        ["0x1p4", "0X_1.8P-1", "1+2i", "-1.5e3-0x1p2i", "089i", "0_7", "18446744073709551615"]
+    {
+        assert_eq!(
+            expand(&format!("{{{{if .Task.ID}}}}{{{{{number}}}}}{{{{end}}}}")),
+            Ok(Some(String::new())),
+            "{number}"
+        );
+    }
+    for (number, why) in [
+        ("089", "integer overflow: \"089\""),
+        ("18446744073709551616", "integer overflow: \"18446744073709551616\""),
+        ("-9223372036854775809", "integer overflow: \"-9223372036854775809\""),
+        ("1e999", "illegal number syntax: \"1e999\""),
+        ("0x1.8", "illegal number syntax: \"0x1.8\""),
+        ("0x1i", "illegal number syntax: \"0x1i\""),
+        ("1+2", "bad number syntax: \"1+2\""),
+        ("0b1+2i", "syntax error scanning complex number"),
+        ("1+0x2i", "strconv.ParseFloat: parsing \"+0x2\": invalid syntax"),
+    ] {
+        assert_eq!(error(&format!("{{{{{number}}}}}")), format!("template: expansion:1: {why}"));
+    }
+}
+
+fn error(text: &str) -> String {
+    expand(text).expect_err("an error").to_string()
+}
+
+#[test]
+fn blocks_are_checked_at_any_depth() {
+    let open = "{{with $a := $}}".repeat(20_000);
+    let nested = |inner: &str| format!("{open}{inner}{}", "{{end}}".repeat(20_000));
+    assert_eq!(expand(&nested("{{$a.Task.Slot}}")), Ok(Some("1".to_owned())));
+    assert!(error(&nested("{{.Foo}}")).ends_with("field Foo in type *template.Context"));
+    assert_eq!(error(&open), "template: expansion:1: unexpected EOF");
+}
+
+#[test]
+fn parentheses_have_dockers_limit() {
+    let nested = |depth| format!("{{{{{}.Task.Slot{}}}}}", "(".repeat(depth), ")".repeat(depth));
+    assert_eq!(expand(&nested(10_000)), Ok(Some("1".to_owned())));
+    assert_eq!(error(&nested(10_001)), "template: expansion:1: max expression depth exceeded");
+}
+
+#[test]
+fn text_that_keeps_doubling_becomes_unknown() {
+    let text = format!("{{{{$a := .Task.Slot}}}}{}", "{{$a = print $a $a}}".repeat(100));
+    assert_eq!(expand(&format!("{text}{{{{$a}}}}")), Ok(None));
+    assert!(error(&format!("{text}{{{{.Foo}}}}")).contains("<.Foo>"));
+}
+
+#[test]
+fn only_what_the_sample_task_reaches_has_an_effect() {
+    let text = "{{$a := \"x\"}}{{if .Task.ID}}{{$a = \"y\"}}{{.Foo}}{{end}}{{$a}}";
+    assert_eq!(expand(text), Ok(Some("x".to_owned())));
+    assert_eq!(expand("{{$a := \"x\"}}{{$b := or .Task.ID ($a = \"y\")}}{{$a}}"), Ok(None));
+    assert_eq!(error("{{.Foo}}{{end}}"), "template: expansion:1: unexpected {{end}}");
 }
 
 proptest! {
@@ -217,7 +271,7 @@ fn piece() -> impl Strategy<Value = String> {
         "{{", "}}", "{{-", "-}}", " ", ".", ".Task", ".Slot", "$", "$a", ":=", "|", "(", ")", "if",
         "range", "with", "else", "end", "index", "join", "\"", "`", "'", "\\", "0x1", "-", "/*",
         "*/", "\n", ",", "é", "nil", "{{- ", " -}}", "define", "block", "template", "break",
-        "\"a\"", "{{end}}",
+        "\"a\"", "{{end}}", "+", "2i", "=", "print ", "and ",
     ];
     let known = proptest::sample::select(known.to_vec()).prop_map(str::to_owned);
     prop_oneof![9 => known, 2 => Just("{{".to_owned()), 1 => any::<String>()]

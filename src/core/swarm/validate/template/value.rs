@@ -1,5 +1,9 @@
 //! The fields that placeholders can use, with the sample values that the manager validates against.
 
+use std::rc::Rc;
+
+use super::outcome::Problem;
+
 /// A value during template evaluation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Value {
@@ -11,22 +15,14 @@ pub(super) enum Value {
     Platform,
     /// The labels of the service, which are empty during validation.
     Labels,
-    Text(String),
+    Text(Rc<str>),
     /// A value that exists but is not computed.
     Unknown,
 }
 
-/// The reason why a field lookup failed.
-pub(super) enum LookupError {
-    /// The struct has no such field. Holds the name of its Go type.
-    Field(&'static str),
-    /// The map has no such key.
-    Key,
-}
-
 impl Value {
-    pub(super) fn field(&self, name: &str) -> Result<Self, LookupError> {
-        let text = |text: &str| Ok(Self::Text(text.to_owned()));
+    pub(super) fn field<'w>(&self, name: &'w str) -> Result<Self, Problem<'w>> {
+        let text = |text: &str| Ok(Self::Text(text.into()));
         match (self, name) {
             // `Expand` is a method that returns a string.
             (Self::Unknown, _) | (Self::Context, "Expand") => Ok(Self::Unknown),
@@ -44,8 +40,8 @@ impl Value {
             (Self::Task, "ID") => text(""),
             (Self::Task, "Name") => text("taskname"),
             (Self::Task, "Slot") => text("1"),
-            (Self::Labels, _) => Err(LookupError::Key),
-            _ => Err(LookupError::Field(self.go_type())),
+            (Self::Labels, _) => Err(Problem::NoKey(name)),
+            _ => Err(Problem::NoField { name, of: self.go_type() }),
         }
     }
 
@@ -72,10 +68,10 @@ impl Value {
     }
 
     /// Returns the value as the template prints it, or `None` if that is unknown.
-    pub(super) fn print(self) -> Option<String> {
+    pub(super) fn print(&self) -> Option<&str> {
         match self {
             Self::Text(text) => Some(text),
-            Self::Labels => Some("map[]".to_owned()),
+            Self::Labels => Some("map[]"),
             _ => None,
         }
     }

@@ -1,0 +1,102 @@
+//! What an expression gives for the sample task, and Docker's messages if that is not a value.
+
+use super::value::Value;
+use crate::stack::refused::{TemplateFault, TemplateFaultKind};
+use crate::value::quote::quote;
+use crate::value::template::word::{Class, Word};
+
+/// The result of an expression. A problem counts only if the expressions around it use the result.
+#[derive(Clone)]
+pub(super) struct Outcome<'w> {
+    pub(super) value: Result<Value, Problem<'w>>,
+    /// The last part of the expression that Docker looks at. It reports a problem there, even one
+    /// that arises further out.
+    pub(super) place: Place<'w>,
+}
+
+/// The part of an action that a message points to.
+#[derive(Clone, Copy)]
+pub(super) struct Place<'w> {
+    /// The byte offset in the template.
+    pub(super) at: usize,
+    pub(super) words: &'w [Word<'w>],
+}
+
+/// The reason why an expression has no value.
+#[derive(Clone, Copy)]
+pub(super) enum Problem<'w> {
+    /// The Go type `of` has no such field.
+    NoField { name: &'w str, of: &'static str },
+    /// There is no label with this name.
+    NoKey(&'w str),
+    /// A function gets too few or too many arguments. With `more`, it takes more than `least`.
+    Count { name: &'w str, least: usize, more: bool, given: usize },
+    /// These words get arguments, but are not a function.
+    NotFunction(&'w [Word<'w>]),
+    /// The field with this name gets arguments.
+    NotMethod(&'w str),
+    /// `nil` is not an argument.
+    Nil,
+}
+
+impl<'w> Outcome<'w> {
+    /// Looks up `fields` in the value, one after the other.
+    pub(super) fn select(self, fields: &'w [Word<'w>]) -> Self {
+        let select =
+            |value| fields.iter().try_fold(value, |it: Value, word| it.field(&word.text[1..]));
+        Self { value: self.value.and_then(select), ..self }
+    }
+
+    /// Returns the value, or Docker's error.
+    pub(super) fn report(self, template: &str) -> Result<Value, TemplateFault> {
+        self.value.map_err(|problem| {
+            let before = &template[..self.place.at];
+            let line = 1 + before.matches('\n').count();
+            let column = before.rsplit('\n').next().map_or(0, str::len);
+            let (expression, problem) = (spell(self.place.words), problem.describe());
+            let message = format!(
+                "template: expansion:{line}:{column}: executing \"expansion\" at <{expression}>: {problem}"
+            );
+            TemplateFault::new(TemplateFaultKind::NoValue { expression }, message)
+        })
+    }
+}
+
+impl Problem<'_> {
+    fn describe(self) -> String {
+        match self {
+            Self::NoField { name, of } => format!("can't evaluate field {name} in type {of}"),
+            Self::NoKey(name) => format!("map has no entry for key {}", quote(name)),
+            Self::Count { name, least, more, given } => {
+                let bound = if more { "at least " } else { "" };
+                format!("wrong number of args for {name}: want {bound}{least} got {given}")
+            }
+            Self::NotFunction(words) => {
+                format!("can't give argument to non-function {}", spell(words))
+            }
+            Self::NotMethod(name) => {
+                format!("{name} has arguments but cannot be invoked as function")
+            }
+            Self::Nil => "nil is not a command".to_owned(),
+        }
+    }
+}
+
+/// Writes words as Docker quotes them: with single spaces, and without a `|` that ends a pipeline.
+fn spell(words: &[Word]) -> String {
+    use Class::{Assignment, Close, Comma, Open, Pipe};
+
+    let mut text = String::new();
+    for (index, word) in words.iter().enumerate() {
+        if word.class == Pipe && words.get(index + 1).is_none_or(|it| it.class == Close) {
+            continue;
+        }
+        let is_apart = words[..index].last().is_some_and(|last| match (last.class, word.class) {
+            (Open, _) | (_, Close | Comma) => false,
+            (Pipe | Assignment, _) => true,
+            _ => !last.is_followed_by_field(word),
+        });
+        text.extend([if is_apart { " " } else { "" }, word.text]);
+    }
+    text
+}
