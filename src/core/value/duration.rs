@@ -25,60 +25,71 @@ pub enum Reason {
 /// Parses a duration such as `1m30s` into nanoseconds, like Go's `time.ParseDuration`.
 pub fn read(text: &str) -> Result<i64, Misfit<Reason>> {
     let unsigned = text.strip_prefix(['-', '+']).unwrap_or(text);
-    if unsigned == "0" {
-        return Ok(0);
-    }
-    let invalid =
-        |range: Range<usize>| Misfit::new(Reason::Invalid { text: text.to_owned() }, range);
-    if unsigned.is_empty() {
-        return Err(invalid(0..text.len()));
-    }
-    let mut rest = unsigned;
-    let mut total: u64 = 0;
-    while !rest.is_empty() {
-        let start = text.len() - rest.len();
-        let digits = rest.find(|c: char| !c.is_ascii_digit()).unwrap_or(rest.len());
-        let (whole, after) = rest.split_at(digits);
-        let fraction = after
-            .strip_prefix('.')
-            .map(|it| it.split_at(it.find(|c: char| !c.is_ascii_digit()).unwrap_or(it.len())));
-        let (fraction, after) = fraction.unwrap_or(("", after));
-        if whole.is_empty() && fraction.is_empty() {
-            return Err(invalid(start..text.len()));
-        }
-        let Some(whole) = amount(whole) else { return Err(invalid(start..start + digits)) };
-        let from = text.len() - after.len();
-        let to = from + after.find(|c: char| c == '.' || c.is_ascii_digit()).unwrap_or(after.len());
-        if from == to {
-            let reason = Reason::MissingUnit { text: text.to_owned() };
-            return Err(Misfit::new(reason, start..from));
-        }
-        let name = text.get(from..to).unwrap_or_default();
-        let Some(unit) = unit(name) else {
-            let reason = Reason::UnknownUnit { unit: name.to_owned(), text: text.to_owned() };
-            return Err(Misfit::new(reason, from..to));
+    let sign = if text.starts_with('-') { -1 } else { 1 };
+    let length = match unsigned {
+        "" => None,
+        "0" => Some(0),
+        _ => Some(terms(text, text.len() - unsigned.len()).try_fold(0, |sum, it| it.add_to(sum))?),
+    };
+    let signed = length.and_then(|it| i64::try_from(sign * i128::from(it)).ok());
+    signed.ok_or_else(|| Misfit::new(Reason::Invalid { text: text.to_owned() }, 0..text.len()))
+}
+
+/// A number and its unit, such as `1.5h`. Each part can be empty.
+struct Term<'a> {
+    /// The whole duration.
+    text: &'a str,
+    /// The byte range of the digits and points.
+    number: Range<usize>,
+    /// The byte range of the other characters after them.
+    unit: Range<usize>,
+}
+
+/// Splits `text` from the byte offset `start` on, before each number that follows a unit.
+fn terms(text: &str, mut start: usize) -> impl Iterator<Item = Term<'_>> {
+    let is_numeric = |byte: &u8| matches!(byte, b'0'..=b'9' | b'.');
+    let chunks = text.as_bytes()[start..].chunk_by(move |a, b| is_numeric(a) || !is_numeric(b));
+    chunks.map(move |chunk| {
+        let middle = start + chunk.partition_point(is_numeric);
+        let term = Term { text, number: start..middle, unit: middle..start + chunk.len() };
+        start = term.unit.end;
+        term
+    })
+}
+
+impl Term<'_> {
+    /// Adds the term to `sum` nanoseconds. The result is at most 2^63.
+    fn add_to(self, sum: u64) -> Result<u64, Misfit<Reason>> {
+        let Range { start, end } = self.number;
+        let mut parts = self.text[start..end].splitn(3, '.');
+        let [whole, fraction] = [(); 2].map(|()| parts.next().unwrap_or_default());
+        // A second point starts the next number, so this one has no unit.
+        let without_unit = match parts.next() {
+            Some(next) => Some(start..end - next.len() - 1),
+            None => self.unit.is_empty().then_some(start..end),
         };
-        rest = text.get(to..).unwrap_or_default();
-        total = whole
-            .checked_mul(unit)
-            .and_then(|it| it.checked_add(fraction_nanoseconds(fraction, unit)))
-            .filter(|it| *it <= LIMIT)
-            .and_then(|it| total.checked_add(it))
-            .filter(|it| *it <= LIMIT)
-            .ok_or_else(|| invalid(start..to))?;
-    }
-    match (text.starts_with('-'), total) {
-        (true, _) => Ok((total as i64).wrapping_neg()),
-        (false, LIMIT) => Err(invalid(0..text.len())),
-        (false, _) => Ok(total as i64),
+        let (name, text) = (&self.text[self.unit.clone()], || self.text.to_owned());
+        let invalid = |end: usize| Misfit::new(Reason::Invalid { text: text() }, start..end);
+        match (amount(whole), without_unit, unit(name)) {
+            _ if whole.is_empty() && fraction.is_empty() => Err(invalid(self.text.len())),
+            (None, ..) => Err(invalid(start + whole.len())),
+            (_, Some(range), _) => Err(Misfit::new(Reason::MissingUnit { text: text() }, range)),
+            (_, _, None) => {
+                let reason = Reason::UnknownUnit { unit: name.to_owned(), text: text() };
+                Err(Misfit::new(reason, self.unit))
+            }
+            (Some(count), None, Some(unit)) => {
+                let parts = [sum, count.saturating_mul(unit), fraction_nanoseconds(fraction, unit)];
+                let total = parts.into_iter().fold(0, u64::saturating_add);
+                if total <= LIMIT { Ok(total) } else { Err(invalid(self.unit.end)) }
+            }
+        }
     }
 }
 
-/// Parses decimal digits. Returns `None` above 2^63.
+/// Parses decimal digits, of which there may be none. Returns `None` above 2^63.
 fn amount(digits: &str) -> Option<u64> {
-    digits.bytes().try_fold(0u64, |sum, digit| {
-        sum.checked_mul(10)?.checked_add(u64::from(digit - b'0')).filter(|it| *it <= LIMIT)
-    })
+    if digits.is_empty() { Some(0) } else { digits.parse().ok().filter(|it| *it <= LIMIT) }
 }
 
 /// Converts the fractional digits of a `unit` to nanoseconds.

@@ -81,35 +81,17 @@ pub fn is_absolute(path: &str) -> bool {
 
 /// Whether the path names a Windows drive or share and begins at its root: `C:\a`, `\\host\share\a`.
 pub fn is_windows_absolute(path: &str) -> bool {
-    let bytes = path.as_bytes();
-    let volume = windows_volume(bytes);
-    volume > 0 && bytes.get(volume).copied().is_some_and(is_slash)
+    let is_name = |part: &[u8]| part.first().is_some_and(|it| *it != b'.');
+    let mut parts = path.as_bytes().split(|it| is_slash(*it));
+    match [(); 5].map(|()| parts.next()) {
+        [Some([drive, b':']), Some(_), ..] => drive.is_ascii_alphabetic(),
+        [Some([]), Some([]), Some(host), Some(share), Some(_)] => is_name(host) && is_name(share),
+        _ => false,
+    }
 }
 
 fn is_slash(byte: u8) -> bool {
     matches!(byte, b'/' | b'\\')
-}
-
-/// How many bytes the name of the drive or share has.
-fn windows_volume(path: &[u8]) -> usize {
-    match path {
-        [letter, b':', ..] if letter.is_ascii_alphabetic() => 2,
-        [a, b, c, _, _, ..] if is_slash(*a) && is_slash(*b) && !is_slash(*c) && *c != b'.' => {
-            share(path).unwrap_or_default()
-        }
-        _ => 0,
-    }
-}
-
-/// The end of `\\host\share`; the share's name neither is empty nor begins with a dot.
-fn share(path: &[u8]) -> Option<usize> {
-    let name = 3 + path.get(3..path.len() - 1)?.iter().position(|it| is_slash(*it))? + 1;
-    let first = *path.get(name)?;
-    if is_slash(first) || first == b'.' {
-        return None;
-    }
-    let length = path.get(name..)?.iter().position(|it| is_slash(*it));
-    Some(length.map_or(path.len(), |it| name + it))
 }
 
 /// Go's `path.Join` of two: cleaned, and an empty one is left out.

@@ -1,13 +1,21 @@
 //! Amounts of memory such as `512M`, in powers of 1024.
 
-use std::ops::Range;
-
 use crate::value::Misfit;
 use crate::value::number::{self, read_float};
 use crate::value::quote::lower_text;
 
 #[expect(deprecated, reason = "part of the released API")]
 pub use crate::compat::parse_size as parse;
+
+/// The spellings of each power of 1024, from bytes to pebibytes.
+const UNITS: [&[&str]; 6] = [
+    &["", "b"],
+    &["k", "kb", "kib"],
+    &["m", "mb", "mib"],
+    &["g", "gb", "gib"],
+    &["t", "tb", "tib"],
+    &["p", "pb", "pib"],
+];
 
 /// The reason why a memory size is invalid.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -27,47 +35,20 @@ pub enum Reason {
 /// Fractions of a byte are truncated. As in Docker on x86-64, 2^63 bytes or more silently become
 /// `i64::MIN`.
 pub fn read(text: &str) -> Result<i64, Misfit<Reason>> {
-    let all = 0..text.len();
-    let invalid =
-        |range: Range<usize>| Misfit::new(Reason::Invalid { text: text.to_owned() }, range);
-    let Some(last) = text.rfind(|c: char| c.is_ascii_digit() || c == '.' || c == ' ') else {
-        return Err(invalid(all));
+    let amount = text.trim_end_matches(|c| !matches!(c, '0'..='9' | '.' | ' '));
+    let (number, unit) = (amount.strip_suffix(' ').unwrap_or(amount), &text[amount.len()..]);
+    // Docker's message keeps the case of a suffix that is longer than every unit.
+    let suffix = if unit.len() > 3 { unit.to_owned() } else { lower_text(unit) };
+    let power = UNITS.iter().position(|it| it.contains(&suffix.as_str()));
+    let invalid = || Reason::Invalid { text: text.to_owned() };
+    let (reason, range) = match (read_float(number), power) {
+        _ if amount.is_empty() => (invalid(), 0..text.len()),
+        (Err(error), _) => (Reason::Number(error), 0..number.len()),
+        (Ok(count), _) if count < 0.0 => (invalid(), 0..number.len()),
+        (Ok(_), None) => (Reason::Suffix { suffix }, amount.len()..text.len()),
+        (Ok(count), Some(power)) => return Ok(to_integer(count * 1024f64.powi(power as i32))),
     };
-    let start = last + 1;
-    let end = if text.as_bytes().get(last) == Some(&b' ') { last } else { start };
-    let (number, suffix) =
-        (text.get(..end).unwrap_or_default(), text.get(start..).unwrap_or_default());
-    let number = read_float(number).map_err(|it| Misfit::new(Reason::Number(it), 0..end))?;
-    if number < 0.0 {
-        return Err(invalid(0..end));
-    }
-    let refuse =
-        |suffix: &str| Misfit::new(Reason::Suffix { suffix: suffix.to_owned() }, start..text.len());
-    if suffix.len() > 3 {
-        return Err(refuse(suffix));
-    }
-    let suffix = lower_text(suffix);
-    let factor = factor(&suffix).ok_or_else(|| refuse(&suffix))?;
-    Ok(to_integer(number * factor))
-}
-
-fn factor(suffix: &str) -> Option<f64> {
-    let Some(letter) = suffix.chars().next() else { return Some(1.0) };
-    let power = match letter {
-        'b' => 0,
-        'k' => 1,
-        'm' => 2,
-        'g' => 3,
-        't' => 4,
-        'p' => 5,
-        _ => return None,
-    };
-    let known = match suffix.get(1..) {
-        Some("") => true,
-        Some("b" | "ib") => power > 0,
-        _ => false,
-    };
-    known.then(|| 1024f64.powi(power))
+    Err(Misfit::new(reason, range))
 }
 
 /// Converts like Go on x86-64, which gives `i64::MIN` on overflow.

@@ -57,6 +57,28 @@ proptest! {
     }
 
     #[test]
+    fn hexadecimal_floats_are_read_without_panic(
+        text in "-?0x[0f_é]{0,20}\\.?[018f]{0,20}p[-+]?[0-9]{0,24}( ?kb)?",
+    ) {
+        prop_assert!(read_all(&text) <= 14);
+    }
+
+    #[test]
+    fn the_parts_of_an_image_point_to_their_text(
+        text in "([aB1._:\\[\\]é]{1,4}/)?[ab_/-]{1,4}(:[A1.\u{212a}]{0,3})?(@sha256:a{63,64})?",
+    ) {
+        match image::read(&text) {
+            Ok(image) => {
+                prop_assert!(image.path.ends_with(&text[image.path_range]));
+                for part in image.tag.into_iter().chain(image.digest) {
+                    prop_assert_eq!(&text[part.range], part.text);
+                }
+            }
+            Err(error) => prop_assert!(text.get(error.range).is_some()),
+        }
+    }
+
+    #[test]
     fn any_text_is_read_without_panic(text in "\\PC{0,40}") {
         prop_assert!(read_all(&text) <= 14);
     }

@@ -1,14 +1,11 @@
 //! Image references such as `registry.example.com:5000/app:1.2@sha256:…`.
 
-mod plain;
+mod grammar;
 
 use std::ops::Range;
-use std::sync::LazyLock;
-
-use regex::Regex;
 
 use crate::value::digest::{self, is_hexadecimal};
-use crate::value::quote::lower_text;
+use crate::value::quote::{lower, lower_text};
 use crate::value::{Misfit, Part};
 
 #[expect(deprecated, reason = "part of the released API")]
@@ -18,18 +15,6 @@ const DEFAULT_DOMAIN: &str = "docker.io";
 const LEGACY_DOMAIN: &str = "index.docker.io";
 const OFFICIAL: &str = "library/";
 const LONGEST_PATH: usize = 255;
-
-/// The grammar of distribution/reference: domain, path, tag, digest.
-static REFERENCE: LazyLock<Option<Regex>> = LazyLock::new(|| {
-    let label = "(?:[a-zA-Z0-9]|[a-zA-Z0-9][a-zA-Z0-9-]*[a-zA-Z0-9])";
-    let domain = format!(r"(?:{label}(?:\.{label})*|\[[a-fA-F0-9:]+\])(?::[0-9]+)?");
-    let component = "[a-z0-9]+(?:(?:[._]|__|[-]+)[a-z0-9]+)*";
-    let path = format!("{component}(?:/{component})*");
-    let tag = "[0-9A-Za-z_][0-9A-Za-z_.-]{0,127}";
-    let algorithm = "[A-Za-z][A-Za-z0-9]*(?:[-_+.][A-Za-z][A-Za-z0-9]*)*";
-    let digest = format!("{algorithm}:[0-9A-Fa-f]{{32,}}");
-    Regex::new(&format!("^(?:({domain})/)?({path})(?::({tag}))?(?:@({digest}))?$")).ok()
-});
 
 /// A parsed image reference.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -108,99 +93,102 @@ fn uppercase(name: Option<&str>) -> String {
     }
 }
 
-/// Parses a reference like `ParseAnyReference` in distribution/reference. This also accepts a bare
-/// image ID or digest.
+/// Parses a reference as Docker does. This also accepts a bare image ID or digest.
 ///
 /// Docker prefixes the error with `invalid image reference for service NAME: `.
 pub fn read(text: &str) -> Result<Image, Misfit<Reason>> {
-    let all = 0..text.len();
-    let bare = text.len() == 64 && is_hexadecimal(text);
-    let is_digest = text.starts_with("sha");
-    if bare || (is_digest && digest::verify(text).is_ok()) {
-        let prefix = if bare { "sha256:" } else { "" };
-        let digest = Part { text: format!("{prefix}{text}"), range: all };
+    let is_id = text.len() == 64 && is_hexadecimal(text);
+    if is_id || (text.starts_with("sha") && digest::verify(text).is_ok()) {
+        let algorithm = if is_id { "sha256:" } else { "" };
+        let digest = Part { text: [algorithm, text].concat(), range: 0..text.len() };
         return Ok(Image { digest: Some(digest), ..Image::default() });
     }
-    let (domain, path, written) = split_domain(text);
-    let name = path.split(':').next().unwrap_or_default();
-    if lower_text(name) != name {
-        let length = path.len() - name.len();
-        let start = written.map_or(0, |it| it + 1);
-        return Err(Misfit::new(
-            Reason::Uppercase { name: Some(name.to_owned()) },
-            start..text.len() - length,
-        ));
-    }
-    let whole = [domain, "/", &path].concat();
-    let Some(groups) = groups(&whole) else {
-        let lower = lower_text(&whole);
-        let uppercase = REFERENCE.as_ref().is_some_and(|it| it.is_match(&lower));
-        let reason = if uppercase { Reason::Uppercase { name: None } } else { Reason::Format };
-        return Err(Misfit::new(reason, all));
-    };
-    // `whole` differs from `text` only by a prefix, so offsets are mapped from the end.
-    let part = |found: Range<usize>| {
-        let from_end = |at: usize| text.len().saturating_sub(whole.len() - at);
-        let range = from_end(found.start)..from_end(found.end);
-        Part { text: whole[found].to_owned(), range }
-    };
-    let (path, digest) = (part(groups.path), groups.digest.map(part));
-    let (domain, written) = if groups.has_domain { (domain, written) } else { ("", None) };
-    let path_start = written.map_or(0, |it| it + 1);
-    let path_range = path_start..path.range.end.max(path_start);
-    if path.text.len() > LONGEST_PATH {
-        return Err(Misfit::new(Reason::TooLong, path_range));
-    }
-    if let Some(digest) = &digest {
-        digest::verify(&digest.text)
-            .map_err(|it| Misfit::new(Reason::Digest(it.reason), digest.range.clone()))?;
-    }
-    Ok(Image {
-        domain: domain.to_owned(),
-        path: path.text,
-        tag: groups.tag.map(part),
-        digest,
-        domain_range: written.map(|it| 0..it),
-        path_range,
-    })
+    let written = Written::split(text);
+    let image = written.image();
+    written.fault(&image).map_or(Ok(image), Err)
 }
 
-/// The capture groups of the reference grammar.
-struct Groups {
-    has_domain: bool,
-    path: Range<usize>,
-    tag: Option<Range<usize>>,
-    digest: Option<Range<usize>>,
+/// A reference that is split at its separators, but not checked.
+struct Written<'a> {
+    text: &'a str,
+    /// The part before the first slash, if it is meant as a registry.
+    registry: Option<&'a str>,
+    /// The byte range of the repository.
+    repository: Range<usize>,
+    tag: Option<&'a str>,
+    digest: Option<&'a str>,
 }
 
-fn groups(whole: &str) -> Option<Groups> {
-    if let Some(plain::Plain { path, tag }) = plain::read(whole) {
-        return Some(Groups { has_domain: true, path, tag, digest: None });
+impl<'a> Written<'a> {
+    fn split(text: &'a str) -> Self {
+        let cut =
+            |text: &'a str, at| text.split_once(at).map_or((text, None), |it| (it.0, Some(it.1)));
+        let is_registry =
+            |it: &&str| *it == "localhost" || it.contains(['.', ':']) || has_upper(it);
+        let registry = text.split_once('/').map(|it| it.0).filter(is_registry);
+        let start = registry.map_or(0, |it| it.len() + 1);
+        let (tagged, digest) = cut(&text[start..], '@');
+        let (repository, tag) = cut(tagged, ':');
+        Self { text, registry, repository: start..start + repository.len(), tag, digest }
     }
-    let found = REFERENCE.as_ref()?.captures(whole)?;
-    let range = |group: usize| found.get(group).map(|it| it.range());
-    Some(Groups {
-        has_domain: range(1).is_some(),
-        path: range(2)?,
-        tag: range(3),
-        digest: range(4),
-    })
+
+    fn is_on_hub(&self) -> bool {
+        matches!(self.registry, None | Some(DEFAULT_DOMAIN | LEGACY_DOMAIN))
+    }
+
+    /// Returns what Docker puts before the repository.
+    fn namespace(&self) -> &'static str {
+        let is_official = self.is_on_hub() && !self.text[self.repository.start..].contains('/');
+        if is_official { OFFICIAL } else { "" }
+    }
+
+    /// Returns the meaning of the parts, assuming that they are valid.
+    fn image(&self) -> Image {
+        // A registry that is not a valid host counts as the start of the repository.
+        let host = self.registry.filter(|it| grammar::is_host(it));
+        let path_range = host.map_or(0, |_| self.repository.start)..self.repository.end;
+        let part = |start: usize, text: &str| Part::of(self.text, start..start + text.len());
+        Image {
+            domain: if self.is_on_hub() { DEFAULT_DOMAIN } else { host.unwrap_or("") }.to_owned(),
+            path: [self.namespace(), &self.text[path_range.clone()]].concat(),
+            tag: self.tag.map(|it| part(self.repository.end + 1, it)),
+            digest: self.digest.map(|it| part(self.text.len() - it.len(), it)),
+            domain_range: host.map(|it| 0..it.len()),
+            path_range,
+        }
+    }
+
+    fn is_well_formed(&self) -> bool {
+        self.registry.is_none_or(|it| grammar::is_host(it) || grammar::is_repository(it))
+            && grammar::is_repository(&self.text[self.repository.clone()])
+            && self.tag.is_none_or(grammar::is_tag)
+            && self.digest.is_none_or(grammar::is_digest)
+    }
+
+    /// Returns Docker's error, if there is one. `image` is the result of [`Self::image`].
+    fn fault(&self, image: &Image) -> Option<Misfit<Reason>> {
+        // Docker's message takes everything before the colon as the name, even `@sha256`.
+        let start = self.repository.start;
+        let name = self.text[start..].split(':').next().unwrap_or_default();
+        if has_upper(name) {
+            let reason = Reason::Uppercase { name: Some([self.namespace(), name].concat()) };
+            return Some(Misfit::new(reason, start..start + name.len()));
+        }
+        if !self.is_well_formed() {
+            let is_case = Written::split(&lower_text(self.text)).is_well_formed();
+            let reason = if is_case { Reason::Uppercase { name: None } } else { Reason::Format };
+            return Some(Misfit::new(reason, 0..self.text.len()));
+        }
+        if image.path.len() > LONGEST_PATH {
+            return Some(Misfit::new(Reason::TooLong, image.path_range.clone()));
+        }
+        let Part { text, range } = image.digest.as_ref()?;
+        digest::verify(text).err().map(|it| Misfit::new(Reason::Digest(it.reason), range.clone()))
+    }
 }
 
-/// Returns the registry, the remainder, and the end offset of the registry if `text` includes one.
-fn split_domain(text: &str) -> (&str, String, Option<usize>) {
-    let Some((first, rest)) = text.split_once('/') else {
-        return (DEFAULT_DOMAIN, [OFFICIAL, text].concat(), None);
-    };
-    let hub = first == LEGACY_DOMAIN || first == DEFAULT_DOMAIN;
-    if hub {
-        let official = if rest.contains('/') { "" } else { OFFICIAL };
-        (DEFAULT_DOMAIN, format!("{official}{rest}"), Some(first.len()))
-    } else if first == "localhost" || first.contains(['.', ':']) || lower_text(first) != first {
-        (first, rest.to_owned(), Some(first.len()))
-    } else {
-        (DEFAULT_DOMAIN, text.to_owned(), None)
-    }
+fn has_upper(text: &str) -> bool {
+    text.chars().any(|c| lower(c) != c)
 }
 
 #[cfg(test)]

@@ -28,13 +28,12 @@ fn special(text: &str) -> Option<f64> {
 /// Parses a float. The result is infinite if the value is out of range.
 fn read(text: &str) -> Option<f64> {
     let unsigned = text.strip_prefix(['+', '-']).unwrap_or(text);
-    let bytes = unsigned.as_bytes();
-    let hexadecimal = bytes.len() > 2 && bytes[0] == b'0' && bytes[1] | 0x20 == b'x';
-    if !underscores_separate_digits(unsigned, hexadecimal) {
+    let hexadecimal = unsigned.strip_prefix('0').and_then(|it| it.strip_prefix(['x', 'X']));
+    if !underscores_separate_digits(unsigned, hexadecimal.is_some()) {
         return None;
     }
-    if hexadecimal {
-        let number = read_hexadecimal(&bytes[2..])?;
+    if let Some(digits) = hexadecimal {
+        let number = read_hexadecimal(&digits.replace('_', ""))?;
         return Some(if text.starts_with('-') { -number } else { number });
     }
     let plain: String = text.chars().filter(|it| *it != '_').collect();
@@ -55,42 +54,25 @@ fn underscores_separate_digits(unsigned: &str, is_hexadecimal: bool) -> bool {
 }
 
 /// Parses the part after `0x`, such as `1.8p4`. The exponent is required.
-fn read_hexadecimal(bytes: &[u8]) -> Option<f64> {
-    let (mut mantissa, mut lost, mut exponent) = (0u64, false, 0i64);
-    let (mut digits, mut point) = (false, false);
-    let mut rest = bytes.iter().copied().filter(|it| *it != b'_');
-    let mark = loop {
-        let byte = rest.next()?;
-        let Some(digit) = char::from(byte).to_digit(16) else {
-            if byte != b'.' || point {
-                break byte;
-            }
-            point = true;
-            continue;
-        };
-        digits = true;
-        if mantissa >> 60 == 0 {
-            mantissa = mantissa << 4 | u64::from(digit);
-            exponent -= if point { 4 } else { 0 };
-        } else {
-            lost |= digit != 0;
-            exponent += if point { 0 } else { 4 };
-        }
-    };
-    if !digits || mark | 0x20 != b'p' {
-        return None;
-    }
-    let mut rest = rest.peekable();
-    let negative = rest.next_if(|it| matches!(it, b'+' | b'-')) == Some(b'-');
-    rest.peek()?;
-    let mut written = 0i64;
-    for byte in rest {
-        let digit = char::from(byte).to_digit(10)?;
-        if written < 10_000 {
-            written = written * 10 + i64::from(digit);
-        }
-    }
-    Some(assemble(mantissa, lost, exponent + if negative { -written } else { written }))
+fn read_hexadecimal(text: &str) -> Option<f64> {
+    let (number, exponent) = text.split_once(['p', 'P'])?;
+    let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
+    let (mantissa, rest) = leading_digits(&[whole, fraction].concat(), 16, 16)?;
+    // Docker ignores further digits of the exponent.
+    let (size, _) = leading_digits(exponent.strip_prefix(['+', '-']).unwrap_or(exponent), 10, 5)?;
+    let exponent = if exponent.starts_with('-') { -(size as i64) } else { size as i64 };
+    let places = rest.len() as i64 - fraction.len() as i64;
+    Some(assemble(mantissa, rest.iter().any(|it| *it != 0), exponent + 4 * places))
+}
+
+/// Returns the value of the first `count` digits after any leading zeros, and the remaining digits.
+/// Returns `None` if `text` is empty or has other characters.
+fn leading_digits(text: &str, radix: u32, count: usize) -> Option<(u64, Vec<u32>)> {
+    let significant = text.trim_start_matches('0').chars();
+    let mut digits: Vec<u32> = significant.map(|c| c.to_digit(radix)).collect::<Option<_>>()?;
+    let rest = digits.split_off(count.min(digits.len()));
+    let value = digits.into_iter().fold(0, |sum, it| sum * u64::from(radix) + u64::from(it));
+    (!text.is_empty()).then_some((value, rest))
 }
 
 /// Computes `mantissa × 2^exponent`, rounded to the nearest `f64` with ties to even. `lost` means
