@@ -34,10 +34,10 @@ impl Run<'_> {
                 (Standing::Lost | Standing::Excluded, tasks) => self.shut_down(tasks),
                 (Standing::Paused, _) => {}
                 (Standing::Eligible, []) => {
-                    _ = self.world.create(service, place, TaskState::Running)
+                    self.world.create(service, place, TaskState::Running);
                 }
                 (Standing::Eligible, tasks) => {
-                    slots.push(Slot { place, tasks: self.snapshot(tasks) })
+                    slots.push(Slot { place, tasks: self.snapshot(tasks) });
                 }
             }
         }

@@ -6,8 +6,7 @@ use crate::cluster::{Availability, Node, NodeStatus, TaskState};
 use crate::rollout::run::{MOST_TASKS, Run};
 use crate::rollout::timeline::{Place, UpdateState};
 use crate::rollout::updater::Slot;
-use rustc_hash::FxHashMap;
-use std::collections::BTreeMap;
+use crate::scheduler::{Replica, by_priority};
 
 /// Whether a node is removed, drained or down.
 pub(super) fn is_lost(node: Option<&Node>) -> bool {
@@ -16,45 +15,64 @@ pub(super) fn is_lost(node: Option<&Node>) -> bool {
     })
 }
 
+/// The changes that bring a service to its number of replicas.
+struct Scaling {
+    /// The occupied slots that remain.
+    kept: Vec<Slot>,
+    /// The occupied slots that are too many.
+    surplus: Vec<Slot>,
+    /// The free slots that get a task, which are those with the lowest numbers.
+    added: Vec<Place>,
+    /// The ended tasks of the slots that remain free.
+    leftovers: Vec<u32>,
+}
+
 impl Run<'_> {
     /// Creates, updates and removes tasks so that a replicated service matches its spec.
     pub(super) fn reconcile_replicated(&mut self, service: u32) {
-        let mut slots: Vec<Slot> = Vec::new();
-        let mut dead: BTreeMap<Place, Vec<u32>> = BTreeMap::new();
-        let places = self.world.services[service as usize].places.clone();
-        for (place, tasks) in places {
-            match self.updatable(service, &tasks) {
-                Some(tasks) => slots.push(Slot { place, tasks: self.snapshot(&tasks) }),
-                None => _ = dead.insert(place, tasks),
-            }
+        let Scaling { mut kept, surplus, added, leftovers } = self.scaling(service);
+        self.is_cut |= ((kept.len() + added.len()) as u64) < self.world.replicas(service);
+        if surplus.is_empty() {
+            self.choice.arrange(&mut kept);
         }
-        let wanted = self.world.replicas(service);
-        let have = slots.len() as u64;
-        if wanted < have {
-            let surplus = self.surplus(&mut slots, wanted as usize);
-            self.update(service, slots);
-            self.delete_tasks(dead);
-            for task in surplus.iter().flat_map(|it| &it.tasks) {
-                self.world.want(task.id, TaskState::Remove);
-            }
-            return;
+        self.update(service, kept);
+        for place in added {
+            self.world.create(service, place, TaskState::Running);
         }
-        let taken: Vec<Place> = slots.iter().map(|it| it.place).collect();
-        self.choice.arrange(&mut slots);
-        self.update(service, slots);
-        let mut missing = wanted - have;
-        let mut number = 0;
-        while missing > 0 && self.world.tasks.len() < MOST_TASKS {
-            number += 1;
-            let place = Place::Slot(number);
-            if taken.binary_search(&place).is_err() {
-                dead.remove(&place);
-                self.world.create(service, place, TaskState::Running);
-                missing -= 1;
-            }
+        for task in leftovers {
+            self.world.delete(task);
         }
-        self.is_cut |= missing > 0;
-        self.delete_tasks(dead);
+        for task in surplus.iter().flat_map(|it| &it.tasks) {
+            self.world.want(task.id, TaskState::Remove);
+        }
+    }
+
+    fn scaling(&self, service: u32) -> Scaling {
+        let places = &self.world.services[service as usize].places;
+        let occupy = |(&place, tasks): (&Place, &Vec<u32>)| {
+            Some(Slot { place, tasks: self.snapshot(&self.updatable(service, tasks)?) })
+        };
+        let mut kept: Vec<Slot> = places.iter().filter_map(occupy).collect();
+        let is_free = |place: &Place| kept.binary_search_by_key(place, |it| it.place).is_err();
+        let wanted = usize::try_from(self.world.replicas(service)).unwrap_or(usize::MAX);
+        let room = MOST_TASKS.saturating_sub(self.world.tasks.len());
+        let missing = wanted.saturating_sub(kept.len()).min(room);
+        let added: Vec<Place> = (1..).map(Place::Slot).filter(is_free).take(missing).collect();
+        let unused = places.iter().filter(|it| is_free(it.0) && added.binary_search(it.0).is_err());
+        let leftovers = unused.flat_map(|it| it.1).copied().collect();
+        if wanted < kept.len() {
+            kept = by_priority(kept, |it| self.replica(it));
+        }
+        let surplus = kept.split_off(wanted.min(kept.len()));
+        Scaling { kept, surplus, added, leftovers }
+    }
+
+    fn replica(&self, slot: &Slot) -> Replica {
+        let task = |id: u32| &self.world.tasks[id as usize];
+        Replica {
+            node: if let [only] = slot.tasks[..] { task(only.id).node } else { None },
+            is_running: slot.tasks.iter().any(|it| task(it.id).state == TaskState::Running),
+        }
     }
 
     /// Returns the tasks that occupy a slot or node, out of all its `tasks`. Returns `None` if it
@@ -73,32 +91,5 @@ impl Run<'_> {
         // A task that will not be restarted keeps its slot.
         let newest = tasks.last()?;
         (!self.may_restart(*newest)).then(|| vec![*newest])
-    }
-
-    fn delete_tasks(&mut self, places: BTreeMap<Place, Vec<u32>>) {
-        for task in places.into_values().flatten() {
-            self.world.delete(task);
-        }
-    }
-
-    /// Removes the surplus slots from `slots` and returns them. Swarm first removes additional
-    /// replicas on the same node, then slots that are not running, then the highest slot numbers.
-    /// With 13 or more slots, Swarm may choose others among those that are equally crowded.
-    fn surplus(&self, slots: &mut Vec<Slot>, wanted: usize) -> Vec<Slot> {
-        let task = |id: u32| &self.world.tasks[id as usize];
-        let runs = |it: &Slot| it.tasks.iter().any(|it| task(it.id).state == TaskState::Running);
-        slots.sort_by_key(|it| (!runs(it), it.place));
-        let mut copies: FxHashMap<u32, u32> = FxHashMap::default();
-        let mut count = |slot: &Slot| {
-            let [one] = slot.tasks.as_slice() else { return None };
-            let copy = copies.entry(task(one.id).node?).or_default();
-            *copy += 1;
-            Some(*copy)
-        };
-        let mut ranked: Vec<_> =
-            std::mem::take(slots).into_iter().map(|it| (count(&it), it)).collect();
-        ranked.sort_by_key(|it| it.0.unwrap_or(u32::MAX));
-        slots.extend(ranked.into_iter().map(|it| it.1));
-        slots.split_off(wanted.min(slots.len()))
     }
 }

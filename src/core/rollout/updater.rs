@@ -7,7 +7,6 @@ use crate::rollout::clock::{Timer, millis};
 use crate::rollout::dead_end::is_start_first;
 use crate::rollout::run::Run;
 use crate::rollout::timeline::{Place, Status, UpdateState};
-use crate::sentence::Sentence;
 use crate::swarm::spec::{ServiceSpec, UpdateConfig};
 use rustc_hash::{FxHashMap, FxHashSet};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -46,6 +45,31 @@ pub(super) enum FailureAction {
     Pause,
     Continue,
     Rollback,
+}
+
+/// The way in which an updater ends its work.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Outcome {
+    Completed,
+    Paused,
+    /// A rollback has failed, and its own failure action is `rollback`.
+    RollbackFailed,
+    RolledBack,
+}
+
+impl Outcome {
+    /// Returns the next state of a service, and the start of Swarm's message.
+    fn status(self, is_rolling_back: bool) -> (UpdateState, &'static str) {
+        match (self, is_rolling_back) {
+            (Self::Completed, false) => (UpdateState::Completed, "update completed"),
+            (Self::Completed, true) => (UpdateState::RollbackCompleted, "rollback completed"),
+            (Self::Paused, false) => (UpdateState::Paused, "update paused"),
+            (Self::Paused, true) => (UpdateState::RollbackPaused, "update paused"),
+            (Self::RollbackFailed, false) => (UpdateState::Paused, "rollback paused"),
+            (Self::RollbackFailed, true) => (UpdateState::RollbackPaused, "rollback paused"),
+            (Self::RolledBack, _) => (UpdateState::RollbackStarted, "update rolled back"),
+        }
+    }
 }
 
 #[derive(Debug)]
@@ -100,7 +124,7 @@ impl Run<'_> {
         let dirty: Vec<Slot> = slots.into_iter().filter(is_dirty).collect();
         if dirty.is_empty() {
             if matches!(state, UpdateState::Updating | UpdateState::RollbackStarted) {
-                self.complete(service);
+                self.conclude(service, Outcome::Completed, None);
             }
             return;
         }
@@ -147,7 +171,10 @@ impl Run<'_> {
         if updater.phase != UpdatePhase::Finishing
             && let Some(task) = updater.failures.pop_front()
         {
-            if self.handle_failure(updater, task) {
+            if let Some(outcome) = updater.count_failure(task, self.world.clock.now) {
+                // After a failed rollback, Swarm goes on and reports the update as completed.
+                updater.is_stopped |= outcome != Outcome::RollbackFailed;
+                self.conclude(updater.service, outcome, Some(task));
                 if updater.phase == UpdatePhase::Watching {
                     self.end(updater);
                 } else {
@@ -208,7 +235,7 @@ impl Run<'_> {
     fn end(&mut self, updater: &mut Updater) {
         updater.phase = UpdatePhase::Over;
         if !updater.is_stopped {
-            self.complete(updater.service);
+            self.conclude(updater.service, Outcome::Completed, None);
         }
     }
 }
@@ -263,67 +290,37 @@ impl<'a> Updater<'a> {
     pub(super) fn turn(&self) -> u64 {
         self.turn
     }
+
+    /// Counts a task that has failed at the time `now`, if it is still monitored. Returns the outcome
+    /// if that exceeds `max_failure_ratio`.
+    fn count_failure(&mut self, task: u32, now: u64) -> Option<Outcome> {
+        let started = self.created_tasks.get(&task)?.unwrap_or(now);
+        let counts = now - started <= self.monitor && self.failed.insert(task);
+        let is_tolerated = self.failed.len() as f32 / self.slots.len() as f32 <= self.ratio;
+        let outcome = match (self.action, self.is_rollback) {
+            (FailureAction::Continue, _) => None,
+            (FailureAction::Pause, _) => Some(Outcome::Paused),
+            (FailureAction::Rollback, false) => Some(Outcome::RolledBack),
+            (FailureAction::Rollback, true) => Some(Outcome::RollbackFailed),
+        };
+        outcome.filter(|_| counts && !is_tolerated)
+    }
 }
 
 impl Run<'_> {
-    /// Counts a failed task, and applies the failure action if `max_failure_ratio` is exceeded.
-    /// Returns whether the action was applied.
-    pub(super) fn handle_failure(&mut self, updater: &mut Updater, task: u32) -> bool {
-        let now = self.world.clock.now;
-        let Some(ran) = updater.created_tasks.get(&task) else { return false };
-        let is_late = ran.is_some_and(|it| now - it > updater.monitor);
-        if is_late || !updater.failed.insert(task) {
-            return false;
-        }
-        let share = updater.failed.len() as f32 / updater.slots.len() as f32;
-        if share <= updater.ratio || updater.action == FailureAction::Continue {
-            return false;
-        }
-        let of = "due to failure or early termination of task ";
-        match updater.action {
-            // Swarm does not set `is_stopped` here, so it later reports the update as completed.
-            FailureAction::Rollback if updater.is_rollback => {
-                self.pause(updater.service, format!("rollback paused {of}").into(), task);
-            }
-            FailureAction::Rollback => {
-                updater.is_stopped = true;
-                self.roll_back(updater.service, format!("update rolled back {of}").into(), task);
-            }
-            _ => {
-                updater.is_stopped = true;
-                self.pause(updater.service, format!("update paused {of}").into(), task);
-            }
-        }
-        true
-    }
-
-    fn pause(&mut self, service: u32, message: Sentence, task: u32) {
-        let Some(status) = &self.world.services[service as usize].status else { return };
-        let state = match status.state {
-            UpdateState::RollbackStarted => UpdateState::RollbackPaused,
-            _ => UpdateState::Paused,
-        };
-        self.world.report(service, Some(Status::new(state, message, Some(task))));
-    }
-
-    fn roll_back(&mut self, service: u32, message: Sentence, task: u32) {
+    /// Reports the outcome of an update, which the task `failed` may have caused. A rollback also
+    /// restores the previous spec, and does not happen without one.
+    fn conclude(&mut self, service: u32, outcome: Outcome, failed: Option<u32>) {
         let record = &mut self.world.services[service as usize];
-        let (Some(previous), true) = (record.previous.take(), record.status.is_some()) else {
-            return;
-        };
-        record.version = previous;
-        record.spec = self.world.versions[previous as usize].spec;
-        let state = UpdateState::RollbackStarted;
-        self.world.report(service, Some(Status::new(state, message, Some(task))));
-    }
-
-    pub(super) fn complete(&mut self, service: u32) {
-        let Some(status) = &self.world.services[service as usize].status else { return };
-        let (state, message) = match status.state {
-            UpdateState::RollbackStarted => (UpdateState::RollbackCompleted, "rollback completed"),
-            _ => (UpdateState::Completed, "update completed"),
-        };
-        self.world.report(service, Some(Status::new(state, message, None)));
+        let restored = record.previous.take_if(|_| outcome == Outcome::RolledBack);
+        let is_possible = restored.is_some() || outcome != Outcome::RolledBack;
+        let Some(before) = record.status.as_ref().filter(|_| is_possible) else { return };
+        let (state, words) = outcome.status(before.state == UpdateState::RollbackStarted);
+        if let Some(version) = restored {
+            (record.version, record.spec) = (version, self.world.versions[version as usize].spec);
+        }
+        let cause = failed.map_or("", |_| " due to failure or early termination of task ");
+        self.world.report(service, Some(Status::new(state, [words, cause].concat(), failed)));
     }
 }
 

@@ -3,6 +3,7 @@
 //! `SwarmKit`: `manager/scheduler/scheduler.go`.
 
 use crate::scheduler::group::{Group, Key};
+use std::collections::VecDeque;
 
 /// The nodes of one branch that can accept a task.
 #[derive(Debug, Default)]
@@ -65,9 +66,6 @@ impl Leaf {
             self.ranked = self.nodes.iter().map(|&it| (group.key(it), it)).collect();
         }
         self.visited = true;
-        if self.nodes.is_empty() {
-            return 0;
-        }
         assign_tasks(&self.nodes, wanted, group)
     }
 
@@ -111,80 +109,30 @@ impl Leaf {
     }
 }
 
-/// Assigns up to `wanted` tasks to `nodes` and returns how many were placed.
+/// Assigns up to `wanted` tasks to `nodes`, which are sorted best first and have room for one.
+/// Returns how many were placed.
 ///
-/// The first pass stays on a node until the next one is strictly better, and never goes back. After
-/// that the nodes take turns. As in Swarm, this does not rebalance an unbalanced service.
+/// The nodes wait in a queue, which a full node leaves. In its first turn, a node takes tasks until
+/// the next one is strictly better. The last node, and every later turn, gets one task. As in Swarm,
+/// this does not rebalance an unbalanced service.
 fn assign_tasks(nodes: &[u32], wanted: u64, group: &mut Group) -> u64 {
-    let mut turns = RoundRobin::new(nodes.len());
-    let mut placed = 0;
-    while group.left > 0 {
-        let turn = turns.at % nodes.len();
-        group.put(nodes[turn]);
-        placed += 1;
-        if placed == wanted {
-            break;
-        }
-        let is_first_pass = turns.at + 1 < nodes.len();
-        if !is_first_pass || group.key(nodes[turn + 1]) < group.key(nodes[turn]) {
-            turns.at += 1;
-        }
-        loop {
-            let Some(turn) = turns.seek() else { return placed };
-            if group.admits(nodes[turn]) {
-                break;
+    // Each turn is a node, and the node that it must not fall behind to keep the turn.
+    let rivals = nodes.iter().skip(1).copied().map(Some).chain([None]);
+    let mut queue: VecDeque<_> = nodes.iter().copied().zip(rivals).collect();
+    let (most, mut placed) = (wanted.min(group.left), 0);
+    while placed < most
+        && let Some((node, rival)) = queue.pop_front()
+    {
+        // Swarm does not check the first node again, which matters for the counts in its message.
+        if placed == 0 || group.admits(node) {
+            group.put(node);
+            placed += 1;
+            if rival.is_some_and(|it| group.key(node) <= group.key(it)) {
+                queue.push_front((node, rival));
+            } else {
+                queue.push_back((node, None));
             }
-            turns.drop_out(turn);
         }
     }
     placed
-}
-
-/// A round-robin cursor that skips the nodes that have become full.
-struct RoundRobin {
-    /// The number of steps taken. The current position is this value modulo the number of nodes.
-    at: usize,
-    /// A union-find forest: a removed position points to a later one, and any other to itself.
-    next: Vec<u32>,
-}
-
-impl RoundRobin {
-    fn new(nodes: usize) -> Self {
-        Self { at: 0, next: (0..=nodes as u32).collect() }
-    }
-
-    /// Advances to the next remaining position, or returns `None` if all were removed.
-    fn seek(&mut self) -> Option<usize> {
-        let all = self.next.len() - 1;
-        let turn = self.at % all;
-        let mut found = self.find(turn);
-        if found < all {
-            self.at += found - turn;
-            return Some(found);
-        }
-        found = self.find(0);
-        if found == all {
-            return None;
-        }
-        self.at += all - turn + found;
-        Some(found)
-    }
-
-    fn drop_out(&mut self, turn: usize) {
-        self.next[turn] = turn as u32 + 1;
-    }
-
-    /// Returns the first remaining position at or after `start`, or the number of nodes if there is
-    /// none. Compresses the path.
-    fn find(&mut self, start: usize) -> usize {
-        let mut end = start;
-        while self.next[end] as usize != end {
-            end = self.next[end] as usize;
-        }
-        let mut at = start;
-        while at != end {
-            at = std::mem::replace(&mut self.next[at], end as u32) as usize;
-        }
-        end
-    }
 }

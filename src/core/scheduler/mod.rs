@@ -50,6 +50,7 @@ mod schedule;
 mod sensitivity;
 mod single_task;
 mod state;
+mod surplus;
 #[cfg(test)]
 mod tests;
 mod tree;
@@ -75,5 +76,6 @@ pub use run::schedule;
 pub use schedule::{Deploy, Failure, Fate, Options, Schedule, Scheduled, Task, network_drivers};
 pub use sensitivity::{OrderMatters, by_lot, order_matters, varies};
 pub use state::{Held, Live, Own, State};
+pub(crate) use surplus::{Replica, by_priority};
 pub(crate) use vacated::Vacated;
 pub use volumes::VolumeUse;

@@ -5,8 +5,9 @@
 use crate::cluster::{Availability, Cluster, NodeStatus, TaskState};
 use crate::scheduler::demand::Demand;
 use crate::scheduler::existing::{ExistingTask, is_restarted};
+use crate::scheduler::surplus::{Replica, by_priority};
 use crate::swarm::spec::{Mode, ServiceSpec};
-use rustc_hash::{FxHashMap, FxHashSet};
+use rustc_hash::FxHashSet;
 use std::collections::BTreeMap;
 
 /// The tasks to create and remove for one service.
@@ -97,35 +98,13 @@ fn replicated(spec: &ServiceSpec, old: &[ExistingTask], replicas: u64, room: u64
     work
 }
 
-/// A slot that could be removed when the service is scaled down.
-struct RemovalCandidate {
-    number: u64,
-    /// The 1-based position of the slot among those on the same node. `None` if the slot has no
-    /// live task or more than one.
-    copy: Option<u32>,
-}
-
-/// Returns the slots to remove. Swarm first removes additional replicas on the same node, then
-/// slots that are not running, then the highest slot numbers. With 13 or more slots, Swarm may
-/// choose others among those that are equally crowded.
+/// Returns the numbers of the slots to remove, so that `wanted` remain.
 fn surplus(slots: &BTreeMap<u64, Slot>, old: &[ExistingTask], wanted: usize) -> Vec<u64> {
-    let mut order: Vec<(&u64, &Slot)> = slots.iter().collect();
-    order.sort_by_key(|(number, slot)| (!slot.is_running, **number));
-    let mut copies: FxHashMap<u32, u32> = FxHashMap::default();
-    let count = |(number, slot): (&u64, &Slot)| {
-        let copy = match *slot.live.as_slice() {
-            [one] => {
-                let copy = copies.entry(old[one].node).or_default();
-                *copy += 1;
-                Some(*copy)
-            }
-            _ => None,
-        };
-        RemovalCandidate { number: *number, copy }
-    };
-    let mut order: Vec<RemovalCandidate> = order.into_iter().map(count).collect();
-    order.sort_by_key(|it| it.copy.unwrap_or(u32::MAX));
-    order.split_off(wanted.min(order.len())).into_iter().map(|it| it.number).collect()
+    let order = by_priority(slots.iter().collect(), |(_, slot)| Replica {
+        node: if let [only] = slot.live[..] { Some(old[only].node) } else { None },
+        is_running: slot.is_running,
+    });
+    order.into_iter().skip(wanted).map(|it| *it.0).collect()
 }
 
 fn job(old: &[ExistingTask], at_once: u64, total: u64, room: u64) -> TaskChanges {

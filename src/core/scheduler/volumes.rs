@@ -97,19 +97,17 @@ impl<'a> Volumes<'a> {
 
 impl VolumeState<'_> {
     fn admits(&self, wanted: &VolumeUse, index: u32, node: &Node) -> bool {
-        if self.volume.availability != VolumeAvailability::Active {
-            return false;
-        }
-        if !self.volume.multi_node && self.users.iter().any(|it| it.node != index) {
-            return false;
-        }
-        let shared = match self.volume.sharing {
-            Sharing::None => self.users.is_empty(),
-            Sharing::ReadOnly => wanted.read_only,
-            Sharing::OneWriter => wanted.read_only || self.users.iter().all(|it| it.read_only),
-            Sharing::All => true,
+        let Volume { availability, multi_node, sharing, .. } = self.volume;
+        let excludes = |user: &User| {
+            let both_write = !user.read_only && !wanted.read_only;
+            *sharing == Sharing::None
+                || (*sharing == Sharing::OneWriter && both_write)
+                || (!multi_node && user.node != index)
         };
-        shared && self.is_reachable(node)
+        *availability == VolumeAvailability::Active
+            && (wanted.read_only || *sharing != Sharing::ReadOnly)
+            && self.is_reachable(node)
+            && !self.users.iter().any(excludes)
     }
 
     fn is_reachable(&self, node: &Node) -> bool {
