@@ -206,46 +206,36 @@ impl Converter<'_> {
         configs: &[ConfigReference],
     ) -> Privileges {
         let Some(it) = &service.credential_spec else { return Privileges::default() };
-        let set = |it: &Option<crate::stack::model::Text>| {
-            it.as_ref().is_some_and(|it| !it.value.is_empty())
+        let [config, file, registry] =
+            [&it.config, &it.file, &it.registry].map(|it| text(it.as_ref()));
+        let sources = [("Config", config), ("File", file), ("Registry", registry)];
+        let given: Vec<_> = sources.iter().filter(|it| !it.1.is_empty()).map(|it| it.0).collect();
+        let config_id = match given[..] {
+            [] => return Privileges::default(),
+            [_] if config.is_empty() => Ok(String::new()),
+            [_] if self.stack.unknown_values.names.are_in(config) => return Privileges::default(),
+            [_] => self.runtime_config(config, configs),
+            _ => Err(CredentialFault::Sources(given)),
         };
-        let given: Vec<_> =
-            [("Config", &it.config), ("File", &it.file), ("Registry", &it.registry)]
-                .into_iter()
-                .filter(|(_, it)| set(it))
-                .map(|(name, _)| name)
-                .collect();
-        let mut reason = match given.len() {
-            0 => return Privileges::default(),
-            1 => None,
-            _ => Some(CredentialFault::Sources(given)),
-        };
-        let mut spec = CredentialSpec {
-            config: owned(it.config.as_ref()),
-            file: owned(it.file.as_ref()),
-            registry: owned(it.registry.as_ref()),
-        };
-        if self.stack.unknown_values.names.are_in(&spec.config) && reason.is_none() {
-            return Privileges::default();
-        }
-        if reason.is_none() && !spec.config.is_empty() {
-            // Docker looks up the key instead of the name, so it misses a config with a custom
-            // `name`.
-            let key = self.scoped(&spec.config);
-            let named = |it: &ConfigReference| it.name == key || it.name == spec.config;
-            let runtime = |it: &&ConfigReference| named(it) && it.runtime.is_some();
-            match configs.iter().find(runtime) {
-                Some(reference) => spec.config.clone_from(&reference.id),
-                None => {
-                    reason = Some(CredentialFault::NoConfig { config: spec.config.clone() });
-                }
-            }
-        }
-        if let Some(reason) = reason {
-            self.refuse(Fact::CredentialSpec { reason }, it.place);
-            return Privileges::default();
-        }
-        Privileges { credential_spec: Some(spec), ..Privileges::default() }
+        let spec = |config| CredentialSpec { config, file: file.into(), registry: registry.into() };
+        let config_id =
+            config_id.map_err(|reason| self.refuse(Fact::CredentialSpec { reason }, it.place));
+        Privileges { credential_spec: config_id.ok().map(spec), ..Privileges::default() }
+    }
+
+    /// Returns the ID of the config that a credential spec names. Docker looks up the `key` instead
+    /// of the name, so it misses a config with a custom `name`.
+    fn runtime_config(
+        &self,
+        key: &str,
+        configs: &[ConfigReference],
+    ) -> Result<String, CredentialFault> {
+        let names = [key, &self.scoped(key)];
+        let found =
+            configs.iter().find(|it| it.runtime.is_some() && names.contains(&it.name.as_str()));
+        found
+            .map(|it| it.id.clone())
+            .ok_or_else(|| CredentialFault::NoConfig { config: key.to_owned() })
     }
 }
 

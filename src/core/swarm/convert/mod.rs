@@ -1,5 +1,5 @@
 //! Converts a stack to the specs that `docker stack deploy` sends, and reports conversion errors in
-//! Docker's order. It follows `cli/compose/convert` in docker/cli.
+//! Docker's order.
 
 mod container;
 mod mount;
@@ -148,6 +148,12 @@ impl Converter<'_> {
     /// Prefixes `name` with the stack's name.
     fn scoped(&self, name: &str) -> String {
         format!("{}_{name}", self.namespace)
+    }
+
+    /// Returns the name in the swarm of the definition `key`, whose own `name` overrides it.
+    fn full_name(&self, key: &str, name: Option<&crate::stack::model::Text>) -> String {
+        name.filter(|it| !it.value.is_empty())
+            .map_or_else(|| self.scoped(key), |it| it.value.clone())
     }
 
     fn namespace_label(&self, mut labels: BTreeMap<String, String>) -> BTreeMap<String, String> {

@@ -93,43 +93,38 @@ impl Converter<'_> {
     }
 
     fn real_name(&self, volume: &Named<Volume>) -> String {
-        match text(volume.value.name.as_ref()) {
-            "" => self.scoped(&volume.name.value),
-            name => name.to_owned(),
-        }
+        self.full_name(&volume.name.value, volume.value.name.as_ref())
     }
 
     fn volume(&self, mount: &Mount, spec: &mut MountSpec) -> Result<(), Box<Fact>> {
         // Docker ignores all options of an anonymous volume.
-        if spec.source.is_empty() {
-            return Ok(());
+        let key = mount.source.as_ref().filter(|it| {
+            !it.value.is_empty() && self.stack.unknown_values.text(it.place).is_none()
+        });
+        if let Some(key) = key {
+            let volume = self.defined(&key.value)?;
+            spec.source = self.real_name(volume);
+            spec.volume_options = Some(VolumeOptions {
+                no_copy: mount.volume.as_ref().is_some_and(|it| it.nocopy),
+                subpath: owned(mount.volume.as_ref().and_then(|it| it.subpath.as_ref())),
+                ..self.creation_options(volume)
+            });
         }
-        if mount
-            .source
-            .as_ref()
-            .is_some_and(|it| self.stack.unknown_values.text(it.place).is_some())
-        {
-            return Ok(());
-        }
-        let volume = self.defined(&spec.source)?;
-        spec.source = self.real_name(volume);
-        let mut options = VolumeOptions::default();
-        if let Some(written) = &mount.volume {
-            options.no_copy = written.nocopy;
-            options.subpath = owned(written.subpath.as_ref());
-        }
-        if !is_true(&volume.external) {
-            options.labels = self.namespace_label(map(&volume.labels));
-            let driver = text(volume.driver.as_ref());
-            if !driver.is_empty() || volume.driver_opts.is_some() {
-                options.driver_config = Some(VolumeDriver {
-                    name: driver.to_owned(),
-                    options: volume.driver_opts.as_ref().map(map).unwrap_or_default(),
-                });
-            }
-        }
-        spec.volume_options = Some(options);
         Ok(())
+    }
+
+    /// Returns the options with which a node creates the volume. An external one has none.
+    fn creation_options(&self, volume: &Volume) -> VolumeOptions {
+        let driver_config = match (text(volume.driver.as_ref()), volume.driver_opts.as_ref()) {
+            _ if is_true(&volume.external) => return VolumeOptions::default(),
+            ("", None) => None,
+            (name, options) => Some(VolumeDriver {
+                name: name.to_owned(),
+                options: options.map(map).unwrap_or_default(),
+            }),
+        };
+        let labels = self.namespace_label(map(&volume.labels));
+        VolumeOptions { labels, driver_config, ..VolumeOptions::default() }
     }
 
     fn cluster(&self, source: &str, spec: &mut MountSpec) -> Result<(), Box<Fact>> {

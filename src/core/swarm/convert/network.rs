@@ -6,7 +6,7 @@ use crate::source::{Named, Place};
 use crate::stack::field::Field;
 use crate::stack::model::{Network, Service, is_true, text};
 use crate::stack::{Fact, Object, Problem, Step};
-use crate::swarm::convert::{Converter, map, owned, plain};
+use crate::swarm::convert::{Converter, map, owned};
 use crate::swarm::spec::{Ipam, IpamConfig, NetworkAttachment, NetworkSpec, Specs};
 use crate::swarm::validate;
 use crate::value::release::Release;
@@ -40,10 +40,7 @@ impl Converter<'_> {
                 specs.external_networks.push(real);
                 continue;
             }
-            let real = match text(network.name.as_ref()) {
-                "" => self.scoped(name),
-                real => real.to_owned(),
-            };
+            let real = self.full_name(name, network.name.as_ref());
             specs.networks.insert(real.clone(), self.network(network, real));
         }
         specs.external_networks.sort();
@@ -112,36 +109,32 @@ impl Converter<'_> {
         self.problems.push(Problem::new(fact, place).refused(self.stack.release, Step::Networks));
     }
 
+    /// Returns the networks that a service joins, sorted by their names in the swarm.
     pub(super) fn attachments(&mut self, service: &Named<Service>) -> Vec<NetworkAttachment> {
-        let stack = self.stack;
-        let default = [Named {
-            name: crate::source::Spanned::new(DEFAULT.to_owned(), service.name.place),
-            value: None,
-        }];
-        let wanted = if service.networks.is_empty() { &default[..] } else { &service.networks[..] };
-        let mut found = Vec::new();
-        for it in wanted {
-            let name = &it.name.value;
-            let defined = self.names.networks.get(name.as_str()).copied();
-            if defined.is_none() && name != DEFAULT {
-                let known = self.suggestions(&stack.networks);
-                let fact = Fact::Undefined { object: Object::Network, name: name.clone(), known };
-                self.refuse(fact, it.name.place);
-                continue;
-            }
-            let target = match defined.map_or("", |it| text(it.value.name.as_ref())) {
-                "" => self.scoped(name),
-                real => real.to_owned(),
-            };
-            let mut aliases = it.value.as_ref().map_or(Vec::new(), |it| plain(&it.aliases));
-            if user_defined(&target) {
-                aliases.push(service.name.value.clone());
-            }
-            let driver_opts = it.value.as_ref().map_or(BTreeMap::new(), |it| map(&it.driver_opts));
-            found.push(NetworkAttachment { target, aliases, driver_opts });
+        let (defined, undefined): (Vec<_>, Vec<_>) = service.networks.iter().partition(|it| {
+            it.name.value == DEFAULT || self.names.networks.contains_key(it.name.value.as_str())
+        });
+        for Named { name, .. } in undefined {
+            let known = self.suggestions(&self.stack.networks);
+            let fact = Fact::Undefined { object: Object::Network, name: name.value.clone(), known };
+            self.refuse(fact, name.place);
         }
-        found.sort_by(|a, b| a.target.cmp(&b.target));
-        found
+        let listed = defined.into_iter().map(|it| (it.name.value.as_str(), it.value.as_ref()));
+        let implied = service.networks.is_empty().then_some((DEFAULT, None));
+        let attachments = listed.chain(implied).map(|(key, settings)| {
+            let name = self.names.networks.get(key).and_then(|it| it.value.name.as_ref());
+            let target = self.full_name(key, name);
+            let own_alias = user_defined(&target).then_some(&service.name);
+            let aliases = settings.iter().flat_map(|it| &it.aliases).chain(own_alias);
+            NetworkAttachment {
+                target,
+                aliases: aliases.map(|it| it.value.clone()).collect(),
+                driver_opts: settings.map(|it| map(&it.driver_opts)).unwrap_or_default(),
+            }
+        });
+        let mut attachments: Vec<_> = attachments.collect();
+        attachments.sort_by(|a, b| a.target.cmp(&b.target));
+        attachments
     }
 }
 

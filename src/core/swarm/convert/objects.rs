@@ -50,10 +50,7 @@ impl Converter<'_> {
 
     /// Returns the full name of a secret or config in the swarm.
     pub(super) fn object_name(&self, it: &Named<FileObject>) -> String {
-        match text(it.value.name.as_ref()) {
-            "" => self.scoped(&it.name.value),
-            name => name.to_owned(),
-        }
+        self.full_name(&it.name.value, it.value.name.as_ref())
     }
 
     fn data(&mut self, it: &Named<FileObject>, object: Object, step: Step) -> Option<Data> {
