@@ -110,6 +110,7 @@ pub(super) struct Failure {
 impl Failure {
     /// Creates an error in spelling or layout at `cursor`, for a construct that began at `start`.
     #[cold]
+    #[expect(clippy::unnecessary_box_returns, reason = "the error of `ParseResult` is boxed")]
     pub(super) fn within(problem: Problem, start: Mark, cursor: &Cursor) -> Box<Self> {
         Box::new(Self { stage: Stage::Scanner, problem, context: Some(start), at: cursor.mark() })
     }

@@ -71,15 +71,14 @@ fn block(value: &str, indent: usize, out: &mut String) {
     lines(text, indent, true, out);
 }
 
-/// Writes a string with each line indented. The first line is indented only if `begins` is set.
-fn lines(value: &str, indent: usize, mut begins: bool, out: &mut String) {
-    for c in value.chars() {
-        if BREAKS.contains(&c) {
-            begins = true;
-        } else if std::mem::take(&mut begins) {
+/// Writes a string with each line indented that is not empty. The first line is indented only if
+/// `begins` is set.
+fn lines(value: &str, indent: usize, begins: bool, out: &mut String) {
+    for (index, line) in value.split_inclusive(BREAKS).enumerate() {
+        if (begins || index > 0) && !line.starts_with(BREAKS) {
             pad(indent, out);
         }
-        out.push(c);
+        out.push_str(line);
     }
 }
 

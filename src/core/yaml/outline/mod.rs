@@ -187,6 +187,7 @@ impl<'t> Outliner<'t> {
     }
 
     /// Returns an error at the cursor, for a construct that began at `start`.
+    #[expect(clippy::unnecessary_box_returns, reason = "the error of `ParseResult` is boxed")]
     fn failure(&self, problem: Problem, start: Mark) -> Box<Failure> {
         Failure::within(problem, start, &self.cursor)
     }
