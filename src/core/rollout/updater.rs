@@ -7,7 +7,6 @@ use crate::rollout::clock::{Timer, millis};
 use crate::rollout::dead_end::is_start_first;
 use crate::rollout::run::Run;
 use crate::rollout::timeline::{Place, Status, UpdateState};
-use crate::sentence::Sentence;
 use crate::swarm::spec::{ServiceSpec, UpdateConfig};
 use rustc_hash::{FxHashMap, FxHashSet};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -46,6 +45,31 @@ pub(super) enum FailureAction {
     Pause,
     Continue,
     Rollback,
+}
+
+/// The way in which an updater ends its work.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Outcome {
+    Completed,
+    Paused,
+    /// A rollback has failed, and its own failure action is `rollback`.
+    RollbackFailed,
+    RolledBack,
+}
+
+impl Outcome {
+    /// Returns the next state of a service, and the start of Swarm's message.
+    fn status(self, is_rolling_back: bool) -> (UpdateState, &'static str) {
+        match (self, is_rolling_back) {
+            (Self::Completed, false) => (UpdateState::Completed, "update completed"),
+            (Self::Completed, true) => (UpdateState::RollbackCompleted, "rollback completed"),
+            (Self::Paused, false) => (UpdateState::Paused, "update paused"),
+            (Self::Paused, true) => (UpdateState::RollbackPaused, "update paused"),
+            (Self::RollbackFailed, false) => (UpdateState::Paused, "rollback paused"),
+            (Self::RollbackFailed, true) => (UpdateState::RollbackPaused, "rollback paused"),
+            (Self::RolledBack, _) => (UpdateState::RollbackStarted, "update rolled back"),
+        }
+    }
 }
 
 #[derive(Debug)]
@@ -100,7 +124,7 @@ impl Run<'_> {
         let dirty: Vec<Slot> = slots.into_iter().filter(is_dirty).collect();
         if dirty.is_empty() {
             if matches!(state, UpdateState::Updating | UpdateState::RollbackStarted) {
-                self.complete(service);
+                self.conclude(service, Outcome::Completed, None);
             }
             return;
         }
@@ -147,7 +171,10 @@ impl Run<'_> {
         if updater.phase != UpdatePhase::Finishing
             && let Some(task) = updater.failures.pop_front()
         {
-            if self.handle_failure(updater, task) {
+            if let Some(outcome) = updater.count_failure(task, self.world.clock.now) {
+                // After a failed rollback, Swarm goes on and reports the update as completed.
+                updater.is_stopped |= outcome != Outcome::RollbackFailed;
+                self.conclude(updater.service, outcome, Some(task));
                 if updater.phase == UpdatePhase::Watching {
                     self.end(updater);
                 } else {
@@ -208,7 +235,7 @@ impl Run<'_> {
     fn end(&mut self, updater: &mut Updater) {
         updater.phase = UpdatePhase::Over;
         if !updater.is_stopped {
-            self.complete(updater.service);
+            self.conclude(updater.service, Outcome::Completed, None);
         }
     }
 }
@@ -263,67 +290,37 @@ impl<'a> Updater<'a> {
     pub(super) fn turn(&self) -> u64 {
         self.turn
     }
+
+    /// Counts a task that has failed at the time `now`, if it is still monitored. Returns the outcome
+    /// if that exceeds `max_failure_ratio`.
+    fn count_failure(&mut self, task: u32, now: u64) -> Option<Outcome> {
+        let started = self.created_tasks.get(&task)?.unwrap_or(now);
+        let counts = now - started <= self.monitor && self.failed.insert(task);
+        let is_tolerated = self.failed.len() as f32 / self.slots.len() as f32 <= self.ratio;
+        let outcome = match (self.action, self.is_rollback) {
+            (FailureAction::Continue, _) => None,
+            (FailureAction::Pause, _) => Some(Outcome::Paused),
+            (FailureAction::Rollback, false) => Some(Outcome::RolledBack),
+            (FailureAction::Rollback, true) => Some(Outcome::RollbackFailed),
+        };
+        outcome.filter(|_| counts && !is_tolerated)
+    }
 }
 
 impl Run<'_> {
-    /// Counts a failed task, and applies the failure action if `max_failure_ratio` is exceeded.
-    /// Returns whether the action was applied.
-    pub(super) fn handle_failure(&mut self, updater: &mut Updater, task: u32) -> bool {
-        let now = self.world.clock.now;
-        let Some(ran) = updater.created_tasks.get(&task) else { return false };
-        let is_late = ran.is_some_and(|it| now - it > updater.monitor);
-        if is_late || !updater.failed.insert(task) {
-            return false;
-        }
-        let share = updater.failed.len() as f32 / updater.slots.len() as f32;
-        if share <= updater.ratio || updater.action == FailureAction::Continue {
-            return false;
-        }
-        let of = "due to failure or early termination of task ";
-        match updater.action {
-            // Swarm does not set `is_stopped` here, so it later reports the update as completed.
-            FailureAction::Rollback if updater.is_rollback => {
-                self.pause(updater.service, format!("rollback paused {of}").into(), task);
-            }
-            FailureAction::Rollback => {
-                updater.is_stopped = true;
-                self.roll_back(updater.service, format!("update rolled back {of}").into(), task);
-            }
-            _ => {
-                updater.is_stopped = true;
-                self.pause(updater.service, format!("update paused {of}").into(), task);
-            }
-        }
-        true
-    }
-
-    fn pause(&mut self, service: u32, message: Sentence, task: u32) {
-        let Some(status) = &self.world.services[service as usize].status else { return };
-        let state = match status.state {
-            UpdateState::RollbackStarted => UpdateState::RollbackPaused,
-            _ => UpdateState::Paused,
-        };
-        self.world.report(service, Some(Status::new(state, message, Some(task))));
-    }
-
-    fn roll_back(&mut self, service: u32, message: Sentence, task: u32) {
+    /// Reports the outcome of an update, which the task `failed` may have caused. A rollback also
+    /// restores the previous spec, and does not happen without one.
+    fn conclude(&mut self, service: u32, outcome: Outcome, failed: Option<u32>) {
         let record = &mut self.world.services[service as usize];
-        let (Some(previous), true) = (record.previous.take(), record.status.is_some()) else {
-            return;
-        };
-        record.version = previous;
-        record.spec = self.world.versions[previous as usize].spec;
-        let state = UpdateState::RollbackStarted;
-        self.world.report(service, Some(Status::new(state, message, Some(task))));
-    }
-
-    pub(super) fn complete(&mut self, service: u32) {
-        let Some(status) = &self.world.services[service as usize].status else { return };
-        let (state, message) = match status.state {
-            UpdateState::RollbackStarted => (UpdateState::RollbackCompleted, "rollback completed"),
-            _ => (UpdateState::Completed, "update completed"),
-        };
-        self.world.report(service, Some(Status::new(state, message, None)));
+        let restored = record.previous.take_if(|_| outcome == Outcome::RolledBack);
+        let is_possible = restored.is_some() || outcome != Outcome::RolledBack;
+        let Some(before) = record.status.as_ref().filter(|_| is_possible) else { return };
+        let (state, words) = outcome.status(before.state == UpdateState::RollbackStarted);
+        if let Some(version) = restored {
+            (record.version, record.spec) = (version, self.world.versions[version as usize].spec);
+        }
+        let cause = failed.map_or("", |_| " due to failure or early termination of task ");
+        self.world.report(service, Some(Status::new(state, [words, cause].concat(), failed)));
     }
 }
 
@@ -341,64 +338,41 @@ pub(super) enum WorkerState {
 }
 
 impl Run<'_> {
-    /// Assigns a slot to a worker.
+    /// Assigns a slot to a worker, which leaves one up-to-date task in it. That is a new task, unless
+    /// the slot already has one.
     pub(super) fn assign_slot(&mut self, updater: &mut Updater, worker: usize, slot: Slot) {
-        match self.current_task(updater, &slot) {
-            Some(task) => self.adopt(updater, worker, &slot, task),
-            None => self.replace(updater, worker, slot),
+        let kept = self.current_task(updater, &slot);
+        let is_old = |task: &TaskSnapshot| kept.is_none_or(|it| it.id != task.id);
+        let stops_first = kept.is_some() || !updater.is_start_first;
+        // The tasks that must stop before the up-to-date one starts.
+        let blockers: Vec<_> =
+            slot.tasks.iter().copied().filter(|it| stops_first && is_old(it)).collect();
+        let is_removed = self.world.services[updater.service as usize].is_removed;
+        if (kept.is_none() && is_removed) || self.are_stopped_by_others(&blockers) {
+            return self.pause_worker(updater, worker);
         }
+        let awaited = match kept {
+            Some(it) if it.desired == TaskState::Running => None,
+            Some(it) => Some((it.id, WorkerState::Adopt { task: it.id })),
+            None => {
+                let task = self.world.create(updater.service, slot.place, TaskState::Ready);
+                updater.created_tasks.insert(task, None);
+                Some((task, WorkerState::Start { task, slot }))
+            }
+        };
+        let last = self.stop_all(&blockers);
+        let Some((task, state)) = awaited else { return self.pause_worker(updater, worker) };
+        self.delay(last, task, 0, stops_first);
+        updater.expect(worker, task, state);
     }
 
     /// Finds an up-to-date task in the slot, preferring one whose desired state is `Running`.
     fn current_task(&mut self, updater: &Updater, slot: &Slot) -> Option<TaskSnapshot> {
-        let mut fallback = None;
-        for &record in &slot.tasks {
-            if !self.is_dirty(record.id, updater.version) {
-                if record.desired == TaskState::Running {
-                    return Some(record);
-                }
-                if record.desired < TaskState::Running {
-                    fallback = Some(record);
-                }
-            }
-        }
-        fallback
-    }
-
-    fn adopt(&mut self, updater: &mut Updater, worker: usize, slot: &Slot, task: TaskSnapshot) {
-        let others: Vec<TaskSnapshot> =
-            slot.tasks.iter().filter(|it| it.id != task.id).copied().collect();
-        let mut old = None;
-        if !others.is_empty() {
-            match self.remove_old(&others) {
-                Ok(removed) => old = removed,
-                Err(()) => return self.pause_worker(updater, worker),
-            }
-        }
-        if task.desired == TaskState::Running {
-            return self.pause_worker(updater, worker);
-        }
-        self.delay(old, task.id, 0, true);
-        updater.expect(worker, task.id, WorkerState::Adopt { task: task.id });
-    }
-
-    fn replace(&mut self, updater: &mut Updater, worker: usize, slot: Slot) {
-        if self.world.services[updater.service as usize].is_removed {
-            return self.pause_worker(updater, worker);
-        }
-        // Create no task if another component has already shut down all the old ones.
-        if !updater.is_start_first && !self.can_remove(&slot.tasks) {
-            return self.pause_worker(updater, worker);
-        }
-        let task = self.world.create(updater.service, slot.place, TaskState::Ready);
-        updater.created_tasks.insert(task, None);
-        if updater.is_start_first {
-            self.delay(None, task, 0, false);
-        } else {
-            let old = self.remove_old(&slot.tasks).unwrap_or_default();
-            self.delay(old, task, 0, true);
-        }
-        updater.expect(worker, task, WorkerState::Start { task, slot });
+        let mut tasks = slot.tasks.clone();
+        tasks.retain(|it| {
+            it.desired <= TaskState::Running && !self.is_dirty(it.id, updater.version)
+        });
+        tasks.iter().find(|it| it.desired == TaskState::Running).or(tasks.last()).copied()
     }
 
     /// Advances a worker after the task that it is waiting for has changed.
@@ -422,8 +396,7 @@ impl Run<'_> {
                 updater.created_tasks.insert(task, Some(self.world.clock.now));
                 updater.awaited.remove(&task);
                 if updater.is_start_first && state == TaskState::Running {
-                    // An error means that another component has already shut down the old tasks.
-                    _ = self.remove_old(&slot.tasks);
+                    self.stop_all(&slot.tasks);
                 }
                 self.pause_worker(updater, worker);
             }
@@ -442,9 +415,10 @@ impl Run<'_> {
         self.world.clock.after(updater.delay, Timer::Worker { service, turn, worker });
     }
 
-    fn can_remove(&self, tasks: &[TaskSnapshot]) -> bool {
-        let mut wanted = tasks.iter().filter(|it| it.desired <= TaskState::Running).peekable();
-        wanted.peek().is_none() || wanted.any(|it| self.is_removable(it.id))
+    /// Whether some of `tasks` were live when the update started, and none of those still is.
+    fn are_stopped_by_others(&self, tasks: &[TaskSnapshot]) -> bool {
+        let mut live = tasks.iter().filter(|it| it.desired <= TaskState::Running).peekable();
+        live.peek().is_some() && !live.any(|it| self.is_removable(it.id))
     }
 
     fn is_removable(&self, task: u32) -> bool {
@@ -452,20 +426,14 @@ impl Run<'_> {
         !record.is_deleted && record.desired <= TaskState::Running
     }
 
-    /// Shuts down `tasks` and returns the last one. Fails if all were already shut down by another
-    /// component.
-    fn remove_old(&mut self, tasks: &[TaskSnapshot]) -> Result<Option<u32>, ()> {
-        if !self.can_remove(tasks) {
-            return Err(());
+    /// Shuts down those of `tasks` that are still live, and returns the last of them.
+    fn stop_all(&mut self, tasks: &[TaskSnapshot]) -> Option<u32> {
+        let was_live = tasks.iter().filter(|it| it.desired <= TaskState::Running);
+        let live: Vec<u32> = was_live.map(|it| it.id).filter(|&it| self.is_removable(it)).collect();
+        for &task in &live {
+            self.world.want(task, TaskState::Shutdown);
         }
-        let mut removed = None;
-        for task in tasks.iter().filter(|it| it.desired <= TaskState::Running) {
-            if self.is_removable(task.id) {
-                self.world.want(task.id, TaskState::Shutdown);
-                removed = Some(task.id);
-            }
-        }
-        Ok(removed)
+        live.last().copied()
     }
 }
 

@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 
 use proptest::prelude::{any, prop, proptest};
 use proptest::sample::select;
-use proptest::test_runner::Config;
+use proptest::test_runner::{Config, RngSeed};
 
 use super::{docker, read};
 use crate::source::Place;
@@ -41,6 +41,21 @@ fn deep_nesting_does_not_overflow_the_stack() {
         assert!(docker(&chain).is_some());
         assert!(!read(&"[{".repeat(200_000)).errors.is_empty());
     });
+}
+
+#[test]
+fn a_misspelling_hides_a_mistake_in_the_grammar_shortly_before_it() {
+    let cannot_start = "yaml: line 2: found character that cannot start any token";
+    for (text, expected) in [
+        ("a: 1\n] @", Some(cannot_start)),
+        ("a: 1\n] ] ] @", Some("yaml: line 1: did not find expected key")),
+        ("a: 1\n--- @", Some(cannot_start)),
+        ("a: 1\n--- [[ @", None),
+        ("- a\n: &b\nc", Some("yaml: line 3: could not find expected ':'")),
+        ("a: 1\n[? b]: c", Some("yaml: line 1: did not find expected key")),
+    ] {
+        assert_eq!(docker(text).as_deref(), expected, "{text:?}");
+    }
 }
 
 #[test]
@@ -189,13 +204,18 @@ const BITS: &[&str] = &[
 ];
 
 proptest! {
-    #![proptest_config(Config { failure_persistence: None, ..Config::with_cases(400) })]
+    #![proptest_config(Config {
+        failure_persistence: None,
+        rng_seed: RngSeed::Fixed(1),
+        ..Config::with_cases(2000)
+    })]
 
     #[test]
     fn spans_are_always_within_the_input(bits in prop::collection::vec(select(BITS), 0..40)) {
         let text = bits.concat();
         let document = read(&text);
         assert_spans(&document.root, &text);
+        crate::yaml::trace(&text);
         for error in &document.errors {
             assert!(text.get(error.span.range()).is_some());
         }

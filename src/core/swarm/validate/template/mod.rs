@@ -3,14 +3,18 @@
 //!
 //! Only the common subset of Go's templates is evaluated. Anything else is accepted, with an
 //! unknown result.
+//!
+//! The sample never changes, so each part of a template gets its value as soon as it is read, and no
+//! syntax tree is built. Docker reports a syntax error anywhere before a value that is missing.
 
-mod eval;
+mod blocks;
+mod command;
+mod expression;
 mod function;
 mod literal;
-mod node;
-mod parse;
-mod pipeline;
-mod reader;
+mod outcome;
+mod scope;
+mod stop;
 mod value;
 
 #[cfg(test)]
@@ -24,9 +28,5 @@ pub(crate) fn expand(text: &str) -> Result<Option<String>, TemplateFault> {
     if !text.contains("{{") {
         return Ok(Some(text.to_owned()));
     }
-    match parse::parse(text) {
-        Ok(nodes) => eval::run(text, &nodes),
-        Err(reader::Stop::Refused(fault)) => Err(fault),
-        Err(reader::Stop::LimitExceeded) => Ok(None),
-    }
+    blocks::expand(text)
 }

@@ -1,0 +1,255 @@
+//! Follows the actions of a template for the sample task, with a stack of the blocks that wait for
+//! their `{{end}}`.
+
+use super::expression;
+use super::scope::{Branch, Scope};
+use super::stop::Stop;
+use super::value::Value;
+use crate::stack::refused::TemplateFault;
+use crate::value::template::action::actions;
+use crate::value::template::word::{Class, Word};
+
+/// Returns the expanded template, or `None` if that is unknown. Fails with the first error that
+/// Docker reports.
+pub(super) fn expand(template: &str) -> Result<Option<String>, TemplateFault> {
+    let mut reader = Reader {
+        template,
+        open: Vec::new(),
+        scope: Scope::new(template),
+        action: 0,
+        result: Ok(Some(String::new())),
+        is_over: false,
+    };
+    reader.read().map_err(|stop| stop.fault(template, reader.action))?;
+    reader.result
+}
+
+struct Reader<'a> {
+    template: &'a str,
+    open: Vec<Block<'a>>,
+    scope: Scope<'a>,
+    /// The byte offset of the latest action that is not a comment.
+    action: usize,
+    /// The result so far, unless a syntax error follows.
+    result: Result<Option<String>, TemplateFault>,
+    /// Whether the result is final, so that the rest is only checked for syntax errors.
+    is_over: bool,
+}
+
+/// A block that waits for its `{{end}}`.
+enum Block<'a> {
+    Control(Control<'a>),
+    /// `define` or `block`, with Docker's name for the construct. Its content is only checked.
+    Definition(&'static str),
+}
+
+/// An open `if`, `with` or `range`.
+struct Control<'a> {
+    keyword: &'a str,
+    /// The branch that contains the block.
+    outer: Branch,
+    /// The branch after `{{else}}`, until it starts.
+    other: Option<Branch>,
+    /// Whether it was opened by `else if` or `else with`, and so shares its parent's `{{end}}`.
+    is_chained: bool,
+    /// The numbers of names and of values in the scope before the block.
+    outer_variables: (usize, usize),
+}
+
+impl<'a> Reader<'a> {
+    fn read(&mut self) -> Result<(), Stop> {
+        let mut end = 0;
+        for action in actions(self.template) {
+            self.write(Some(action.before));
+            end = action.range.end;
+            if !action.is_comment() {
+                self.action = action.range.start;
+            }
+            self.add(&action.words)?;
+        }
+        self.write(Some(&self.template[end..]));
+        if self.open.is_empty() {
+            return Ok(());
+        }
+        Err(Stop::Syntax { at: self.template.len(), message: "unexpected EOF".to_owned() })
+    }
+
+    fn is_reached(&self) -> bool {
+        !self.is_over && self.scope.is_reached()
+    }
+
+    /// Appends to the result. `None` is text that is unknown.
+    fn write(&mut self, text: Option<&str>) {
+        if self.is_reached()
+            && let Ok(Some(result)) = &mut self.result
+        {
+            match text.and_then(|it| self.scope.join(&[it], "")) {
+                Some(text) => result.push_str(&text),
+                None => self.result = Ok(None),
+            }
+        }
+    }
+
+    /// Makes `result` final, if the sample task gets here.
+    fn settle(&mut self, result: Result<Option<String>, TemplateFault>) {
+        if self.is_reached() {
+            (self.result, self.is_over) = (result, true);
+        }
+    }
+
+    /// Adds the action that consists of `words`.
+    fn add(&mut self, words: &[Word<'a>]) -> Result<(), Stop> {
+        let keyword = match words {
+            [] => return Ok(()),
+            [first, _, ..] if first.class == Class::Keyword => first.text,
+            _ => "",
+        };
+        if matches!(keyword, "template" | "block" | "define") {
+            // Named templates are not modeled.
+            self.settle(Ok(None));
+        }
+        match keyword {
+            "if" | "with" | "range" => self.open_control(words, false),
+            "else" => self.add_else(words),
+            "end" => self.close(&words[1]),
+            "break" | "continue" => self.check_jump(keyword, &words[1]),
+            "template" => self.add_call(&words[1..]),
+            "block" => self.open_block(&words[1..]),
+            "define" => self.open_define(&words[1..]),
+            _ => {
+                let value = self.pipeline(words, "command")?;
+                if words[1].class != Class::Assignment {
+                    self.write(value.print());
+                }
+                Ok(())
+            }
+        }
+    }
+
+    /// Reads a pipeline and returns its value. If it has none, the result is Docker's error.
+    fn pipeline(&mut self, words: &[Word<'a>], context: &'a str) -> Result<Value, Stop> {
+        let outcome = expression::read(words, context, &mut self.scope)?;
+        let value = self.is_reached().then(|| outcome.report(self.template));
+        let value = value.and_then(|it| it.map_err(|fault| self.settle(Err(fault))).ok());
+        Ok(value.unwrap_or(Value::Unknown))
+    }
+
+    /// Opens the `if`, `with` or `range` that `words` start with.
+    fn open_control(&mut self, words: &[Word<'a>], is_chained: bool) -> Result<(), Stop> {
+        let (keyword, outer) = (words[0].text, self.scope.branch.clone());
+        let outer_variables = (self.scope.names.size(), self.scope.values.size());
+        let value = self.pipeline(&words[1..], keyword)?;
+        // The value of `.` in each of the two branches.
+        let (first, second) = match (keyword, value.truth()) {
+            (_, Some(false)) => (None, outer.dot.clone()),
+            ("if", Some(true)) => (outer.dot.clone(), None),
+            ("with", Some(true)) => (Some(value), None),
+            _ => {
+                self.settle(Ok(None));
+                (None, None)
+            }
+        };
+        self.scope.branch =
+            Branch { dot: first, is_in_loop: outer.is_in_loop || keyword == "range" };
+        let other = Some(Branch { dot: second, ..outer });
+        self.open.push(Block::Control(Control {
+            keyword,
+            outer,
+            other,
+            is_chained,
+            outer_variables,
+        }));
+        Ok(())
+    }
+
+    /// Adds `{{else}}`, `{{else if …}}` or `{{else with …}}`.
+    fn add_else(&mut self, words: &[Word<'a>]) -> Result<(), Stop> {
+        let next = &words[1];
+        let is_chained = next.class == Class::Keyword && matches!(next.text, "if" | "with");
+        if !is_chained {
+            expect_end(next, "else")?;
+        }
+        let refuse =
+            |message: &str| Stop::syntax(if is_chained { &words[0] } else { next }, message);
+        let control = match self.open.last_mut() {
+            Some(Block::Control(control)) => control,
+            Some(Block::Definition(context)) => {
+                return Err(refuse(&format!("unexpected {{{{else}}}} in {context}")));
+            }
+            None => return Err(refuse("unexpected {{else}}")),
+        };
+        self.scope.branch =
+            control.other.take().ok_or_else(|| refuse("expected end; found {{else}}"))?;
+        if !is_chained {
+            Ok(())
+        } else if next.text == control.keyword {
+            self.open_control(&words[1..], true)
+        } else {
+            Err(Stop::unexpected(next, "input"))
+        }
+    }
+
+    /// Closes the innermost block, and those that share its `{{end}}`. `next` follows the keyword.
+    fn close(&mut self, next: &Word) -> Result<(), Stop> {
+        expect_end(next, "end")?;
+        loop {
+            let block = self.open.pop().ok_or_else(|| Stop::syntax(next, "unexpected {{end}}"))?;
+            let Block::Control(control) = block else { return Ok(()) };
+            self.scope.branch = control.outer;
+            self.scope.names.keep(control.outer_variables.0);
+            self.scope.values.keep(control.outer_variables.1);
+            if !control.is_chained {
+                return Ok(());
+            }
+        }
+    }
+
+    /// Checks `{{break}}` or `{{continue}}`, which need the first branch of a `range` around them.
+    fn check_jump(&self, keyword: &str, next: &Word) -> Result<(), Stop> {
+        let action = format!("{{{{{keyword}}}}}");
+        expect_end(next, &action)?;
+        if !self.scope.branch.is_in_loop {
+            return Err(Stop::syntax(next, action + " outside {{range}}"));
+        }
+        Ok(())
+    }
+
+    /// Adds `{{template NAME}}` or `{{template NAME PIPELINE}}`. `words` follow the keyword.
+    fn add_call(&mut self, words: &[Word<'a>]) -> Result<(), Stop> {
+        let context = "template clause";
+        let argument = after_name(words, context)?;
+        if argument[0].class != Class::End {
+            self.pipeline(argument, context)?;
+        }
+        Ok(())
+    }
+
+    /// Opens `{{block NAME PIPELINE}}`. `words` follow the keyword.
+    fn open_block(&mut self, words: &[Word<'a>]) -> Result<(), Stop> {
+        let context = "block clause";
+        self.pipeline(after_name(words, context)?, context)?;
+        self.open.push(Block::Definition(context));
+        Ok(())
+    }
+
+    /// Opens `{{define NAME}}`. `words` follow the keyword.
+    fn open_define(&mut self, words: &[Word]) -> Result<(), Stop> {
+        let context = "define clause";
+        expect_end(&after_name(words, context)?[0], context)?;
+        self.open.push(Block::Definition(context));
+        Ok(())
+    }
+}
+
+fn expect_end(word: &Word, context: &str) -> Result<(), Stop> {
+    if word.class == Class::End { Ok(()) } else { Err(Stop::unexpected(word, context)) }
+}
+
+/// Returns the words after the quoted name of a template. There is at least one, because an action
+/// does not end with a valid literal.
+fn after_name<'w, 'a>(words: &'w [Word<'a>], context: &str) -> Result<&'w [Word<'a>], Stop> {
+    match words[0].class {
+        Class::Text => Ok(&words[1..]),
+        _ => Err(Stop::unexpected(&words[0], context)),
+    }
+}
