@@ -377,6 +377,7 @@ pub(super) const LIST: &[Entry] = &[
     refusal!(VERSION_UNSUPPORTED),
     entry!(network::virtual_address_hides_tasks),
     entry!(style::volume_in_quotes),
+    entry!(swarm::volume_of_another_stack),
     entry!(storage::volume_options_frozen),
     entry!(storage::volume_options_refused),
     entry!(storage::volume_shared_by_services),

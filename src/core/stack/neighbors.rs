@@ -100,6 +100,7 @@ impl NeighborStack {
 /// A service of another stack.
 #[derive(Debug)]
 pub struct NeighborService {
+    /// Its volumes have the names that they get in the swarm.
     pub service: Named<Service>,
     /// The names on networks that other stacks can use, each with the network's name in the swarm.
     /// The name of a network is empty if it depends on an unset variable.
@@ -118,7 +119,9 @@ pub fn of_stack(stack: &Stack, name: &str, file: &str) -> NeighborStack {
         };
         let prefixed = stack.networks.iter().filter(is_prefixed);
         let prefixed = prefixed.map(|network| (network.real_name(name), it.name.value.clone()));
-        NeighborService { service: settled(it, stack), names: names.chain(prefixed).collect() }
+        let mut service = settled(it, stack);
+        name_volumes(&mut service.value, stack, name);
+        NeighborService { service, names: names.chain(prefixed).collect() }
     };
     let is_created = |it: &&Named<Network>| {
         it.external.is_none() && it.driver.as_ref().is_none_or(|it| it.value == "overlay")
@@ -144,6 +147,20 @@ pub fn is_certain(place: Place, stack: &Stack) -> bool {
     let mut uses = stack.variables.iter().filter(|it| it.place.span == place.span).peekable();
     !place.is_interpolated()
         || !place.is_unset() && uses.peek().is_some() && uses.all(|it| it.is_set)
+}
+
+/// Replaces the keys of a service's volumes with their names in the swarm.
+fn name_volumes(service: &mut Service, stack: &Stack, stack_name: &str) {
+    for source in service.volumes.iter_mut().filter_map(|it| it.source.as_mut()) {
+        let Some(volume) = stack.volumes.iter().find(|it| it.name.value == source.value) else {
+            continue;
+        };
+        match text(volume.value.name.as_ref()) {
+            "" if is_true(&volume.external) => {}
+            "" => source.value = format!("{stack_name}_{}", source.value),
+            own => own.clone_into(&mut source.value),
+        }
+    }
 }
 
 /// Returns a copy of a service in which the certain ports and labels count as written out.

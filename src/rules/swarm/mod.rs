@@ -8,3 +8,4 @@ pub(super) mod secret_content_changed;
 pub(super) mod service_mode_changed;
 pub(super) mod swarm_reserved_port;
 pub(super) mod template_not_filled;
+pub(super) mod volume_of_another_stack;

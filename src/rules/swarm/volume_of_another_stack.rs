@@ -1,0 +1,121 @@
+//! External volume lacks the prefix of the stack that creates it.
+//!
+//! ## Why
+//!
+//! Docker puts the name of a stack before the name of each volume that it creates. Another stack must
+//! use that full name. Docker does not check an external volume, so the node creates an empty one
+//! under the short name.
+//!
+//! ## Example
+//!
+//! ```yaml blog.yml
+//! services:
+//!   blog:
+//!     image: example/blog:4.2
+//!     volumes: ["uploads:/srv/uploads"]
+//! volumes:
+//!   uploads: {}
+//! ```
+//!
+//! ```yaml bad
+//! services:
+//!   copy:
+//!     image: example/backup:1.2
+//!     volumes: ["uploads:/source:ro"]
+//! volumes:
+//!   uploads: {external: true}
+//! ```
+//!
+//! ## Fix
+//!
+//! Add the name that the volume has on the node:
+//!
+//! ```yaml good
+//! services:
+//!   copy:
+//!     image: example/backup:1.2
+//!     volumes: ["uploads:/source:ro"]
+//! volumes:
+//!   uploads: {external: true, name: blog_uploads}
+//! ```
+//!
+//! A common name such as `data` is reported only if the service mounts it read-only.
+//!
+//! ## Source
+//!
+//! Docker CLI 28.2.2, `cli/compose/convert/volume.go`.
+
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::model::{is_true, text};
+use swarm_plan_core::stack::neighborhood::Key;
+use swarm_plan_core::stack::neighbors::NeighborStack;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::words::code;
+
+pub(crate) const RULE: Rule = Rule {
+    id: "volume-of-another-stack",
+    summary: "external volume lacks the prefix of the stack that creates it",
+    group: Group::Swarm,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Stack(check),
+    ..Rule::USUAL
+};
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
+
+/// Words in the names of volumes that unrelated stacks often have in common.
+const COMMON: [&str; 8] = ["cache", "config", "data", "db", "log", "mysql", "postgres", "redis"];
+
+/// A use of a volume by a stack.
+#[derive(PartialEq, Eq, Hash)]
+enum Use {
+    /// It mounts the volume that has the stack's name before this key.
+    Prefixes(String),
+    /// It mounts the volume with this name.
+    Mounts(String),
+}
+
+impl Key for Use {
+    fn of_stack(stack: &NeighborStack) -> Vec<Self> {
+        let mounts = stack.services.iter().flat_map(|it| &it.service.volumes);
+        let volumes = mounts.filter(|it| text(it.kind.as_ref()) == "volume");
+        let names = volumes.map(|it| text(it.source.as_ref()));
+        let keys = names.clone().filter_map(|it| it.strip_prefix(&stack.name)?.strip_prefix('_'));
+        let keys = keys.map(|it| Self::Prefixes(it.to_owned()));
+        names.map(|it| Self::Mounts(it.to_owned())).chain(keys).collect()
+    }
+}
+
+fn check(stack: &Stack, found: &mut Findings) {
+    let first = |key: Use| stack.neighborhood().stacks(key).next().map(|it| it.0);
+    for volume in stack.volumes.iter().filter(|it| Field::of(it.external.as_ref()).is(|it| *it)) {
+        let key = volume.name.value.as_str();
+        let name = match &volume.value.name {
+            Some(name) if name.place.is_unset() => continue,
+            Some(name) if !name.value.is_empty() => name.value.as_str(),
+            _ => key,
+        };
+        let Some(other) = first(Use::Prefixes(name.to_owned())) else { continue };
+        let mounts = stack.services.iter().flat_map(|it| &it.volumes);
+        let mut mounts = mounts.filter(|it| text(it.source.as_ref()) == key);
+        let is_common = COMMON.iter().any(|it| name.contains(it));
+        // If other stacks expect the same name, someone creates it by hand.
+        if !mounts.any(|it| !is_common || is_true(&it.read_only))
+            || first(Use::Mounts(name.to_owned())).is_some()
+        {
+            continue;
+        }
+        let (file, real) = (code(&other.file), format!("{}_{name}", other.name));
+        found
+            .report(
+                volume.name.place,
+                format!("{file} creates {}, not {}", code(&real), code(name)),
+            )
+            .note("Docker does not check this. A node without the volume creates an empty one.")
+            .help(format!("use `name: {real}`"));
+    }
+}
