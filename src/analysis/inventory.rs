@@ -1,10 +1,13 @@
 //! The nodes of a deploy. There always are some: they are live, given or assumed.
 
+use std::cmp::Reverse;
+
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::assumed_nodes::{AssumedNodes, shows_second_node};
 use swarm_plan_core::stack::field::has_unknown;
 use swarm_plan_core::stack::nodes::{NodeSigns, Nodes};
+use swarm_plan_core::swarm::spec::{Mode, Specs};
 use swarm_plan_core::value::constraint::Role;
 
 use crate::rules;
@@ -64,6 +67,20 @@ impl<'a> Inventory<'a> {
     }
 }
 
+/// Keeps the single task of each unconstrained service that needs a manager on one. This is for assumed
+/// nodes, whose worker may not exist.
+pub(crate) fn keep_on_managers(stack: &Stack, specs: &mut Specs) {
+    let free = stack.services.iter().filter(|it| it.constraints().is_empty());
+    for service in free.filter(|it| rules::needs_manager(it)) {
+        let is_single = service.replicas().is_absent() || service.replicas().is(|it| *it == 1);
+        let spec = specs.services.get_mut(&service.name.value);
+        if let Some(spec) = spec.filter(|it| is_single && matches!(it.mode, Mode::Replicated(_))) {
+            let placement = spec.task_template.placement.get_or_insert_default();
+            placement.constraints.push("node.role == manager".to_owned());
+        }
+    }
+}
+
 /// Returns the fewest nodes that can run the stacks, each of which comes with the signs of its repository.
 pub(crate) fn assume<'a>(
     stacks: impl Iterator<Item = (&'a Stack, NodeSigns)> + Clone,
@@ -72,10 +89,14 @@ pub(crate) fn assume<'a>(
         |(stack, signs): (&Stack, NodeSigns)| signs.has_second_node || shows_second_node(stack);
     let mut nodes = AssumedNodes::new(stacks.clone().any(has_sign));
     let mut services: Vec<_> = stacks.flat_map(|it| &it.0.services).collect();
-    // The services with the most constraints have the fewest choices.
-    services.sort_by_key(|it| std::cmp::Reverse(it.constraints().len()));
+    // The services that need a manager, and those with the most constraints, have the fewest choices.
+    services.sort_by_cached_key(|it| Reverse((rules::needs_manager(it), it.constraints().len())));
     for it in services {
-        nodes.add(it);
+        if rules::needs_manager(it) {
+            nodes.add_on_manager(it);
+        } else {
+            nodes.add(it);
+        }
     }
     nodes
 }

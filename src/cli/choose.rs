@@ -1,5 +1,5 @@
 //! Finds the stacks that a command line names. Every command accepts a directory, a file, the name
-//! of a stack, `-s NAME` and `-c FILE`.
+//! of a stack, a word of its label, `-s NAME` and `-c FILE`.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -8,11 +8,11 @@ use swarm_plan_core::value::shell;
 
 use crate::cli::args::Stack;
 use crate::cli::error::{Error, shown};
-use crate::cli::project::{Projects, Reach};
+use crate::cli::project::{Projects, Reach, indexes_below};
 use crate::deploy::{self, StackDeploy};
 use crate::output::shortened;
 use crate::repository::disk;
-use crate::repository::project::{Deployment, Origin, name_of};
+use crate::repository::project::{Deployment, Origin, is_in_label, name_of};
 
 /// The most stacks that a message names.
 const MAX_NAMED: usize = 8;
@@ -25,9 +25,14 @@ pub(super) fn one(
 ) -> Result<StackDeploy, Error> {
     let mut deploys = distinct(all(words, args, projects)?)?;
     if deploys.len() > 1 {
-        let names: Vec<_> = deploys.iter().map(StackDeploy::stack_name).collect();
+        let names: Vec<_> = deploys.iter().map(|it| shell::word(&it.label())).collect();
+        let how = if deploys.iter().all(|it| it.qualifier.is_none()) {
+            "with `-s`"
+        } else {
+            "by its label"
+        };
         return Err(Error::usage(format!(
-            "found {} stacks; choose one with `-s` ({}), or pass its files with `-c`",
+            "found {} stacks; choose one {how} ({}), or pass its files with `-c`",
             deploys.len(),
             shortened(&names, MAX_NAMED, "and")
         )));
@@ -42,7 +47,7 @@ fn distinct(deploys: Vec<StackDeploy>) -> Result<Vec<StackDeploy>, Error> {
         by_name.entry(deploy.stack_name()).or_default().push(deploy);
     }
     match by_name.iter().find(|it| it.1.len() > 1) {
-        Some((name, alternatives)) => Err(ambiguous(name, alternatives, by_name.len() > 1)),
+        Some((name, alternatives)) => Err(ambiguous(name, alternatives)),
         None => Ok(deploys),
     }
 }
@@ -80,9 +85,7 @@ pub(super) fn all(
 }
 
 fn push_new(deploys: &mut Vec<StackDeploy>, new: StackDeploy) {
-    let is_same =
-        |it: &StackDeploy| (&it.files, &it.name, &it.from) == (&new.files, &new.name, &new.from);
-    if !deploys.iter().any(is_same) {
+    if !deploys.iter().any(|it| (&it.id, &it.root) == (&new.id, &new.root)) {
         deploys.push(new);
     }
 }
@@ -113,14 +116,24 @@ pub(super) fn is_file(word: &Path) -> bool {
     deploy::is_stdin(word) || !word.is_dir() && (disk::is_yaml(word) || word.exists())
 }
 
-/// Returns the stacks called `name` below the current directory.
+/// Returns the stacks called `name` below the current directory. If there are none, and no path has that
+/// name, returns those that have the word in their labels.
 pub(super) fn named(name: &Path, projects: &mut Projects) -> Result<Vec<StackDeploy>, Error> {
-    let Some(name) = name.to_str().filter(|it| !it.contains(['/', '\\'])) else {
+    let Some(word) = name.to_str().filter(|it| !it.contains(['/', '\\']) || it.ends_with(')'))
+    else {
         return Ok(Vec::new());
     };
-    let (root, stacks) = stacks_below(&projects.here.clone(), projects)?;
-    let named = stacks.iter().filter(|it| name_of(&root, it).as_deref() == Some(name));
-    named.map(|it| projects.deploy(&root, it)).collect()
+    let here = projects.here.clone();
+    let project = &*projects.around(&here, Reach::Whole)?;
+    let (root, below) = (project.root.clone(), indexes_below(project, &here));
+    let tests: [&dyn Fn(usize) -> bool; 3] = [
+        &|at| name_of(&root, &project.stacks[at]).as_deref() == Some(word),
+        &|at| project.label(at) == word,
+        &|at| is_in_label(word, &project.label(at)) && !name.exists(),
+    ];
+    let mut found = tests.iter().map(|test| below.iter().copied().filter(|at| test(*at)).collect());
+    let found: Vec<usize> = found.find(|it: &Vec<usize>| !it.is_empty()).unwrap_or_default();
+    found.into_iter().map(|it| projects.deploy_at(&root, it)).collect()
 }
 
 fn of_name_or_directory(
@@ -148,38 +161,18 @@ pub(super) fn below_directory(
     name: Option<&str>,
     projects: &mut Projects,
 ) -> Result<Vec<StackDeploy>, Error> {
-    let (root, mut stacks) = stacks_below(directory, projects)?;
-    if let Some(name) = name.filter(|_| !stacks.is_empty()) {
-        let has_name = |it: &Deployment| name_of(&root, it).as_deref() == Some(name);
-        let is_known = stacks.iter().any(has_name);
-        stacks.retain(|it| if is_known { has_name(it) } else { it.name.is_none() });
-        if stacks.is_empty() {
+    let project = projects.around(directory, Reach::Whole)?;
+    let (root, mut indexes) = (project.root.clone(), indexes_below(project, directory));
+    if let Some(name) = name.filter(|_| !indexes.is_empty()) {
+        let has_name = |at: &usize| name_of(&root, &project.stacks[*at]).as_deref() == Some(name);
+        let is_known = indexes.iter().any(has_name);
+        indexes
+            .retain(|at| if is_known { has_name(at) } else { project.stacks[*at].name.is_none() });
+        if indexes.is_empty() {
             return Err(none(&Stack { name: Some(name.to_owned()), ..Stack::default() }));
         }
     }
-    stacks.iter().map(|it| projects.deploy(&root, it)).collect()
-}
-
-/// Returns the root of the repository, and its stacks that have a file below an absolute directory.
-fn stacks_below(
-    directory: &Path,
-    projects: &mut Projects,
-) -> Result<(PathBuf, Vec<Deployment>), Error> {
-    let project = projects.around(directory, Reach::Whole)?;
-    let root = project.root.clone();
-    let stacks = below(&root, directory, &project.stacks).cloned().collect();
-    Ok((root, stacks))
-}
-
-/// The stacks that have a file below a directory.
-pub(super) fn below<'s>(
-    root: &'s Path,
-    directory: &'s Path,
-    stacks: &'s [Deployment],
-) -> impl Iterator<Item = &'s Deployment> {
-    stacks.iter().filter(move |stack| {
-        directory == root || stack.files.iter().any(|it| root.join(it).starts_with(directory))
-    })
+    indexes.into_iter().map(|it| projects.deploy_at(&root, it)).collect()
 }
 
 /// Returns the stacks that use a file, or only those with the name that the user gave.
@@ -210,15 +203,19 @@ pub(super) fn using_file(
     let absolute = disk::absolute(path)?;
     let project = projects.around(absolute.parent().unwrap_or(&absolute), reach)?;
     let root = project.root.clone();
-    let mut stacks: Vec<_> = project.stacks_with(&absolute).cloned().collect();
-    if stacks.is_empty() {
-        stacks.push(project.alone(&absolute));
-    }
+    let indexes: Vec<_> =
+        project.stacks_with(&absolute).filter_map(|it| project.index_of(it)).collect();
+    let found = if indexes.is_empty() {
+        let alone = project.alone(&absolute);
+        vec![projects.deploy(&root, &alone)]
+    } else {
+        indexes.into_iter().map(|it| projects.deploy_at(&root, it)).collect()
+    };
     let mut deploys = Vec::new();
-    for stack in &stacks {
-        let mut deploy = projects.deploy(&root, stack)?;
+    for deploy in found {
+        let mut deploy = deploy?;
         // A deploy command or the settings say what the stack is, whatever the user names.
-        if stack.from == Origin::Look {
+        if deploy.from == Some(Origin::Look) {
             deploy = StackDeploy { is_named: true, ..deploy.with_known_inputs() };
         }
         // Show the path as the user typed it.
@@ -244,15 +241,14 @@ pub(super) fn of_files(args: &Stack, projects: &mut Projects) -> Result<StackDep
     }
     let same: Vec<_> = project.stacks.iter().filter(|it| it.files == files).collect();
     let named = same.iter().find(|it| args.name.is_some() && it.name == args.name);
-    let known = named.or(same.first()).copied().cloned();
-    let is_stray = known.is_none();
-    let stack = known.unwrap_or(Deployment { files, ..Deployment::default() });
-    Ok(StackDeploy {
-        files: args.files.clone(),
-        strict: true,
-        is_stray,
-        ..projects.deploy(&root, &stack)?.with_known_inputs()
-    })
+    let known = named.or(same.first()).and_then(|it| project.index_of(it));
+    let deploy = match known {
+        Some(index) => projects.deploy_at(&root, index)?,
+        None => projects.deploy(&root, &Deployment { files, ..Deployment::default() })?,
+    };
+    let (files, is_stray) = (args.files.clone(), known.is_none());
+    // The options can give the stack other variables than any of its environments has.
+    Ok(StackDeploy { files, strict: true, is_stray, qualifier: None, ..deploy.with_known_inputs() })
 }
 
 /// Applies the options other than `-c`. They override the repository and the settings.
@@ -264,6 +260,7 @@ pub(super) fn with_options(deploy: &mut StackDeploy, args: &Stack) {
     deploy.env_files.extend(args.env_files.iter().cloned());
     if args.nodes.is_some() {
         deploy.nodes.clone_from(&args.nodes);
+        deploy.skipped_nodes = None;
     }
 }
 
@@ -276,23 +273,12 @@ pub(super) fn none(args: &Stack) -> Error {
 }
 
 /// The error for stacks of one name, such as staging and production, of which only one runs.
-fn ambiguous(name: &str, alternatives: &[&StackDeploy], has_others: bool) -> Error {
-    let option = |flag: &str, path: &PathBuf| format!("{flag} {}", shell::word(&shown(path)));
-    let options = |deploy: &&StackDeploy| {
-        let files = deploy.files.iter().map(|it| option("-c", it));
-        let env_files = deploy.all_env_files();
-        let options: Vec<_> = files.chain(env_files.map(|it| option("--env-file", it))).collect();
-        format!("`{}`", options.join(" "))
-    };
-    let choices: Vec<_> = alternatives.iter().map(options).collect();
-    let own_file = alternatives[0].files.last().filter(|_| has_others);
-    let with_others = own_file.map(|file| {
-        format!("; to include the other stacks, pass `.` and its file, such as `. {}`", shown(file))
-    });
+fn ambiguous(name: &str, alternatives: &[&StackDeploy]) -> Error {
+    let choice = |deploy: &&StackDeploy| format!("`{}`", shell::word(&deploy.label()));
+    let choices: Vec<_> = alternatives.iter().map(choice).collect();
     Error::usage(format!(
-        "found {} stacks called `{name}`; choose one with {}{}",
+        "found {} stacks called `{name}`; choose one with {}",
         alternatives.len(),
         shortened(&choices, MAX_NAMED, "or"),
-        with_others.unwrap_or_default()
     ))
 }

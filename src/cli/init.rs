@@ -13,19 +13,19 @@ use swarm_plan_core::value::interpolation::{Operator, substitute};
 use serde_json::{Value, json};
 
 use crate::cli::args::Global;
-use crate::cli::choose::{self, below};
+use crate::cli::choose;
 use crate::cli::error::Error;
 use crate::cli::error::shown;
 use crate::cli::outcome::Outcome;
-use crate::cli::project::{Projects, Reach};
+use crate::cli::project::{Projects, Reach, indexes_below};
 use crate::cli::terminal::Terminal;
 use crate::cli::write;
 use crate::deploy::together::assumed_nodes;
-use crate::deploy::{self, Workspace};
-use crate::output::escaped;
+use crate::deploy::{self, StackDeploy, Workspace, neighbors};
+use crate::output::{escaped, few};
 use crate::repository::disk::Disk;
 use crate::repository::project::name_of;
-use crate::repository::project::{Evidence, Origin, Project};
+use crate::repository::project::{DeployId, Evidence, Origin, Project, mark_as_assumed};
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {
@@ -38,11 +38,8 @@ const SETTINGS: &str = include_str!("init/swarm-plan.toml");
 
 const NODES: &str = include_str!("init/nodes.yml");
 
-/// Whether an inventory still starts with the line that says that its nodes are assumed.
-pub(super) fn is_as_written(inventory: &std::path::Path) -> bool {
-    let text = Disk.read(inventory).unwrap_or_default();
-    NODES.lines().next().is_some_and(|it| text.starts_with(it.as_bytes()))
-}
+/// The most swarms that the output names.
+const MAX_SWARMS: usize = 8;
 
 /// The example in the template that is replaced with the stacks of the directory.
 const EXAMPLE: &str = "\
@@ -63,12 +60,14 @@ pub(super) fn run(
     let out = terminal.out();
     let folder = deploy::directory_of(Some(&args.folder.join("-")))?;
     let mut projects = Projects::new(global)?;
+    let mut deploys = choose::below_directory(&folder, None, &mut projects).unwrap_or_default();
+    let workspace = Workspace::disk();
+    let swarms = swarms_without_inventory(&mut deploys, &workspace);
     let project = projects.around(&folder, Reach::Whole)?;
-    let settings = SETTINGS.replace(EXAMPLE, &stacks(project, &folder));
+    let settings = SETTINGS.replace(EXAMPLE, &stacks(project, &folder, &swarms));
     let settings = settings.replace(GIVEN, &given(project));
-    let deploys = choose::below_directory(&folder, None, &mut projects).unwrap_or_default();
-    let nodes =
-        NODES.replace("nodes: {}\n", &assumed_nodes(&deploys, &Workspace::disk()).inventory());
+    let nodes = assumed_nodes(&deploys, &workspace).inventory();
+    let nodes = mark_as_assumed(&NODES.replace("nodes: {}\n", &nodes));
     let mut has_assumed_nodes = false;
     for (name, text) in [("swarm-plan.toml", settings.as_str()), ("nodes.yml", &nodes)] {
         let path = args.folder.join(name);
@@ -87,22 +86,65 @@ pub(super) fn run(
     if has_assumed_nodes {
         writeln!(
             out,
-            "the nodes in nodes.yml are assumed, and count as real from now on: correct them first"
+            "the nodes in nodes.yml are assumed until you change them or remove its first line"
         )?;
+    }
+    if !swarms.is_empty() {
+        writeln!(out, "nodes.yml is for one swarm; for several, set `nodes` under [[stacks]]:")?;
+    }
+    for Swarm { inventory, labels, .. } in swarms.iter().take(MAX_SWARMS) {
+        writeln!(out, "  nodes = \"{inventory}\" for {}", escaped(&few(labels)))?;
+    }
+    if swarms.len() > MAX_SWARMS {
+        writeln!(out, "  and {} more", swarms.len() - MAX_SWARMS)?;
     }
     Ok(Outcome::Clean)
 }
 
+/// One of several swarms.
+struct Swarm {
+    /// The name that is suggested for its inventory.
+    inventory: String,
+    deploys: BTreeSet<DeployId>,
+    labels: Vec<String>,
+}
+
+/// Returns the swarms that have no inventory, unless the deploys all run on one.
+fn swarms_without_inventory(deploys: &mut [StackDeploy], workspace: &Workspace) -> Vec<Swarm> {
+    let mut groups = neighbors::swarms(deploys, &[], workspace);
+    let is_one = groups.len() < 2;
+    groups.retain(|all| !is_one && all.iter().all(|at| deploys[*at].nodes.is_none()));
+    let mut names = BTreeSet::new();
+    let swarms = groups.iter().map(|group| {
+        let all = || group.iter().map(|at| &deploys[*at]);
+        let name = all().find_map(|it| it.qualifier.clone());
+        let name = name.or_else(|| all().next().map(StackDeploy::stack_name)).unwrap_or_default();
+        let words: Vec<_> =
+            name.split(|it: char| !it.is_alphanumeric()).filter(|it| !it.is_empty()).collect();
+        let mut name = words.join("-");
+        while !names.insert(name.clone()) {
+            name = format!("{name}-{}", names.len() + 1);
+        }
+        Swarm {
+            inventory: format!("{name}-nodes.yml"),
+            deploys: all().filter_map(|it| it.id.clone()).collect(),
+            labels: all().map(StackDeploy::label).collect(),
+        }
+    });
+    swarms.collect()
+}
+
 /// Returns the stacks below a directory as comments. Listing a stack declares that its inputs are known,
 /// which only the user can say.
-fn stacks(project: &Project, folder: &Path) -> String {
+fn stacks(project: &Project, folder: &Path, swarms: &[Swarm]) -> String {
     let mut text = String::new();
     let path = |it: &String| {
         let path = project.path(it);
         let from = path.strip_prefix(folder).map(|it| it.display().to_string());
         json!(from.unwrap_or_else(|_| it.clone()))
     };
-    for it in below(&project.root, folder, &project.stacks) {
+    for index in indexes_below(project, folder) {
+        let it = &project.stacks[index];
         let by = match &it.from {
             Origin::Deployed { path, line } if project.facts(it).evidence < Evidence::Deployed => {
                 format!("described in {}:{line}", escaped(path))
@@ -121,6 +163,9 @@ fn stacks(project: &Project, folder: &Path) -> String {
         if !it.env_files.is_empty() {
             let files: Vec<_> = it.env_files.iter().map(path).collect();
             let _ = writeln!(text, "# env-files = {}", list(&files));
+        }
+        if let Some(swarm) = swarms.iter().find(|it| it.deploys.contains(project.id(index))) {
+            let _ = writeln!(text, "# nodes = {}", json!(swarm.inventory));
         }
         text.push('\n');
     }

@@ -1,8 +1,8 @@
 //! `swarm-plan nodes export` writes the inventory of a running swarm, and `swarm-plan nodes check`
-//! checks an inventory.
+//! checks inventories.
 
 use swarm_plan_core::cluster::drift::drift;
-use swarm_plan_core::cluster::export;
+use swarm_plan_core::cluster::{Cluster, export};
 use swarm_plan_core::source::{SourceId, Sources};
 
 use crate::cli::args::{FindingsFormat, Global, Level, Preset};
@@ -12,15 +12,17 @@ use crate::cli::live;
 use crate::cli::outcome::Outcome;
 use crate::cli::project::Projects;
 use crate::cli::swarm_args::{Compared, Engine, Written};
-use crate::cli::terminal::Terminal;
+use crate::cli::terminal::{self, Terminal};
 use crate::cli::write;
 use crate::deploy::{self, StackDeploy};
 use crate::output::{self, About, CheckFormat, CheckView, Checked};
+use crate::repository::project::SkippedInventory;
 use crate::rules;
-use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::rule::Group;
 use clap::{Args, Subcommand};
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 /// The most nodes that `nodes check` lists below its findings.
 const MAX_NAMED: usize = 20;
@@ -52,7 +54,7 @@ pub(super) struct NodesExport {
 
 #[derive(Debug, Args)]
 pub(super) struct NodesCheck {
-    /// The inventory; by default the one in the settings
+    /// The inventory; by default those of all stacks
     pub file: Option<PathBuf>,
     #[command(flatten)]
     pub live: Compared,
@@ -98,69 +100,119 @@ fn export(args: &NodesExport, global: &Global, terminal: &mut Terminal) -> Resul
     Ok(Outcome::Clean)
 }
 
+/// Returns the inventories to check: the one that the user names, or those of the stacks below `folder`.
+fn inventories(
+    args: &NodesCheck,
+    folder: &Path,
+    projects: &mut Projects,
+) -> Result<Vec<PathBuf>, Error> {
+    if let Some(file) = &args.file {
+        return Ok(vec![file.clone()]);
+    }
+    let all: Vec<_> = projects.inventories(folder)?.into_iter().collect();
+    if all.len() > 1 && args.live.live {
+        let names: Vec<_> = all.iter().map(|it| shown(it)).collect();
+        let names = output::shortened(&names, MAX_NAMED, "or");
+        return Err(Error::usage(format!("pass the inventory of the running swarm: {names}")));
+    }
+    match projects.search_nodes(folder)? {
+        _ if !all.is_empty() => Ok(all),
+        Some(Err(SkippedInventory::Assumed(path))) => {
+            terminal::complain(&format!(
+                "the nodes in {} are assumed; correct them, or confirm them by removing its first line",
+                shown(&path)
+            ));
+            Ok(vec![path])
+        }
+        Some(Err(SkippedInventory::Foreign(path))) => Err(Error::usage(format!(
+            "skipped {0}, which does not look like an inventory; to see why, run `swarm-plan nodes check {0}`",
+            shown(&path)
+        ))),
+        _ => Err(Error::usage("no inventory found; run `swarm-plan nodes check FILE`")),
+    }
+}
+
+/// An inventory with its findings.
+struct CheckedInventory {
+    /// The inventory is the only source, so it has the first id.
+    sources: Sources,
+    cluster: Option<Arc<Cluster>>,
+    found: Vec<Diagnostic>,
+}
+
 fn check(args: &NodesCheck, global: &Global, terminal: &mut Terminal) -> Result<Outcome, Error> {
     let mut projects = Projects::new(global)?;
     let folder = deploy::directory_of(args.file.as_deref())?;
-    let found = projects.settings(&folder)?;
-    let Some(file) =
-        args.file.clone().map_or_else(|| projects.nodes(&folder), |it| Ok(Some(it)))?
-    else {
-        return Err(Error::usage(if Path::new("nodes.yml").is_file() {
-            "nodes.yml does not describe your swarm yet: replace its example nodes with yours"
-        } else {
-            "no inventory found; run `swarm-plan nodes check FILE`"
-        }));
-    };
+    let settings = projects.settings(&folder)?;
+    let files = inventories(args, &folder, &mut projects)?;
     let swarm = live::asked_for(args.live.live, &args.live.engine, global)?;
-    let absolute = std::path::absolute(&file)?;
-    let mut levels = found.as_ref().map(|it| it.levels(&[absolute])).unwrap_or_default();
-    if let Some(preset) = args.preset {
-        levels.preset = preset.into();
-    }
     let fail_on = args.fail_on.map(Severity::from);
     let fail_on =
-        fail_on.or(found.as_ref().and_then(|it| it.settings.fail_on)).unwrap_or(Severity::Error);
-    let mut ready = StackDeploy { nodes: Some(file), levels, ..StackDeploy::default() }.read()?;
-    let mut sources = std::mem::take(&mut ready.sources);
-    // The inventory is the only source, so it has the first id.
-    let source = SourceId::default();
-    if let (Some(swarm), Some(cluster)) = (swarm, &ready.cluster) {
-        let live = swarm.cluster(&mut Sources::default());
-        ready.inventory.extend(drift(cluster, source, &live));
+        fail_on.or(settings.as_ref().and_then(|it| it.settings.fail_on)).unwrap_or(Severity::Error);
+    let mut all = Vec::new();
+    for file in files {
+        let absolute = std::path::absolute(&file)?;
+        let mut levels = settings.as_ref().map(|it| it.levels(&[absolute])).unwrap_or_default();
+        if let Some(preset) = args.preset {
+            levels.preset = preset.into();
+        }
+        let mut ready =
+            StackDeploy { nodes: Some(file), levels, ..StackDeploy::default() }.read()?;
+        let (mut sources, source) = (std::mem::take(&mut ready.sources), SourceId::default());
+        if let (Some(swarm), Some(cluster)) = (&swarm, &ready.cluster) {
+            let live = swarm.cluster(&mut Sources::default());
+            ready.inventory.extend(drift(cluster, source, &live));
+        }
+        let mut found = ready.analyze(&mut sources).diagnostics;
+        // No stack is loaded, so findings about stacks are meaningless.
+        found.retain(|it| it.span.source == source && is_about_nodes(it.rule));
+        if global.quiet {
+            found.retain(|it| it.severity >= fail_on);
+        }
+        all.push(CheckedInventory { sources, cluster: ready.cluster, found });
     }
-    let mut found = ready.analyze(&mut sources).diagnostics;
-    // No stack is loaded, so findings about stacks are meaningless.
-    found.retain(|it| it.span.source == source && is_about_nodes(it.rule));
-    if global.quiet {
-        found.retain(|it| it.severity >= fail_on);
-    }
-    let fails = found.iter().any(|it| it.severity >= fail_on);
+    let fails = all.iter().flat_map(|it| &it.found).any(|it| it.severity >= fail_on);
     let format = CheckFormat::from(args.format);
-    let name = sources.get(source).name.clone();
-    if let (CheckFormat::Human, Some(cluster), true) = (format, &ready.cluster, found.is_empty()) {
-        if !global.quiet {
-            output::write_nodes(&name, cluster, terminal.room(), terminal.text())?;
+    if format == CheckFormat::Human {
+        for (at, it) in all.iter().filter(|it| !global.quiet || !it.found.is_empty()).enumerate() {
+            if at > 0 {
+                writeln!(terminal.text())?;
+            }
+            write_text(it, &folder, global, terminal)?;
         }
-        return Ok(Outcome::Clean);
-    }
-    let about = About { files: vec![name], ..About::default() };
-    // In the machine-readable formats, `about` lists only stacks.
-    let about = if format == CheckFormat::Human { &[&about][..] } else { &[] };
-    let stacks = [Checked::new(&sources, &found)];
-    let report =
-        CheckView { about, folder: &folder, width: terminal.width(), ..CheckView::of(&stacks) };
-    if !global.quiet || fails || format.is_document() {
-        let out = if format == CheckFormat::Human { terminal.text() } else { terminal.out() };
-        format.write(report, out)?;
-        // Without the table, this line shows whether the whole file was read.
-        let nodes = ready.cluster.iter().flat_map(|it| &it.nodes);
-        let names: Vec<_> = nodes.map(|it| output::escaped(&it.name.value).into_owned()).collect();
-        if format == CheckFormat::Human && !global.quiet && !names.is_empty() {
-            let line = format!("Nodes: {}", output::shortened(&names, MAX_NAMED, "and"));
-            writeln!(out, "{}", output::wrap_to(&line, 0, 2, report.width))?;
-        }
+    } else if !global.quiet || fails || format.is_document() {
+        let stacks: Vec<_> = all.iter().map(|it| Checked::new(&it.sources, &it.found)).collect();
+        let report =
+            CheckView { folder: &folder, width: terminal.width(), ..CheckView::of(&stacks) };
+        format.write(report, terminal.out())?;
     }
     Ok(if fails { Outcome::Findings } else { Outcome::Clean })
+}
+
+/// Writes the findings of an inventory, or the table of its nodes if it has none.
+fn write_text(
+    CheckedInventory { sources, cluster, found }: &CheckedInventory,
+    folder: &Path,
+    global: &Global,
+    terminal: &mut Terminal,
+) -> Result<(), Error> {
+    let name = sources.get(SourceId::default()).name.clone();
+    if let Some(cluster) = cluster.as_ref().filter(|_| found.is_empty()) {
+        return Ok(output::write_nodes(&name, cluster, terminal.room(), terminal.text())?);
+    }
+    let about = &[&About { files: vec![name], ..About::default() }];
+    let stacks = [Checked::new(sources, found)];
+    let report = CheckView { about, folder, width: terminal.width(), ..CheckView::of(&stacks) };
+    let out = terminal.text();
+    CheckFormat::Human.write(report, out)?;
+    // Without the table, this line shows whether the whole file was read.
+    let nodes = cluster.iter().flat_map(|it| &it.nodes);
+    let names: Vec<_> = nodes.map(|it| output::escaped(&it.name.value).into_owned()).collect();
+    if !global.quiet && !names.is_empty() {
+        let line = format!("Nodes: {}", output::shortened(&names, MAX_NAMED, "and"));
+        writeln!(out, "{}", output::wrap_to(&line, 0, 2, report.width))?;
+    }
+    Ok(())
 }
 
 /// Returns whether a rule checks the inventory.

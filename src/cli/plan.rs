@@ -20,13 +20,14 @@ use crate::cli::running_stacks;
 use crate::cli::swarm::{Joining, NodeSource};
 use crate::cli::swarm_args::Live;
 use crate::cli::terminal::{self, Terminal};
-use crate::cli::{choose, init, maintenance, swarm};
+use crate::cli::{choose, maintenance, swarm};
 use crate::deploy::chosen::Deploys;
 use crate::deploy::lookups;
 use crate::output::views::pages::Pages;
 use crate::output::views::planned::Planned;
 use crate::output::{PlanExtras, PlanFormat, PlanSection, PlanView, few};
 use crate::remote::progress::Bar;
+use crate::repository::project::SkippedInventory;
 use crate::rules;
 
 #[derive(Debug, Args)]
@@ -116,29 +117,65 @@ pub(super) fn run(
         deploy.requested_flags = args.deploy.flags(args.prune);
     }
     let swarms = swarm::group(deploys, &args.stack, &args.live, &mut projects);
+    let swarms = with_named_nodes(swarms, args)?;
     let format = PlanFormat::from(args.format);
     let joining = match format {
         PlanFormat::Human => Joining::Text,
         PlanFormat::Markdown | PlanFormat::Html => Joining::Markdown,
         PlanFormat::Json => Joining::Json,
     };
-    let (width, mut left) = (terminal.room(), swarms.len());
+    let (swarms, failures): (Vec<_>, Vec<_>) = swarms.into_iter().unzip();
+    let (width, mut index) = (terminal.room(), 0);
     let succeeds = if format == PlanFormat::Html && swarms.len() > 1 {
         let (mut pages, mut succeeds) = (Pages::new(&swarms), true);
         for (index, deploys) in swarms.into_iter().enumerate() {
             let target = Target::Page(&mut pages, index);
-            succeeds &= of_swarm(deploys, args, global, &mut projects, width, target)?;
+            succeeds &=
+                of_swarm(deploys, &failures[index], args, global, &mut projects, width, target)?;
         }
         pages.write(terminal.out())?;
         succeeds
     } else {
         swarm::report_each(swarms, joining, terminal, |deploys, out| {
-            left -= 1;
-            let target = Target::Stream { out, is_followed: left > 0 };
-            of_swarm(deploys, args, global, &mut projects, width, target)
+            index += 1;
+            let target = Target::Stream { out, is_followed: index < failures.len() };
+            of_swarm(deploys, &failures[index - 1], args, global, &mut projects, width, target)
         })?
     };
     Ok(if succeeds { Outcome::Clean } else { Outcome::Findings })
+}
+
+/// The names in `--down` and `--drain` that are meant for one swarm.
+struct Failures {
+    down: Vec<String>,
+    drain: Vec<String>,
+}
+
+/// Returns the swarms that have a node of `--down` or `--drain`, each with its own such nodes. Without these
+/// options, returns all swarms.
+fn with_named_nodes(
+    swarms: Vec<Deploys>,
+    args: &Arguments,
+) -> Result<Vec<(Deploys, Failures)>, Error> {
+    let names = || args.down.iter().chain(&args.drain);
+    let is_choice = swarms.len() > 1 && names().next().is_some() && args.add.is_empty();
+    let clusters: Vec<_> =
+        swarms.iter().map(|it| is_choice.then(|| swarm::peek_at_nodes(it))?).collect();
+    let has =
+        |at: usize, name: &str| clusters[at].as_ref().is_none_or(|it| it.node(name).is_some());
+    if let Some(name) = names().find(|name| is_choice && !(0..swarms.len()).any(|at| has(at, name)))
+    {
+        let known = clusters.iter().flatten().flat_map(|it| &it.nodes);
+        let near = rules::near(name, known.map(|it| it.name.value.as_str()));
+        let help = near.map(|it| format!("; did you mean `{it}`?")).unwrap_or_default();
+        return Err(Error::usage(format!("no swarm has a node `{name}`{help}")));
+    }
+    let chosen = swarms.into_iter().enumerate().filter_map(|(at, deploys)| {
+        let own = |names: &[String]| names.iter().filter(|it| has(at, it)).cloned().collect();
+        let failures = Failures { down: own(&args.down), drain: own(&args.drain) };
+        (!is_choice || names().any(|it| has(at, it))).then_some((deploys, failures))
+    });
+    Ok(chosen.collect())
 }
 
 /// Where the plan of one swarm goes.
@@ -152,13 +189,19 @@ enum Target<'a> {
 /// Writes the plan of one swarm, and returns whether its deploys succeed.
 fn of_swarm(
     deploys: Deploys,
+    failures: &Failures,
     args: &Arguments,
     global: &Global,
     projects: &mut Projects,
     width: usize,
     target: Target,
 ) -> Result<bool, Error> {
-    let Prepared { planned, refused, source, what_if } = prepare(deploys, args, global, projects)?;
+    let draft = deploys.chosen().find_map(|it| match &it.skipped_nodes {
+        Some(SkippedInventory::Assumed(path)) => Some(error::shown(path)),
+        _ => None,
+    });
+    let Prepared { planned, refused, source, what_if } =
+        prepare(deploys, failures, args, global, projects)?;
     if planned.accepted.is_empty() {
         return Ok(false);
     }
@@ -196,6 +239,8 @@ fn of_swarm(
         let blockers = Vec::from_iter(basis.has_refused.then_some(blocker));
         let extras = PlanExtras {
             stacks: &stacks,
+            labels: &planned.labels(),
+            draft_inventory: draft.as_deref(),
             not_checked: &if is_brief { NotChecked::default() } else { planned.not_checked() },
             blockers: &blockers,
             sign,
@@ -245,21 +290,13 @@ struct Prepared {
 /// Reads the nodes, applies the options that name them, and judges the deploys on them.
 fn prepare(
     mut deploys: Deploys,
+    failures: &Failures,
     args: &Arguments,
     global: &Global,
     projects: &mut Projects,
 ) -> Result<Prepared, Error> {
     let (mut cluster, source) =
         swarm::nodes(&mut deploys, &args.stack, &args.live, projects, global)?;
-    if let NodeSource::File(path) = &source
-        && !global.quiet
-        && init::is_as_written(path)
-    {
-        terminal::complain(&format!(
-            "{} says that its nodes are assumed; correct them, and remove its first line",
-            error::shown(path)
-        ));
-    }
     let manager = match cluster.running.as_deref().filter(|_| args.live.live) {
         Some(running) => Some((args.live.engine.target()?, running.clone())),
         None => None,
@@ -274,8 +311,8 @@ fn prepare(
         terminal::complain("the inventory has no nodes");
     }
     let what_if = WhatIf {
-        down: nodes(&cluster, &source, &args.down)?,
-        drain: nodes(&cluster, &source, &args.drain)?,
+        down: nodes(&cluster, &source, &failures.down)?,
+        drain: nodes(&cluster, &source, &failures.drain)?,
     };
     for deploy in deploys.chosen().filter(|_| source.assumed().is_none()) {
         check_policy(deploy.levels.policy(), &cluster)?;

@@ -1,11 +1,12 @@
 //! Opens each repository that a command needs once, and reports mistakes in its settings.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use rustc_hash::FxHashMap;
+use indexmap::IndexSet;
+use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::parallel::in_parallel;
 use swarm_plan_core::source::{SourceId, Sources, Spanned};
 
@@ -18,8 +19,8 @@ use crate::deploy::{self, StackDeploy};
 use crate::output::{CheckFormat, CheckView, Checked};
 use crate::repository::disk::{self, ReadAhead, Remembered};
 use crate::repository::project::{
-    self, Configuration, Deployment, Failure, Inventories, LeftOut, Origin, Project, SettingsCache,
-    SettingsFile, Tree, is_repository,
+    self, Configuration, DeployId, Deployment, Failure, Inventories, LeftOut, Origin, Project,
+    SettingsCache, SettingsFile, SkippedInventory, Tree, is_repository,
 };
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::invisible;
@@ -160,13 +161,37 @@ impl<'a> Projects<'a> {
     /// Returns the inventory for an absolute directory: the one in the settings, or else the
     /// nearest.
     pub(super) fn nodes(&mut self, folder: &Path) -> Result<Option<PathBuf>, Error> {
-        let settings = self.settings(folder)?;
-        let found = self.inventories.of(folder, settings.as_deref(), &self.disk);
-        Ok(found.map(deploy::relative))
+        Ok(self.search_nodes(folder)?.and_then(Result::ok))
     }
 
-    /// The deploy of a stack of the repository at `root`, with its settings and its inventory.
+    /// Like [`Self::nodes`], but if there is no inventory, returns the nearest file that was skipped.
+    pub(super) fn search_nodes(
+        &mut self,
+        folder: &Path,
+    ) -> Result<Option<Result<PathBuf, SkippedInventory>>, Error> {
+        let settings = self.settings(folder)?;
+        let found = self.inventories.search(folder, settings.as_deref(), &self.disk);
+        Ok(found.map(|it| it.map(deploy::relative).map_err(|it| it.map(deploy::relative))))
+    }
+
+    /// The deploy of the stack at this index in the repository at `root`.
+    pub(super) fn deploy_at(&mut self, root: &Path, index: usize) -> Result<StackDeploy, Error> {
+        let stack = self.by_root.entry(root.into()).or_default().stacks[index].clone();
+        self.deploy_of(root, &stack, Some(index))
+    }
+
+    /// The deploy of a stack of the repository at `root`, with its settings and its inventory. Two stacks can
+    /// be equal, and only [`Self::deploy_at`] tells them apart.
     pub(super) fn deploy(&mut self, root: &Path, stack: &Deployment) -> Result<StackDeploy, Error> {
+        self.deploy_of(root, stack, None)
+    }
+
+    fn deploy_of(
+        &mut self,
+        root: &Path,
+        stack: &Deployment,
+        index: Option<usize>,
+    ) -> Result<StackDeploy, Error> {
         let first = stack.files.first().map(|it| root.join(it));
         let directory = deploy::directory_of(first.as_deref())?;
         let configuration = self.configuration(&directory)?;
@@ -177,6 +202,7 @@ impl<'a> Projects<'a> {
             self.check_listed_files(file, stack)?;
         }
         let project = self.by_root.entry(root.into()).or_default();
+        let stack = index.map_or(stack, |it| &project.stacks[it]);
         let deploy = StackDeploy::found(project, stack, configuration.as_deref());
         let deploy = deploy.map_paths(deploy::relative);
         self.complete(deploy, &directory)
@@ -189,47 +215,44 @@ impl<'a> Projects<'a> {
         chosen: &[StackDeploy],
         nodes: Option<&PathBuf>,
     ) -> Vec<StackDeploy> {
-        let found = chosen.iter().filter(|it| it.from.is_some() && it.root.is_absolute());
-        let roots: BTreeSet<&PathBuf> = found.map(|it| &it.root).collect();
-        let files = |it: &StackDeploy| {
-            it.files
-                .iter()
-                .filter_map(|it| disk::absolute(it).ok())
-                .map(|it| disk::clean(&it))
-                .collect()
-        };
-        let mut known: FxHashMap<Vec<PathBuf>, Vec<&StackDeploy>> = FxHashMap::default();
-        for deploy in chosen {
-            known.entry(files(deploy)).or_default().push(deploy);
+        let mut roots: BTreeMap<&PathBuf, FxHashSet<&DeployId>> = BTreeMap::new();
+        for deploy in chosen.iter().filter(|it| it.from.is_some() && it.root.is_absolute()) {
+            roots.entry(&deploy.root).or_default().extend(&deploy.id);
         }
         let (mut others, unreadable) = (Vec::new(), self.unreadable.clone());
-        for root in roots {
+        for (root, known) in roots {
             let is_whole = self.by_root.get(root.as_os_str()).is_some_and(|it| it.is_whole());
             if !is_whole && !is_repository(root, &self.disk) {
                 continue;
             }
             let Ok(project) = self.around(root, Reach::Whole) else { continue };
-            let is_other = |stack: &&Deployment| {
-                let paths: Vec<_> = stack.files.iter().map(|it| root.join(it)).collect();
-                // A chosen stack may have been renamed, or named by its files alone.
-                let is_same = |it: &&StackDeploy| {
-                    it.name == stack.name
-                        || it.from.as_ref() == Some(&stack.from)
-                            && it.routes == project.facts(stack).routes
-                };
-                known.get(&paths).is_none_or(|all| !all.iter().any(is_same))
-            };
-            let stacks: Vec<_> = project.stacks.iter().filter(is_other).cloned().collect();
-            // Mistakes in their settings are reported when they are checked themselves.
-            let is_muted = std::mem::replace(&mut self.is_muted, true);
-            others.extend(stacks.iter().filter_map(|it| self.deploy(root, it).ok()));
-            self.is_muted = is_muted;
+            let indexes = (0..project.stacks.len()).filter(|it| !known.contains(project.id(*it)));
+            let indexes = indexes.collect();
+            others.extend(self.readable_deploys(root, indexes));
         }
         self.unreadable = unreadable;
         for other in &mut others {
             other.nodes = nodes.cloned().or(other.nodes.take());
         }
         others
+    }
+
+    /// Returns the inventory of an absolute directory, and those of the stacks below it, each once.
+    pub(super) fn inventories(&mut self, folder: &Path) -> Result<IndexSet<PathBuf>, Error> {
+        let mut all: IndexSet<_> = self.nodes(folder)?.into_iter().collect();
+        let project = self.around(folder, Reach::Several)?;
+        let (root, indexes) = (project.root.clone(), indexes_below(project, folder));
+        all.extend(self.readable_deploys(&root, indexes).into_iter().filter_map(|it| it.nodes));
+        Ok(all)
+    }
+
+    /// Returns the deploys at these indexes, except those with mistakes in their settings. These are reported
+    /// when the stacks are checked themselves.
+    fn readable_deploys(&mut self, root: &Path, indexes: Vec<usize>) -> Vec<StackDeploy> {
+        let is_muted = std::mem::replace(&mut self.is_muted, true);
+        let deploys = indexes.into_iter().filter_map(|it| self.deploy_at(root, it).ok()).collect();
+        self.is_muted = is_muted;
+        deploys
     }
 
     /// The deploy of files that belong to no repository, such as standard input, or of no files.
@@ -249,10 +272,13 @@ impl<'a> Projects<'a> {
         mut deploy: StackDeploy,
         directory: &Path,
     ) -> Result<StackDeploy, Error> {
-        deploy.nodes = match &deploy.listed_nodes {
-            Some(listed) => listed.0.clone().map(deploy::relative),
-            None => self.nodes(directory)?,
-        };
+        match &deploy.listed_nodes {
+            Some(listed) => deploy.nodes = listed.0.clone().map(deploy::relative),
+            None => match self.search_nodes(directory)?.transpose() {
+                Ok(nodes) => deploy.nodes = nodes,
+                Err(skipped) => deploy.skipped_nodes = Some(skipped),
+            },
+        }
         deploy.strict |= self.global.strict;
         if let Some(docker) = self.global.docker {
             deploy.levels = deploy.levels.with_docker(docker);
@@ -292,6 +318,15 @@ impl<'a> Projects<'a> {
         self.report(&settings.sources, &mistakes)?;
         Err(Error::Told)
     }
+}
+
+/// Returns the indexes of the stacks that have a file below an absolute directory.
+pub(super) fn indexes_below(project: &Project, directory: &Path) -> Vec<usize> {
+    let is_below = |at: &usize| {
+        let mut files = project.stacks[*at].files.iter();
+        directory == project.root || files.any(|it| project.path(it).starts_with(directory))
+    };
+    (0..project.stacks.len()).filter(is_below).collect()
 }
 
 fn unreadable_settings(failure: Failure) -> Error {

@@ -51,6 +51,7 @@ pub(super) fn group(
         deploy.read_shared_paths(&workspace);
         // An empty path stands for the running swarm.
         deploy.nodes = Some(PathBuf::new());
+        deploy.skipped_nodes = None;
     }
     let swarms = neighbors::swarms(&mut chosen, &others, &workspace);
     let is_alone = live.live || chosen.iter().any(|it| it.is_stray);
@@ -110,7 +111,18 @@ pub(super) fn nodes(
     Ok((cluster, path.map_or(NodeSource::Live, NodeSource::File)))
 }
 
-/// Judges the deploys, and reports those that Docker refuses. Returns their names too.
+/// Returns the nodes of a swarm that does not run, without reporting their mistakes. `None` if the inventory
+/// cannot be read, or only once.
+pub(super) fn peek_at_nodes(deploys: &Deploys) -> Option<Arc<Cluster>> {
+    let Some(path) = &deploys.all.first()?.0.nodes else {
+        let nodes = together::assumed_nodes(deploys.all.iter().map(|it| &it.0), &deploys.workspace);
+        return Some(Arc::new(inventory::read(SourceId::default(), &nodes.inventory()).0));
+    };
+    let deploy = StackDeploy { nodes: Some(path.clone()), ..StackDeploy::default() };
+    path.is_file().then(|| deploy.read().ok()?.cluster)?
+}
+
+/// Judges the deploys, and reports those that Docker refuses. Returns their labels too.
 ///
 /// # Errors
 ///
@@ -126,7 +138,7 @@ pub(super) fn judge(
     let mut names = Vec::new();
     for Rejected { inputs, refused } in std::mem::take(&mut planned.rejected) {
         refusal::report(&inputs, refused, args);
-        names.push(inputs.name);
+        names.push(inputs.deploy.label());
     }
     Ok((planned, names))
 }

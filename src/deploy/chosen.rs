@@ -10,6 +10,7 @@ use crate::analysis::outcome::{self, DeploySign};
 use crate::analysis::swarm::{Member, StackInSwarm, Swarm};
 use crate::analysis::{self, Context, Judgment, Prepared, Scope};
 use crate::deploy::compare::Refused;
+use crate::deploy::together::member_of;
 use crate::deploy::{Error, Inputs, StackDeploy, Workspace};
 use crate::repository::project::Evidence;
 
@@ -66,9 +67,8 @@ impl Deploys {
         let (mut entries, mut chosen, mut rejected) = (Vec::new(), Vec::new(), Vec::new());
         for (deploy, is_chosen) in self.all {
             if !is_chosen {
-                entries.extend(
-                    deploy.member(&cluster, &workspace).map(|it| deploy.entry(it, self.strongest)),
-                );
+                let member = deploy.member(&cluster, are_assumed, &workspace);
+                entries.extend(member.map(|it| deploy.entry(it, self.strongest)));
                 continue;
             }
             let inputs = deploy.read_for(&cluster, &workspace)?;
@@ -80,7 +80,8 @@ impl Deploys {
                 rejected.push(Rejected { inputs, refused: Refused { sources, stack, verdict } });
                 continue;
             }
-            let entry = inputs.deploy.entry(Member::of(&prepared, &sources), self.strongest);
+            let member = member_of(&prepared, &sources, are_assumed);
+            let entry = inputs.deploy.entry(member, self.strongest);
             chosen.push((entries.len(), Arc::clone(&entry.member), inputs));
             entries.push(entry);
         }

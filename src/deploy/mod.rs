@@ -55,7 +55,8 @@ use crate::deploy::lookups::Lookups;
 use crate::deployers::{Flags, Method};
 use crate::repository::disk;
 use crate::repository::project::{
-    Configuration, Deployment, Evidence, Origin, Project, Route, SettingsFile, deployed_by,
+    Configuration, DeployId, Deployment, Evidence, Origin, Project, Route, SettingsFile,
+    SkippedInventory, deployed_by, label,
 };
 
 /// The deploy of one stack. Paths are as the user sees them, and `-` is standard input.
@@ -67,6 +68,10 @@ pub(crate) struct StackDeploy {
     pub exported: Option<Arc<str>>,
     /// The name of the stack; `None` if it has to be guessed from the directory.
     pub name: Option<String>,
+    /// Which of its repository's deploys it is; `None` if it belongs to no repository.
+    pub id: Option<DeployId>,
+    /// What its label adds to its name, if another deploy of the repository has that name too.
+    pub qualifier: Option<String>,
     /// Env files that the user names. Each line must be `NAME=value`.
     pub env_files: Vec<PathBuf>,
     /// Env files that a deploy script sources. Lines that only a shell understands are skipped.
@@ -102,6 +107,8 @@ pub(crate) struct StackDeploy {
     pub nodes: Option<PathBuf>,
     /// The inventory that the stack's entry in the settings names.
     pub listed_nodes: Option<ListedNodes>,
+    /// The `nodes.yml` that was skipped, if the search found no inventory.
+    pub skipped_nodes: Option<SkippedInventory>,
     /// The running swarm, which replaces the inventory.
     pub live: Option<Arc<LiveSwarm>>,
     /// The directories that all nodes mount. Reading the deploy adds those of the inventory.
@@ -142,6 +149,8 @@ impl StackDeploy {
         let mut deploy = Self {
             files: paths(&stack.files),
             name: stack.name.clone(),
+            id: Some(facts.id),
+            qualifier: facts.qualifier,
             sourced: paths(if is_listed { &facts.sourced } else { &stack.env_files }),
             env_files: paths(if is_listed { &stack.env_files } else { &[] }),
             given: stack.given.clone(),
@@ -162,6 +171,14 @@ impl StackDeploy {
         if let Some(configuration) = configuration {
             deploy.configure(configuration);
         }
+        if let Some(entry) = facts.entry {
+            let (method, listed) = (&mut deploy.method, entry.deploy);
+            method.tool = listed.tool.or(method.tool);
+            method.flags = listed.flags.or(method.flags);
+            method.variables.extend(listed.variables);
+            let path = |it: String| (!it.is_empty()).then(|| disk::clean(&entry.folder.join(it)));
+            deploy.listed_nodes = listed.nodes.map(|it| ListedNodes(path(it)));
+        }
         deploy
     }
 
@@ -171,16 +188,6 @@ impl StackDeploy {
         self.given.names.extend(file.settings.given.iter().map(|it| it.value.clone()));
         self.levels = file.levels(&self.files);
         self.method.tool = deploys.tool.or(self.method.tool);
-        let folder = file.path.parent().unwrap_or(&file.path);
-        if let Some(entry) =
-            self.name.as_ref().and_then(|it| deploys.of_stack(it, &self.files, folder))
-        {
-            self.method.tool = entry.tool.or(self.method.tool);
-            self.method.flags = entry.flags.or(self.method.flags);
-            self.method.variables.extend(entry.variables.clone());
-            let path = |it: &String| (!it.is_empty()).then(|| disk::clean(&folder.join(it)));
-            self.listed_nodes = entry.nodes.as_ref().map(|it| ListedNodes(path(it)));
-        }
         self.strict = deploys.strict;
         self.images = deploys.images;
         self.baseline = configuration.baseline();
@@ -243,6 +250,12 @@ impl StackDeploy {
     /// The script or list that deploys the stack, as a path from the repository's root.
     pub(crate) fn script(&self) -> Option<&str> {
         self.from.as_ref().and_then(deployed_by).filter(|_| self.evidence == Evidence::Deployed)
+    }
+
+    /// The name by which reports tell the deploy from all others of its repository, such as
+    /// `shop (production)`. It is the name of the stack if that is unique.
+    pub(crate) fn label(&self) -> String {
+        label(&self.stack_name(), self.qualifier.as_deref())
     }
 
     /// The name of the stack, or the guess that replaces it.

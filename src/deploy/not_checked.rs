@@ -4,9 +4,10 @@ use swarm_plan_core::source::{Named, Sources};
 use swarm_plan_core::stack::model::{FileObject, is_true, text};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::analysis::not_checked::{Kind, NotChecked};
+use crate::analysis::not_checked::{GivenUp, Kind, NotChecked};
 use crate::deploy::lookups;
 use crate::deploy::{Inputs, relative};
+use crate::repository::project::SkippedInventory;
 use crate::rules::calls;
 use std::path::PathBuf;
 
@@ -30,6 +31,13 @@ impl Inputs {
                 Kind::Placement,
                 services.map(|it| format!("{}_{}", self.name, it.name.value)),
             );
+        }
+        if let (Some(SkippedInventory::Foreign(path)), None) =
+            (&self.deploy.skipped_nodes, &self.cluster)
+        {
+            let reason = "skipped as another program's file; see `swarm-plan nodes check`";
+            let path = path.display().to_string();
+            gaps.add(Kind::UnreadParts, [GivenUp { path, line: None, reason }]);
         }
         if self.deploy.images.is_none() {
             let unread = stack.services.iter().filter(|it| stack.images.facts(it).is_none());

@@ -4,11 +4,12 @@ use std::sync::{Arc, Mutex};
 
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::parallel::in_parallel;
+use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::assumed_nodes::AssumedNodes;
 
-use crate::analysis::inventory::{Inventory, assume};
+use crate::analysis::inventory::{Inventory, assume, keep_on_managers};
 use crate::analysis::swarm::{Entry, Member, StackInSwarm, Swarm};
-use crate::analysis::{Context, prepare};
+use crate::analysis::{Context, Prepared, prepare};
 use crate::deploy::{StackDeploy, Workspace, is_stdin};
 use crate::repository::disk::is_handed_over;
 use crate::repository::project::Evidence;
@@ -26,7 +27,12 @@ impl StackDeploy {
     }
 
     /// Returns what the deploy brings to a swarm, or `None` if its files cannot be read.
-    pub(crate) fn member(&self, cluster: &Cluster, workspace: &Workspace) -> Option<Member> {
+    pub(crate) fn member(
+        &self,
+        cluster: &Cluster,
+        are_assumed: bool,
+        workspace: &Workspace,
+    ) -> Option<Member> {
         let inputs =
             self.is_repeatable().then(|| self.clone().read_for(cluster, workspace))?.ok()?;
         let (mut sources, stack) = workspace.memory.load(&inputs);
@@ -35,8 +41,17 @@ impl StackDeploy {
             &mut sources,
             Context { loaded: Some(&stack), is_judged: false, ..inputs.context_on(cluster) },
         );
-        Some(Member::of(&prepared, &sources))
+        Some(member_of(&prepared, &sources, are_assumed))
     }
+}
+
+/// Returns what a prepared deploy brings to a swarm, given whether its nodes `are_assumed`.
+pub(super) fn member_of(prepared: &Prepared, sources: &Sources, are_assumed: bool) -> Member {
+    let mut member = Member::of(prepared, sources);
+    if are_assumed {
+        keep_on_managers(&prepared.stack, &mut member.specs);
+    }
+    member
 }
 
 /// Adds the deploys to one swarm that has an inventory, and returns each in it. A deploy comes with whether the
@@ -75,7 +90,7 @@ pub(super) fn join_swarm(
         if first.live.is_some() {
             deploy.shared_paths.clone_from(&first.shared_paths);
         }
-        deploy.entry(deploy.member(&cluster, workspace).unwrap_or_default(), strongest)
+        deploy.entry(deploy.member(&cluster, false, workspace).unwrap_or_default(), strongest)
     });
     let swarm = Swarm::new(entries, cluster);
     for (index, at) in joined.into_iter().enumerate() {

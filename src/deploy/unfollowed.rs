@@ -6,11 +6,12 @@ use std::path::{Path, PathBuf};
 use swarm_plan_core::source::{Files, clean};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::field::known_items;
+use swarm_plan_core::stack::loader::Loss;
 use swarm_plan_core::stack::model::text;
 
 use crate::analysis::not_checked::GivenUp;
 use crate::deploy::Inputs;
-use crate::repository::disk::Disk;
+use crate::repository::disk::{Disk, is_yaml};
 
 /// The most files of one mount that are compared.
 const MAX_FILES: usize = 2000;
@@ -41,10 +42,17 @@ impl Inputs {
         large.map(|it| GivenUp { path: self.shown_path(it.into()), line: None, reason }).collect()
     }
 
-    /// Returns the env files in which a variable has changed that the stack needs and that has no known value.
+    /// Returns the env files and pipelines in which a variable has changed that the stack needs and that has no known value.
     fn changed_env_files(&self, stack: &Stack, old: &dyn Files) -> Vec<PathBuf> {
         let used = stack.variables.iter().map(|it| it.name.as_str());
-        let open: BTreeSet<&str> = used.filter(|it| !self.environment.contains_key(*it)).collect();
+        let mut open: BTreeSet<&str> =
+            used.filter(|it| !self.environment.contains_key(*it)).collect();
+        // The env file that has such a variable belongs to another environment.
+        for lost in
+            self.deploy.method.lost_variables.iter().filter(|it| it.cause == Loss::Forgotten)
+        {
+            open.remove(lost.name.as_str());
+        }
         let root = &self.deploy.root;
         let Some(script) = self.deploy.script().filter(|_| !open.is_empty()) else {
             return Vec::new();
@@ -74,8 +82,28 @@ impl Inputs {
             text.lines().map(str::trim).filter(sets).map(str::to_owned).collect()
         };
         let files = old.committed(root).into_iter().filter(may_be_loaded);
-        files.filter(|it| lines(old, it) != lines(&Disk, it)).collect()
+        let mut changed: Vec<_> = files.filter(|it| lines(old, it) != lines(&Disk, it)).collect();
+        let starts = self.deploy.routes.iter().filter_map(|it| it.run.split(' ').next());
+        let starts: BTreeSet<_> =
+            starts.chain(self.deploy.script()).map(|it| root.join(it)).collect();
+        changed.extend(starts.into_iter().filter(|it| {
+            is_yaml(it)
+                && old.size(it).is_ok()
+                && settings(old, it, &open) != settings(&Disk, it, &open)
+        }));
+        changed
     }
+}
+
+/// Returns the lines of a pipeline that give a value to one of the variables `names`.
+fn settings(files: &dyn Files, path: &Path, names: &BTreeSet<&str>) -> Vec<String> {
+    let bytes = files.read(path).unwrap_or_default();
+    let text = String::from_utf8_lossy(&bytes);
+    let sets = |line: &&str| {
+        let words = line.split_inclusive(|it: char| !it.is_alphanumeric() && it != '_');
+        words.filter_map(|it| it.strip_suffix([':', '='])).any(|it| names.contains(it))
+    };
+    text.lines().map(str::trim).filter(sets).map(str::to_owned).collect()
 }
 
 /// Returns the sources of the bind mounts, except those of the services that `restarts` accepts.

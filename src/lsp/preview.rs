@@ -47,12 +47,13 @@ impl DeployPreview {
         })
     }
 
-    /// Adds the previews of the other stacks of a file to that of the stack `name`. If their summaries
-    /// of a service differ, each comes with the name of its stack.
-    pub(super) fn and(mut self, name: &str, others: &[(&str, Self)]) -> Self {
+    /// Adds the previews of the other stacks of a file to that of the stack with the label `name`. If their summaries
+    /// of a service differ, each comes with the label of its stack.
+    pub(super) fn and(mut self, name: &str, others: &[(String, Self)]) -> Self {
         for (service, own) in &mut self.summaries {
-            let more =
-                others.iter().filter_map(|(name, it)| Some((*name, it.summaries.get(service)?)));
+            let more = others
+                .iter()
+                .filter_map(|(name, it)| Some((name.as_str(), it.summaries.get(service)?)));
             if more.clone().any(|it| it.1 != own) {
                 let all = [(name, &*own)].into_iter().chain(more);
                 *own =

@@ -16,8 +16,8 @@ use crate::lsp::neighbors;
 use crate::repository::disk;
 use crate::repository::disk::discover::{self, Kind};
 use crate::repository::project::{
-    Configuration, Deployment, Inventories, Project, SettingsFile, Tree, is_named_inventory,
-    root_of,
+    Configuration, DeployId, Deployment, Inventories, Project, SettingsFile, Tree,
+    is_named_inventory, root_of,
 };
 
 pub(super) use crate::repository::project::NAME as SETTINGS;
@@ -39,6 +39,8 @@ pub(super) struct Key {
     /// The stack name, which is needed because the same files can be deployed as several stacks.
     pub name: Option<String>,
     pub nodes: Option<PathBuf>,
+    /// Tells apart the deploys that differ only in their variables or targets.
+    pub id: Option<DeployId>,
 }
 
 /// The role of an open document, which determines the features it gets.
@@ -309,8 +311,9 @@ impl Projects {
 
 impl Job {
     fn of(deploy: StackDeploy) -> Self {
-        let StackDeploy { files, name, nodes, .. } = &deploy;
-        let key = Key { files: files.clone(), name: name.clone(), nodes: nodes.clone() };
+        let StackDeploy { files, name, nodes, id, .. } = &deploy;
+        let key =
+            Key { files: files.clone(), name: name.clone(), nodes: nodes.clone(), id: id.clone() };
         Self { key, settings: deploy.settings.as_ref().map(|it| it.path.clone()), deploy }
     }
 }

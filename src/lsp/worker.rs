@@ -111,9 +111,9 @@ impl Worker {
                 let preview = DeployPreview::compute(&snapshot, baseline.as_deref());
                 let more = others.iter().map(|it| {
                     let baseline = baselines.get_or_load(it, &context);
-                    (it.name.as_str(), DeployPreview::compute(it, baseline.as_deref()))
+                    (it.deploy.label(), DeployPreview::compute(it, baseline.as_deref()))
                 });
-                (preview.and(&snapshot.name, &more.collect::<Vec<_>>()), baseline)
+                (preview.and(&snapshot.deploy.label(), &more.collect::<Vec<_>>()), baseline)
             };
             // The panic hook has already printed the error.
             let computed = catch_unwind(AssertUnwindSafe(compute)).ok();

@@ -85,6 +85,7 @@ pub use former::{GONE, current, is_gone};
 pub use list::ALL;
 pub use part::{is_of_absence, is_part};
 pub(crate) use placement::placing::eligible;
+pub(crate) use placement::swarm_api_not_on_manager::needs_manager;
 pub(crate) use placement::unknown::disturbs_others;
 pub(crate) use refusals::is_compose_key;
 pub(crate) use refusals::is_compose_only;

@@ -211,8 +211,11 @@ fn stacks_of_one_name_are_alternatives() {
     let folder = repository(&files);
     let output = folder.run("plan -s shop");
     assert_eq!(output.code, 0, "{output:?}");
-    for file in ["live.yml", "test.yml"] {
-        assert!(output.out.contains(&format!("The swarm of shop ({file}):")), "{output:?}");
+    for word in ["live", "test"] {
+        assert!(
+            output.out.contains(&format!("The swarm of shop ({word}) in {word}.yml:")),
+            "{output:?}"
+        );
     }
     assert_eq!(folder.json("plan . live.yml")["summary"]["tasks"], 1);
 }
@@ -266,7 +269,8 @@ fn plan_accepts_the_nodes_that_init_writes() {
     let folder = Repository::with(&[("stack.yml", &web("    deploy: {replicas: 2}\n"))]);
     assert!(folder.run("plan").out.contains("assumed one node"));
     assert_eq!(folder.run("init").code, 0);
-    let output = folder.run("plan");
+    assert!(folder.run("plan").out.contains("assumed one node"));
+    let output = folder.run("plan -n nodes.yml");
     assert!(output.code == 0 && !output.out.contains("assumed"), "{output:?}");
 }
 

@@ -256,7 +256,9 @@ fn paths_may_start_from_another_directory_unless_the_deploy_is_known() {
     for path in ["./conf/rules.yml", "'@/conf/rules.yml'"] {
         let text = stack(&format!("    configs: [a]\nconfigs:\n  a: {{file: {path}}}\n"));
         let repository = tracked(&[("shop/stack.yml", &text)]);
-        assert_eq!(repository.errors(), ["missing-file"]);
+        // A tool's placeholder can stand for any directory.
+        let expected: &[&str] = if path.contains('@') { &[] } else { &["missing-file"] };
+        assert_eq!(repository.errors(), expected);
         repository.write("conf/rules.yml", "a: 1\n");
         assert!(repository.errors().is_empty(), "{path}");
         assert!(repository.list("check", "not_checked").iter().any(|it| it["kind"] == "files"));

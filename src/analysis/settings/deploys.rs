@@ -1,9 +1,6 @@
 //! The settings that say how stacks are deployed and checked. Released types do not show them.
 
 use std::collections::BTreeMap;
-use std::path::{Path, PathBuf};
-
-use swarm_plan_core::source::clean;
 
 use crate::deployers::{Flags, Tool};
 
@@ -18,12 +15,12 @@ pub(crate) struct DeploySettings {
     pub baseline: Option<String>,
     /// The tool that deploys all stacks.
     pub tool: Option<Tool>,
-    /// The entries of `[[stacks]]`, by their names and files.
-    pub stacks: Vec<(String, Vec<String>, StackDeploy)>,
+    /// The entries of `[[stacks]]`, in the order of the file.
+    pub stacks: Vec<StackDeploy>,
 }
 
 /// How the stack of an entry of `[[stacks]]` is deployed.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct StackDeploy {
     pub tool: Option<Tool>,
     /// The inventory, relative to the directory of the settings file. Empty for none.
@@ -31,20 +28,4 @@ pub(crate) struct StackDeploy {
     /// The values that the deploy exports.
     pub variables: BTreeMap<String, String>,
     pub flags: Flags,
-}
-
-impl DeploySettings {
-    /// Returns the entry of a stack. Of several with its name, that with its absolute `files` wins.
-    pub(crate) fn of_stack(
-        &self,
-        name: &str,
-        files: &[PathBuf],
-        folder: &Path,
-    ) -> Option<&StackDeploy> {
-        let mut named = self.stacks.iter().filter(|it| it.0 == name);
-        let has_files = |listed: &[String]| {
-            listed.iter().map(|it| clean(&folder.join(it))).eq(files.iter().cloned())
-        };
-        named.clone().find(|it| has_files(&it.1)).or_else(|| named.next()).map(|it| &it.2)
-    }
 }

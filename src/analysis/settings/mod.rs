@@ -21,7 +21,7 @@ use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Options, Preset, Rule};
 
 pub use declare::declare_given;
-pub(crate) use deploys::DeploySettings;
+pub(crate) use deploys::{DeploySettings, StackDeploy};
 pub use read::parse;
 pub(crate) use read::parse_all;
 

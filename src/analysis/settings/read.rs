@@ -212,8 +212,7 @@ impl Reader {
         }
         let env_files = table.get("env-files").map(|it| self.texts(it)).unwrap_or_default();
         let (name, deploy) = (name.unwrap_or_default(), self.stack_deploy(table));
-        let paths = files.iter().map(|it| it.value.clone()).collect();
-        self.deploys.stacks.push((name.value.clone(), paths, deploy));
+        self.deploys.stacks.push(deploy);
         StackSetting { name, files, env_files }
     }
 

@@ -6,7 +6,7 @@ use std::fmt::Write;
 use crate::stack::field::Field;
 use crate::stack::model::text;
 use crate::stack::{Service, Stack};
-use crate::value::constraint::{Constraint, Key, Operator};
+use crate::value::constraint::{self, Constraint, Key, Operator};
 
 /// The most nodes that are assumed for one service.
 const MAX_NODES: u64 = 100;
@@ -148,7 +148,18 @@ impl AssumedNodes {
 
     /// Gives the nodes what a service needs, and adds nodes only if those that exist cannot have it.
     pub fn add(&mut self, service: &Service) {
-        let constraints: Vec<_> = known_constraints(service).collect();
+        self.add_with(service, None);
+    }
+
+    /// Like [`Self::add`], for a service that works only on a manager. A role in its constraints still wins.
+    pub fn add_on_manager(&mut self, service: &Service) {
+        let has_role = known_constraints(service).any(|it| it.key == Key::Role);
+        let role = constraint::read("node.role == manager").ok().filter(|_| !has_role);
+        self.add_with(service, role.as_ref());
+    }
+
+    fn add_with(&mut self, service: &Service, extra: Option<&Constraint>) {
+        let constraints: Vec<_> = known_constraints(service).chain(extra).collect();
         let has_host_port = service
             .ports
             .iter()

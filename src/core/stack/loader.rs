@@ -103,6 +103,11 @@ pub enum Loss {
     NotExported,
     /// The env files of this deploy lack it, and the one at the path, of another deploy, has it.
     Forgotten,
+    /// Another command for the same stack loads an env file, and the one at the path does not.
+    NotLoaded {
+        /// Whether that file is in the repository, so that it certainly sets the variable.
+        is_certain: bool,
+    },
     /// `sudo` starts Docker with a new environment.
     Sudo,
 }

@@ -19,7 +19,12 @@ pub(super) fn write(
 ) -> io::Result<()> {
     let verdict = words::verdict_with(plan, extras);
     let text = rich(&verdict.text) + &PlanExtras::usual_gaps(extras);
-    writeln!(out, "### {} `{}`: {text}", sign(verdict.sign), code(plan.stack))?;
+    writeln!(
+        out,
+        "### {} `{}`: {text}",
+        sign(verdict.sign),
+        code(PlanExtras::title(extras, plan))
+    )?;
     problems(plan, out)?;
     for (at, concern) in PlanExtras::shown(extras, plan).iter().enumerate() {
         write!(out, "{}{}", if at == 0 { "\n" } else { "" }, concern.markdown())?;

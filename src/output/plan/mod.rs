@@ -109,6 +109,10 @@ impl PlanFormat {
 pub(crate) struct PlanExtras<'a> {
     /// The names of the stacks in the order of their deploys; empty for one stack.
     pub stacks: &'a [&'a str],
+    /// The label of each deploy, in the same order.
+    pub labels: &'a [&'a str],
+    /// The path of the inventory that has the assumed nodes, if `init` has written it.
+    pub draft_inventory: Option<&'a str>,
     pub not_checked: &'a NotChecked,
     /// Problems that fail the plan although the planner does not see them, one clause each.
     pub blockers: &'a [String],
@@ -131,6 +135,14 @@ pub(crate) struct PlanExtras<'a> {
 }
 
 impl<'a> PlanExtras<'a> {
+    /// Returns the label of the only deploy, or else the title of the plan.
+    fn title(extras: Option<Self>, plan: &'a Plan) -> &'a str {
+        match extras.map(|it| it.labels) {
+            Some([only]) => only,
+            _ => plan.stack,
+        }
+    }
+
     /// Returns the calls and routes that lead to each service.
     fn dependents(extras: Option<Self>) -> Dependents<'a> {
         extras.map(|it| it.connections.dependents()).unwrap_or_default()

@@ -12,7 +12,7 @@ use crate::output::plan::{SwarmPage, write_pages};
 pub(crate) struct Pages(Vec<(String, Option<SwarmPage>)>);
 
 impl Pages {
-    /// Names each swarm after its chosen stacks. Stacks with the same name get the name of their last file too.
+    /// Names each swarm after its chosen stacks.
     pub(crate) fn new(swarms: &[Deploys]) -> Self {
         Self(Deploys::titles(swarms).into_iter().map(|it| (it, None)).collect())
     }

@@ -19,25 +19,20 @@ use crate::output::{Connections, ShownConcern};
 use crate::rules::framework::copies::first_holders;
 
 impl Deploys {
-    /// Returns the names of the chosen stacks of each swarm. Stacks of one name also get their file or, if
-    /// they share that too, the place of their deploy.
+    /// Returns the labels of the chosen stacks of each swarm. A stack that shares its name also gets its last
+    /// file, if no other stack has that.
     pub(crate) fn titles(swarms: &[Self]) -> Vec<String> {
-        let all: Vec<_> = swarms.iter().flat_map(Self::chosen).map(StackDeploy::about).collect();
-        let mut by_name: BTreeMap<&str, Vec<_>> = BTreeMap::new();
-        for stack in &all {
-            by_name.entry(&stack.name).or_default().push(stack);
+        let mut users: BTreeMap<_, usize> = BTreeMap::new();
+        for deploy in swarms.iter().flat_map(Self::chosen) {
+            *users.entry(deploy.files.last()).or_default() += 1;
         }
-        let mut titles = all.iter().map(|stack| {
-            let namesakes = &by_name[stack.name.as_str()];
-            let twins = namesakes.iter().filter(|it| it.files.last() == stack.files.last());
-            match stack.files.last().filter(|_| namesakes.len() > 1) {
-                Some(_) if twins.count() > 1 => format!("{} ({})", stack.name, stack.from),
-                Some(file) => format!("{} ({file})", stack.name),
-                None => stack.name.clone(),
+        let name = |deploy: &StackDeploy| match deploy.files.last() {
+            Some(file) if deploy.qualifier.is_some() && users[&Some(file)] == 1 => {
+                format!("{} in {}", deploy.label(), file.display())
             }
-        });
-        let named = |it: &Self| few(&titles.by_ref().take(it.chosen().count()).collect::<Vec<_>>());
-        swarms.iter().map(named).collect()
+            _ => deploy.label(),
+        };
+        swarms.iter().map(|it| few(&it.chosen().map(name).collect::<Vec<_>>())).collect()
     }
 }
 
@@ -45,6 +40,7 @@ impl Deploys {
 #[derive(Debug)]
 pub(crate) struct Accepted {
     member: Arc<Member>,
+    label: String,
     /// Its index in the swarm.
     pub index: usize,
     /// The verdict from its findings and changes, before its tasks are placed.
@@ -83,7 +79,8 @@ impl Planned {
             let concerns = concerns::describe(judgment, sources, hidden, inputs);
             connections.extend(connections::describe(prepared, sources, hidden, inputs, &names));
             let not_checked = inputs.not_checked(&prepared.stack, sources, true);
-            accepted.push(Accepted { member, index, sign, concerns, not_checked });
+            let label = inputs.deploy.label();
+            accepted.push(Accepted { member, label, index, sign, concerns, not_checked });
         })?;
         Ok(Self { swarm, accepted, rejected, connections })
     }
@@ -93,6 +90,11 @@ impl Planned {
         let names: indexmap::IndexSet<&str> =
             self.accepted.iter().map(|it| it.member.name.as_str()).collect();
         names.into_iter().collect()
+    }
+
+    /// The labels of the accepted stacks.
+    pub(crate) fn labels(&self) -> Vec<&str> {
+        self.accepted.iter().map(|it| it.label.as_str()).collect()
     }
 
     /// Returns the findings that affect the verdict. A conflict between stacks, or a finding in a file that they

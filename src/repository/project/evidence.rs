@@ -49,10 +49,11 @@ impl Explained {
 /// among the files that the stacks of the `commands` leave.
 pub(super) fn choose(
     world: &mut World,
-    commands: Vec<Discovered>,
+    mut commands: Vec<Discovered>,
     resembling: impl FnOnce(&mut World, &mut Vec<Discovered>) -> Vec<Discovered>,
 ) -> Vec<Discovered> {
     let mut chosen = Vec::new();
+    drop_failing_alternatives(world, &mut commands);
     add(world, &mut chosen, commands);
     let candidates = resembling(world, &mut chosen);
     add(world, &mut chosen, candidates);
@@ -60,6 +61,38 @@ pub(super) fn choose(
         (&a.files, &a.name, &a.env_files).cmp(&(&b.files, &b.name, &b.env_files))
     });
     chosen
+}
+
+/// Keys of a stack file that Docker refuses, unless Compose renders the file first.
+const COMPOSE_KEYS: [&str; 4] = ["extends:", "\ninclude:", "profiles:", "condition: service_"];
+
+/// Drops the commands of documents that are unlikely to work, if another one deploys their files. A reader
+/// chooses one of them, so a failing one is no fault of the stack.
+fn drop_failing_alternatives(world: &World, commands: &mut Vec<Discovered>) {
+    let is_described = |it: &Discovered| it.facts.evidence == Evidence::Described;
+    let is_rendered = |it: &Discovered| it.facts.method.pipeline.is_some();
+    let lacks_images = |it: &Discovered| {
+        let mut files = it.stack.files.iter().map(|it| world.stack_files.get(it));
+        files.all(|it| it.is_some_and(|it| it.lacks_images))
+    };
+    let (mut ways, mut whole) = (FxHashSet::default(), FxHashSet::default());
+    for it in commands.iter().filter(|it| is_described(it) && !lacks_images(it)) {
+        ways.insert((it.stack.files.clone(), is_rendered(it)));
+        whole.extend(it.stack.files.iter().cloned());
+    }
+    let needs_compose = |file: &String| {
+        let text = world.stack_text(file);
+        COMPOSE_KEYS.iter().any(|it| text.contains(it))
+    };
+    commands.retain(|it| {
+        let files = &it.stack.files;
+        let is_part = || lacks_images(it) && files.iter().all(|it| whole.contains(it));
+        let is_worse = || {
+            ways.contains(&(files.clone(), !is_rendered(it)))
+                && is_rendered(it) != files.iter().any(needs_compose)
+        };
+        !(is_described(it) && (is_part() || is_worse()))
+    });
 }
 
 fn add(world: &World, chosen: &mut Vec<Discovered>, mut candidates: Vec<Discovered>) {
@@ -142,7 +175,10 @@ fn is_same(world: &World, one: &Discovered, other: &Discovered) -> bool {
         && !one.facts.method.variables.iter().any(differs)
 }
 
-fn merge(kept: &mut Discovered, Discovered { stack: new, facts, processing }: Discovered) {
+fn merge(kept: &mut Discovered, other: Discovered) {
+    let Discovered { stack: new, facts, processing, mut commands } = other;
+    commands.retain(|it| !kept.commands.contains(it));
+    kept.commands.append(&mut commands);
     kept.processing.then(&processing);
     let old = &mut kept.stack;
     old.given.names.extend(new.given.names);

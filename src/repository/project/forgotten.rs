@@ -1,49 +1,114 @@
-//! Finds the variables that the env file of one environment sets, and that of another does not.
+//! Finds the variables that one deploy gets from an env file, and that a similar one forgets.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
+use swarm_plan_core::stack::environment::Given;
 use swarm_plan_core::stack::loader::{Loss, LostVariable};
 
-use crate::repository::project::Origin;
 use crate::repository::project::facts::Discovered;
+use crate::repository::project::gather::is_always_set;
 use crate::repository::project::world::World;
+use crate::repository::project::{DeployFacts, Deployment, Evidence, Tree};
 
-/// The most deploys of the same files that are compared with each other.
-const MAX_ENVIRONMENTS: usize = 32;
+/// The most deploys, or commands of one deploy, that are compared with each other.
+const MAX_COMPARED: usize = 32;
 
-/// Records them for the deploys of the same stack files that load different env files, and no unknown ones.
-pub(super) fn record(world: &World, stacks: &mut [Discovered]) {
-    let mut groups: BTreeMap<Vec<String>, Vec<&mut Discovered>> = BTreeMap::new();
-    for it in stacks.iter_mut().filter(|it| {
-        !it.stack.env_files.is_empty() && matches!(it.stack.from, Origin::Deployed { .. })
-    }) {
-        groups.entry(it.stack.files.clone()).or_default().push(it);
-    }
-    for group in groups.values_mut().filter(|it| (2..=MAX_ENVIRONMENTS).contains(&it.len())) {
-        let set: Vec<_> = group.iter().map(|it| assignments(world, &it.stack.env_files)).collect();
-        let all: BTreeMap<_, _> = set.iter().flatten().collect();
-        for (found, own) in group.iter_mut().zip(&set) {
-            let is_forgotten =
-                |name: &str| !own.contains_key(name) && !found.stack.given.holds(name);
-            let forgotten =
-                all.iter().filter(|it| is_forgotten(it.0)).map(|(name, (path, line))| {
-                    LostVariable {
-                        name: (*name).clone(),
-                        path: path.clone(),
-                        line: *line,
-                        cause: Loss::Forgotten,
-                    }
-                });
-            found.facts.method.lost_variables.extend(forgotten);
+/// The file and the one-based line in which each variable is assigned.
+type Assignments = BTreeMap<String, (String, usize)>;
+
+/// The variables that one way to a deploy command gives it.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct CommandVariables {
+    pub(super) path: String,
+    /// The one-based line of the command.
+    pub(super) line: usize,
+    pub(super) env_files: Vec<String>,
+    pub(super) given: Given,
+}
+
+/// Records what each command for a stack loses by not loading the env file that another one loads.
+pub(super) fn record_commands(world: &World, stacks: &mut [Discovered]) {
+    for found in stacks.iter_mut().filter(|it| (2..=MAX_COMPARED).contains(&it.commands.len())) {
+        let Discovered { stack, facts, commands, .. } = found;
+        let files = stack.files.iter().filter_map(|it| world.stack_files.get(it));
+        let used: BTreeSet<&String> = files.flat_map(|it| &it.variables).collect();
+        let loaded = assignments(world.tree, commands.iter().flat_map(|it| &it.env_files));
+        let has_hidden_file = commands.iter().any(|it| it.given.others);
+        let is_set_by_hand = |name: &str| commands.iter().any(|it| it.given.names.contains(name));
+        let places: BTreeSet<_> = commands.iter().map(|it| (&it.path, it.line)).collect();
+        for (path, line) in places {
+            // A command has a variable if any way to it does, as after `[ -f .env ] && . .env`.
+            let ways = commands.iter().filter(|it| (&it.path, it.line) == (path, line));
+            let is_loaded = |way: &CommandVariables, name: &str| {
+                loaded.get(name).is_some_and(|it| way.env_files.contains(&it.0))
+            };
+            let lost = used.iter().filter_map(|name| {
+                let is_certain = loaded.contains_key(*name);
+                let has_it = is_always_set(name, path)
+                    || ways.clone().any(|it| it.given.holds(name) || is_loaded(it, name));
+                (!has_it && (is_certain || has_hidden_file && !is_set_by_hand(name))).then(|| {
+                    let cause = Loss::NotLoaded { is_certain };
+                    LostVariable { name: (*name).clone(), path: path.clone(), line, cause }
+                })
+            });
+            facts.method.lost_variables.extend(lost);
         }
     }
 }
 
-/// Returns the file and the one-based line in which each variable is assigned.
-fn assignments(world: &World, files: &[String]) -> BTreeMap<String, (String, usize)> {
+/// Records the variables that the env files of one environment set, and those of another do not. Deploys are
+/// environments of one stack if they have the same name or the same first file.
+pub(super) fn record_environments(tree: &Tree, stacks: &[Deployment], facts: &mut [DeployFacts]) {
+    let mut groups: BTreeMap<_, Vec<usize>> = BTreeMap::new();
+    for (at, (stack, facts)) in stacks.iter().zip(&*facts).enumerate() {
+        let has_env_file = !(stack.env_files.is_empty() && facts.sourced.is_empty());
+        if has_env_file && facts.evidence == Evidence::Deployed {
+            groups.entry((stack.files.first(), None)).or_default().push(at);
+            groups.entry((None, stack.name.as_ref())).or_default().push(at);
+        }
+    }
+    groups.remove(&(None, None));
+    for ((file, _), group) in groups.iter().filter(|it| (2..=MAX_COMPARED).contains(&it.1.len())) {
+        let of =
+            |at: &usize| assignments(tree, facts[*at].sourced.iter().chain(&stacks[*at].env_files));
+        let set: Vec<_> = group.iter().map(of).collect();
+        let mut all: BTreeMap<_, _> = set.iter().flatten().collect();
+        // Different programs can share a base file. Only its own variables are common to them.
+        if group.iter().any(|at| stacks[*at].files != stacks[group[0]].files)
+            && let Some(text) = file.and_then(|it| tree.text_to_guess(it))
+        {
+            all.retain(|name, _| text.contains(name.as_str()));
+        }
+        for (at, own) in group.iter().zip(&set) {
+            // If all variables of a deploy are known, one that is not set is reported anyway.
+            if !facts[*at].unknown.variables {
+                continue;
+            }
+            let lost = &mut facts[*at].method.lost_variables;
+            let known: BTreeSet<String> = lost.iter().map(|it| it.name.clone()).collect();
+            let forgotten = all.iter().filter(|(name, _)| {
+                !own.contains_key(**name)
+                    && !stacks[*at].given.holds(name)
+                    && !known.contains(**name)
+            });
+            lost.extend(forgotten.map(|(name, (path, line))| LostVariable {
+                name: (*name).clone(),
+                path: path.clone(),
+                line: *line,
+                cause: Loss::Forgotten,
+            }));
+        }
+    }
+}
+
+/// Returns the variables that some env files assign.
+pub(super) fn assignments<'a>(
+    tree: &Tree,
+    files: impl IntoIterator<Item = &'a String>,
+) -> Assignments {
     let mut found = BTreeMap::new();
     for file in files {
-        let text = world.tree.text(file).unwrap_or_default();
+        let text = tree.text(file).unwrap_or_default();
         for (line, number) in text.lines().zip(1..) {
             let line =
                 line.trim_start_matches(['\u{feff}', ' ', '\t']).trim_start_matches("export ");

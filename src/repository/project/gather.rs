@@ -71,7 +71,7 @@ pub(super) fn missing_files(
 }
 
 /// Returns whether a variable is set in every shell, or by the CI system that runs the file `from`.
-fn is_always_set(name: &str, from: &str) -> bool {
+pub(super) fn is_always_set(name: &str, from: &str) -> bool {
     let own = match from {
         it if it.contains("gitlab") => &["CI_", "GITLAB_"][..],
         it if it.contains(".github/") || it.contains(".gitea/") => &["GITHUB_", "RUNNER_"],

@@ -5,7 +5,7 @@ use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 
 use rustc_hash::FxHashMap;
-use swarm_plan_core::cluster::{Kind, inventory};
+use swarm_plan_core::cluster::{Cluster, Kind, Problem, inventory};
 use swarm_plan_core::source::{Files, SourceId};
 
 use crate::repository::disk::decode::decode;
@@ -28,9 +28,49 @@ pub fn is_named_inventory(path: &Path) -> bool {
     path.file_name().is_some_and(|name| NAMES.iter().any(|it| name == *it))
 }
 
+/// The start of the line that marks nodes as assumed. It ends with the [`checksum`] of the file.
+const ASSUMED: &str = "# These nodes are assumed until you change them or remove this line.";
+
+/// Returns an inventory with the line that keeps its nodes assumed for as long as it is not changed.
+pub(crate) fn mark_as_assumed(inventory: &str) -> String {
+    format!("{ASSUMED} {}\n{inventory}", checksum(inventory))
+}
+
+/// Returns the 32-bit FNV-1a hash of a file without its comment lines, white space and quotes, in brackets.
+fn checksum(text: &str) -> String {
+    let lines =
+        text.lines().filter(|it| !it.trim_start_matches(['\u{feff}', ' ']).starts_with('#'));
+    let bytes = lines.flat_map(str::bytes).filter(|it| !b" \t\r\"'".contains(it));
+    let hash =
+        bytes.fold(0x811c_9dc5_u32, |all, it| (all ^ u32::from(it)).wrapping_mul(0x0100_0193));
+    format!("[{hash:08x}]")
+}
+
+/// A file that has the name of an inventory, but is not used as one.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum SkippedInventory {
+    /// It has the nodes that `init` assumed.
+    Assumed(PathBuf),
+    /// It belongs to another program.
+    Foreign(PathBuf),
+}
+
+impl SkippedInventory {
+    /// Replaces the path, for example by a relative one.
+    pub(crate) fn map(self, shown: impl Fn(PathBuf) -> PathBuf) -> Self {
+        match self {
+            Self::Assumed(path) => Self::Assumed(shown(path)),
+            Self::Foreign(path) => Self::Foreign(shown(path)),
+        }
+    }
+}
+
+/// The nearest inventory, or else the nearest file that was skipped.
+type Nearest = Option<Result<PathBuf, SkippedInventory>>;
+
 /// A cache of the nearest inventory for each directory.
 #[derive(Debug, Default)]
-pub struct Inventories(FxHashMap<OsString, Option<PathBuf>>);
+pub struct Inventories(FxHashMap<OsString, Nearest>);
 
 impl Inventories {
     /// Returns the inventory for the stacks in `folder`, given the settings that apply there. Both
@@ -41,31 +81,49 @@ impl Inventories {
         settings: Option<&SettingsFile>,
         files: &dyn Files,
     ) -> Option<PathBuf> {
+        self.search(folder, settings, files)?.ok()
+    }
+
+    /// Like [`Self::of`], but if there is no inventory, returns the nearest file that was skipped.
+    pub(crate) fn search(
+        &mut self,
+        folder: &Path,
+        settings: Option<&SettingsFile>,
+        files: &dyn Files,
+    ) -> Nearest {
         match settings.filter(|it| it.settings.nodes.is_some()) {
-            Some(it) => it.nodes(),
+            Some(it) => it.nodes().map(Ok),
             None => self.nearest(folder, files),
         }
     }
 
-    /// Returns the nearest inventory in `folder` or its ancestors, up to the repository root.
-    fn nearest(&mut self, folder: &Path, files: &dyn Files) -> Option<PathBuf> {
+    /// Searches `folder` and its ancestors, up to the repository root.
+    fn nearest(&mut self, folder: &Path, files: &dyn Files) -> Nearest {
         if let Some(known) = self.0.get(folder.as_os_str()) {
             return known.clone();
         }
-        let mut own = NAMES.iter().map(|it| folder.join(it));
-        let own = own.find(|it| is_inventory(it, files));
-        let above = folder.parent().filter(|_| own.is_none() && !is_repository(folder, files));
-        let found = own.or_else(|| self.nearest(above?, files));
+        let own = NAMES.iter().filter_map(|it| classify(folder.join(it), files));
+        let mut found = own.min_by_key(Result::is_err);
+        if !matches!(found, Some(Ok(_))) && !is_repository(folder, files) {
+            let above = folder.parent().and_then(|it| self.nearest(it, files));
+            found = found.into_iter().chain(above).min_by_key(Result::is_err);
+        }
         self.0.insert(folder.into(), found.clone());
         found
     }
 }
 
-/// Returns whether a file lists the nodes of a swarm. Other programs also use the name `nodes.yml`.
-fn is_inventory(path: &Path, files: &dyn Files) -> bool {
-    let text = files.size(path).and_then(|_| files.read(path)).ok().and_then(|it| decode(it).ok());
-    let Some(mut text) = text else { return false };
+/// Decides whether a file is used as an inventory. Returns `None` if it does not exist.
+fn classify(path: PathBuf, files: &dyn Files) -> Nearest {
+    let bytes = files.size(&path).and_then(|_| files.read(&path)).ok()?;
+    let Ok(mut text) = decode(bytes) else { return Some(Err(SkippedInventory::Foreign(path))) };
+    let mark = text.lines().find_map(|it| it.trim_start_matches('\u{feff}').strip_prefix(ASSUMED));
+    let is_unchanged = mark.is_some_and(|it| it.trim() == checksum(&text));
     let (mut cluster, mut problems) = inventory::read(SourceId::default(), &text);
+    let nodes = cluster.nodes.iter().map(|it| (it.name.value.as_str(), it.address.value.as_str()));
+    if is_unchanged || nodes.eq(EXAMPLE) {
+        return Some(Err(SkippedInventory::Assumed(path)));
+    }
     // With a typo in `nodes`, the file is ours if it is once the key is right.
     let typo = problems.iter().find(|it| {
         matches!(&it.kind, Kind::UnknownKey { key, known } if near(key, known.iter().copied()) == Some("nodes"))
@@ -74,6 +132,13 @@ fn is_inventory(path: &Path, files: &dyn Files) -> bool {
         text.replace_range(range, "nodes");
         (cluster, problems) = inventory::read(SourceId::default(), &text);
     }
+    let is_ours = describes_nodes(&text, &cluster, &problems);
+    Some(if is_ours { Ok(path) } else { Err(SkippedInventory::Foreign(path)) })
+}
+
+/// Returns whether a file is meant to list the nodes of a swarm, whatever mistakes it has. Other programs also
+/// use the name `nodes.yml`.
+fn describes_nodes(text: &str, cluster: &Cluster, problems: &[Problem]) -> bool {
     let foreign = problems.iter().filter(|it| match &it.kind {
         // A short key can resemble a known key by chance, so do not treat it as a typo.
         Kind::UnknownKey { key, known } => {
@@ -81,8 +146,16 @@ fn is_inventory(path: &Path, files: &dyn Files) -> bool {
         }
         _ => false,
     });
-    let nodes = cluster.nodes.iter().map(|it| (it.name.value.as_str(), it.address.value.as_str()));
-    foreign.count() < cluster.nodes.len() && !nodes.eq(EXAMPLE)
+    let facts = cluster.nodes.iter().map(|it| {
+        let has = [it.nano_cpus.is_some(), it.memory_bytes.is_some(), !it.labels.is_empty()];
+        has.into_iter().filter(|it| *it).count().max(1)
+    });
+    let lines = text.lines().map(|it| it.split('#').next().unwrap_or_default());
+    let words = lines.flat_map(|it| it.split(|it: char| !it.is_alphanumeric() && it != '_'));
+    let words: Vec<&str> = words.filter(|it| !it.is_empty()).collect();
+    let has_manager = words.windows(2).any(|it| it == ["role", "manager"]);
+    let is_ansible = words.iter().any(|it| *it == "hosts" || it.starts_with("ansible_"));
+    foreign.count() < facts.sum() || has_manager && !is_ansible
 }
 
 #[cfg(test)]
@@ -90,7 +163,7 @@ fn is_inventory(path: &Path, files: &dyn Files) -> bool {
 mod tests {
     use std::fs;
 
-    use super::{EXAMPLE, Inventories};
+    use super::{EXAMPLE, Inventories, mark_as_assumed};
     use crate::repository::disk::Disk;
 
     #[test]
@@ -109,12 +182,25 @@ mod tests {
         let example =
             EXAMPLE.map(|(name, address)| format!("  {name}: {{address: {address}}}\n")).concat();
         let example = format!("nodes:\n{example}");
-        for other in [&example, "all:\n  hosts: {a: }\n", "nodes:\n  a: {ip: 10.0.0.1, user: x}\n"]
-        {
+        let assumed = mark_as_assumed("nodes:\n  a: {role: manager}\n");
+        let saved_again = assumed.replace('\n', "\r\n");
+        for other in [
+            &example,
+            &assumed,
+            &saved_again,
+            "all:\n  hosts: {a: }\n",
+            "nodes:\n  a: {ip: 10.0.0.1, user: x}\n",
+        ] {
             fs::write(below.join("nodes.yml"), other).unwrap();
             assert_eq!(found(), Some(root.join("nodes.yaml")), "{other}");
         }
-        for text in [ours, &ours.replace("nodes:", "node:")] {
+        for text in [
+            ours,
+            &ours.replace("nodes:", "node:"),
+            &assumed.replace("  a:", "  b:"),
+            "nodes:\n  a: {role: manager, disk: 80GB}\n",
+            "nodes:\n  a: {ip: 10.0.0.1}\n",
+        ] {
             fs::write(below.join("nodes.yml"), text).unwrap();
             assert_eq!(found(), Some(below.join("nodes.yml")));
         }

@@ -24,6 +24,8 @@ mod gather;
 mod heuristics;
 mod inventory;
 mod kind;
+mod label;
+mod listed;
 mod locate;
 mod marks;
 mod neighbors;
@@ -43,6 +45,7 @@ mod source_code;
 mod stack_file;
 mod tree;
 mod unknown;
+mod words;
 mod world;
 mod writes;
 
@@ -52,6 +55,8 @@ pub use earlier::name_of;
 pub(crate) use evidence::Evidence;
 pub(crate) use facts::DeployFacts;
 pub use inventory::{Inventories, is_named_inventory};
+pub(crate) use inventory::{SkippedInventory, mark_as_assumed};
+pub(crate) use label::{DeployId, is_in_label, label};
 pub use neighbors::{Home, deployed_by, neighbors};
 pub(crate) use neighbors::{Member, related_stacks};
 pub use open::{Failure, Project, root_of};
@@ -79,7 +84,8 @@ use crate::repository::project::world::{Among, World};
 /// Finds the stacks that a tree deploys, and the files that resemble stacks but were skipped.
 pub fn find(tree: &Tree) -> Found {
     let Discovery { stacks, left_out, .. } = discover(tree);
-    Found { deployments: stacks.into_iter().map(|it| it.stack).collect(), left_out }
+    let deployments = stacks.into_iter().map(|it| it.stack).filter(|it| is_requested(tree, it));
+    Found { deployments: deployments.collect(), left_out }
 }
 
 /// Like [`Found`], with the facts about how each stack is deployed.
@@ -124,7 +130,7 @@ fn discover(tree: &Tree) -> Discovery {
     complete_stacks(&world, &facts, &tools, &context, &mut stacks);
 
     let all_scripts: Vec<&Script> = scripts.iter().chain(&possible_callers).collect();
-    forgotten::record(&world, &mut stacks);
+    forgotten::record_commands(&world, &mut stacks);
     unknown::record(&world, &all_scripts, &facts, &left_out, &mut stacks);
 
     let unreadable = facts.unreadable.iter().cloned();
@@ -167,13 +173,18 @@ fn interpret_scripts(
     scripts: &[Script],
     possible_callers: &[Script],
 ) -> std::rc::Rc<ScriptFacts> {
-    let is_caller =
-        |it: &&Script| script::starts(world, &it.text) || script::may_write(world, &it.text);
+    let is_caller = |it: &&Script| {
+        script::starts(world, &it.text)
+            || script::may_write(world, &it.text)
+            || it.path == script::gitlab::PIPELINE && it.text.contains("include")
+    };
     let all = scripts.iter().chain(possible_callers.iter().filter(is_caller));
     let all: Vec<_> = all.filter(|it| !evidence::is_test(&it.path)).collect();
     followed::once(world, &all, |world| {
         let mut facts = ScriptFacts::default();
-        for script in &all {
+        // A file that a pipeline includes is read as a part of it.
+        let included = script::gitlab::included_files(world);
+        for script in all.iter().filter(|it| !included.contains(&it.path)) {
             script::find_deploys(world, script, &mut facts);
         }
         facts.drop_uncalled();
@@ -241,12 +252,21 @@ fn started_files(world: &World, facts: &ScriptFacts) -> BTreeSet<String> {
     found.map(|it| it.path).collect()
 }
 
-/// Drops the stacks that have no file in a requested directory. The remaining stacks can include
-/// files from other directories, which have only been skimmed so far and are now read in full.
+fn is_requested(tree: &Tree, stack: &Deployment) -> bool {
+    stack.files.iter().any(|file| tree.is_asked(file))
+}
+
+/// Drops the stacks that have no file in a requested directory, unless a requested one has their name and
+/// needs them for its label. The remaining stacks can include files from other directories, which have only
+/// been skimmed so far and are now read in full.
 fn keep_requested(world: &mut World, stacks: &mut Vec<Discovered>) {
     let tree = world.tree;
     if !tree.asked.is_empty() {
-        stacks.retain(|it| it.stack.files.iter().any(|file| tree.is_asked(file)));
+        let requested = stacks.iter().filter(|it| is_requested(tree, &it.stack));
+        let names: FxHashSet<String> = requested.filter_map(|it| it.stack.name.clone()).collect();
+        stacks.retain(|Discovered { stack, .. }| {
+            is_requested(tree, stack) || stack.name.as_ref().is_some_and(|it| names.contains(it))
+        });
         world.read_all(stacks.iter().flat_map(|it| &it.stack.files));
     }
 }

@@ -8,19 +8,20 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use swarm_plan_core::source::Files;
 use swarm_plan_core::stack::environment::Environment;
-use swarm_plan_core::stack::unknown::Unknown;
 
 use globset::GlobSet;
 
 use crate::analysis::not_checked::GivenUp;
 use crate::analysis::settings::StackSetting;
 use crate::repository::disk::{base, below, clean, is_tidy, stack_name};
-use crate::repository::project::facts::Discovered;
+use crate::repository::project::facts::{Discovered, ListedEntry};
 use crate::repository::project::settings::{
     Configuration, NAME, SettingsCache, SettingsFile, Unreadable, is_repository,
 };
+use crate::repository::project::words::GENERIC;
 use crate::repository::project::{
-    DeployFacts, Deployment, Discovery, Evidence, LeftOut, Origin, Reason, Tree, discover,
+    DeployFacts, DeployId, Deployment, Discovery, Evidence, LeftOut, Origin, Reason, Tree,
+    discover, forgotten, label, listed, name_of,
 };
 
 /// The stacks of a repository, both discovered and listed in the settings.
@@ -78,9 +79,6 @@ fn name_siblings(stacks: &mut [Deployment]) {
     }
 }
 
-/// Words in the names of stack files that do not identify a stack.
-const GENERIC: &[&str] = &["stack", "compose", "docker", "swarm", "service", "services"];
-
 impl Project {
     /// Creates a project without stacks, for commands that need only the settings.
     pub fn of_settings(settings: Option<PathBuf>) -> Self {
@@ -98,46 +96,28 @@ impl Project {
         let (root, asked) = (tree.root.clone(), tree.asked.clone());
         let mut project = Self { root, settings, asked, ..Self::default() };
         let files = tree.texts;
-        let mut listed: Vec<Arc<SettingsFile>> = Vec::new();
+        let mut listed: Vec<Arc<Configuration>> = Vec::new();
         let below = tree.files.iter().filter(|it| it.rsplit('/').next() == Some(NAME));
         let folders = below.filter_map(|it| tree.path(it).parent().map(Path::to_owned));
         for folder in std::iter::once(tree.root.clone()).chain(folders) {
-            let Some(file) = project.settings.of(&folder, files)? else { continue };
-            if !listed.iter().any(|it| it.path == file.path) {
-                listed.push(file);
+            let Some(found) = project.settings.configuration(&folder, files)? else { continue };
+            if !listed.iter().any(|it| it.file.path == found.file.path) {
+                listed.push(found);
             }
         }
         let Discovery { stacks: found, left_out, has_second_node, given_up } = discover(tree);
         project.has_second_node = has_second_node;
         project.given_up = given_up;
-        let named = listed
-            .iter()
-            .flat_map(|it| it.settings.stacks.iter().map(|stack| project.listed(stack, it)));
-        let mut named: Vec<_> = named.map(Discovered::from).collect();
         project.left_out = left_out;
-        for Discovered { stack, facts, .. } in &mut named {
-            facts.evidence = Evidence::Deployed;
-            // Listing a stack does not discard the facts from its deploy command.
-            for found in found.iter().filter(|it| it.stack.files == stack.files) {
-                stack.given.names.extend(found.stack.given.names.iter().cloned());
-                stack.given.others |= found.stack.given.others;
-                stack.made.extend(found.stack.made.iter().cloned());
-                if facts.method.tool.is_none() || found.stack.name == stack.name {
-                    facts.method = found.facts.method.clone();
-                }
-                if found.stack.name.is_none() || found.stack.name == stack.name {
-                    facts.routes.extend(found.facts.routes.iter().cloned());
-                    if found.stack.from != Origin::Look {
-                        facts.sourced.clone_from(&found.stack.env_files);
-                        facts.unknown = Unknown { name: false, ..found.facts.unknown.clone() };
-                    }
-                }
-            }
-        }
-        project.add_discovered(found, &named, &listed, tree);
+        let entries: Vec<_> = listed.iter().flat_map(|it| project.entries(it)).collect();
+        let (named, unlisted) = listed::describe(tree, &entries, &found);
+        let settings: Vec<_> = listed.iter().map(|it| Arc::clone(&it.file)).collect();
+        project.add_discovered(found, &named, &unlisted, &settings, tree);
         project.facts.splice(0..0, named.iter().map(|it| it.facts.clone()));
         project.stacks.splice(0..0, named.into_iter().map(|it| it.stack));
         name_siblings(&mut project.stacks);
+        forgotten::record_environments(tree, &project.stacks, &mut project.facts);
+        label::identify(&project.root, &project.stacks, &mut project.facts);
         for (at, stack) in project.stacks.iter().enumerate() {
             for file in stack.files.iter().collect::<BTreeSet<_>>() {
                 project.by_file.entry(file.clone()).or_default().push(at);
@@ -147,11 +127,12 @@ impl Project {
     }
 
     /// Adds the discovered stacks that the settings neither list nor exclude, and then the files
-    /// that the settings include.
+    /// that the settings include. `unlisted` has the indexes of deploys that only resemble an entry.
     fn add_discovered(
         &mut self,
         found: Vec<Discovered>,
         named: &[Discovered],
+        unlisted: &BTreeSet<usize>,
         settings: &[Arc<SettingsFile>],
         tree: &Tree,
     ) {
@@ -163,12 +144,15 @@ impl Project {
                 .iter()
                 .any(|it| path.strip_prefix(&it.folder).is_ok_and(|path| globs(it).is_match(path)))
         };
-        for Discovered { stack, facts, .. } in found {
+        for (at, Discovered { stack, facts, .. }) in found.into_iter().enumerate() {
             // An entry hides no deploy of its files under another name.
             let is_other = facts.evidence == Evidence::Deployed
                 && stack.name.is_some()
                 && named.iter().all(|it| it.stack.name != stack.name);
-            if !is_other && stack.files.iter().all(|file| taken.contains(file)) {
+            if !is_other
+                && !unlisted.contains(&at)
+                && stack.files.iter().all(|file| taken.contains(file))
+            {
                 continue;
             }
             if stack.files.iter().any(|file| matches_any(|it| &it.settings.exclude, file)) {
@@ -195,15 +179,34 @@ impl Project {
         self.facts.resize_with(self.stacks.len(), DeployFacts::default);
     }
 
-    /// Returns the facts about one of [`Self::stacks`], or the default for any other stack.
-    pub(crate) fn facts(&self, stack: &Deployment) -> DeployFacts {
+    /// Returns the index of one of [`Self::stacks`]. For a copy, it is that of the first equal stack.
+    pub(crate) fn index_of(&self, stack: &Deployment) -> Option<usize> {
         let indexes = stack.files.first().and_then(|it| self.by_file.get(it));
-        let mut indexes = indexes.into_iter().flatten();
+        let mut indexes = indexes.into_iter().flatten().copied();
         // Stacks that differ only in their targets or variables are equal, so the address comes first.
-        let is_same = |it: &&usize| self.stacks.get(**it).is_some_and(|it| std::ptr::eq(it, stack));
+        let is_same = |it: &usize| self.stacks.get(*it).is_some_and(|it| std::ptr::eq(it, stack));
         let index = indexes.clone().find(is_same);
-        let index = index.or_else(|| indexes.find(|it| self.stacks.get(**it) == Some(stack)));
-        index.and_then(|it| self.facts.get(*it)).cloned().unwrap_or_default()
+        index.or_else(|| indexes.find(|it| self.stacks.get(*it) == Some(stack)))
+    }
+
+    /// Returns the facts about one of [`Self::stacks`]. Any other stack has only an identity.
+    pub(crate) fn facts(&self, stack: &Deployment) -> DeployFacts {
+        let known = self.index_of(stack).and_then(|it| self.facts.get(it));
+        known.cloned().unwrap_or_else(|| DeployFacts {
+            id: DeployId { files: stack.files.clone(), number: 0 },
+            ..DeployFacts::default()
+        })
+    }
+
+    /// Returns the identity of the stack at this index.
+    pub(crate) fn id(&self, index: usize) -> &DeployId {
+        &self.facts[index].id
+    }
+
+    /// Returns the label of the stack at this index.
+    pub(crate) fn label(&self, index: usize) -> String {
+        let name = name_of(&self.root, &self.stacks[index]).unwrap_or_default();
+        label::label(&name, self.facts[index].qualifier.as_deref())
     }
 
     /// Returns `environment` with the changes made by the tool that deploys `stack`.
@@ -221,6 +224,18 @@ impl Project {
     /// Returns whether the directory at the absolute path `folder` was searched for stacks.
     pub fn covers(&self, folder: &Path) -> bool {
         self.is_whole() || self.asked.contains(&self.relative(folder))
+    }
+
+    /// Returns a deploy for each `[[stacks]]` entry of a settings file.
+    fn entries(&self, Configuration { file, deploys }: &Configuration) -> Vec<Discovered> {
+        let entries = file.settings.stacks.iter().zip(&deploys.stacks).map(|(stack, deploy)| {
+            let mut it = Discovered::from(self.listed(stack, file));
+            it.facts.evidence = Evidence::Deployed;
+            it.facts.entry =
+                Some(ListedEntry { folder: file.folder.clone(), deploy: deploy.clone() });
+            it
+        });
+        entries.collect()
     }
 
     /// Converts a `[[stacks]]` entry of the settings to a deployment.

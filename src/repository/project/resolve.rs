@@ -6,11 +6,14 @@ use swarm_plan_core::stack::environment::Given;
 use swarm_plan_core::stack::loader::{Loss, LostVariable};
 use swarm_plan_core::stack::unknown::Partial;
 
+use crate::deployers::Tool;
 use crate::repository::disk::discover::kind_of;
 use crate::repository::project::deployment::{Deployment, Origin};
 use crate::repository::project::evidence::Evidence;
 use crate::repository::project::facts::{DeployFacts, Discovered};
+use crate::repository::project::forgotten::CommandVariables;
 use crate::repository::project::heuristics;
+use crate::repository::project::kind::{Kind, kind};
 use crate::repository::project::locate::{self, TEMPLATES};
 use crate::repository::project::path;
 use crate::repository::project::placeholder::{self, Part};
@@ -324,6 +327,7 @@ impl Resolver<'_, '_> {
         let (target, run, position) = (trail.target(), deploy.run.clone(), deploy.position);
         facts.routes.push(Route {
             target,
+            environment: trail.environment.clone().filter(|it| placeholder::is_known(it)),
             run,
             position,
             branches: trail.branches.iter().map(|it| (**it).clone()).collect(),
@@ -359,8 +363,25 @@ impl Resolver<'_, '_> {
         let lost = deploy.method.lost_variables.iter();
         let lost = lost.filter(|it| !is_passed(it)).cloned().collect();
         facts.method.lost_variables = lost;
-        Discovered { stack, facts, processing: reading.processing }
+        let is_direct = facts.method.tool == Some(Tool::Docker) && !is_filtered;
+        let commands = (is_direct && evidence == Evidence::Deployed && shows_variables(deploy))
+            .then(|| CommandVariables {
+                path: deploy.path.clone(),
+                line: deploy.line,
+                env_files: stack.env_files.clone(),
+                given: stack.given.clone(),
+            });
+        let commands = commands.into_iter().collect();
+        Discovered { stack, facts, processing: reading.processing, commands }
     }
+}
+
+/// Returns whether the run of a command has no variables that its files do not name. Unlike GitHub, most CI
+/// systems give each job the variables from their own settings.
+fn shows_variables(deploy: &DeployCommand) -> bool {
+    let start = deploy.run.split(' ').next().unwrap_or_default();
+    start.starts_with(".github/")
+        || matches!(kind(start), Some(Kind::Shell | Kind::Make | Kind::Just))
 }
 
 /// Returns whether Docker accepts `name` as a stack name.

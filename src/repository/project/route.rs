@@ -1,9 +1,15 @@
 //! The ways in which a repository deploys a stack: where to, in which run, and under which conditions.
 
+use std::collections::BTreeSet;
+
+use crate::repository::project::placeholder;
+
 /// One way in which a stack is deployed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Route {
     pub(crate) target: Target,
+    /// The `environment` of the CI job, if it is known.
+    pub(super) environment: Option<String>,
     /// Identifies one run of a script, CI job or Make target, including everything that it calls, or a tool's
     /// list of stacks. It starts with the path of the file or its directory.
     pub(crate) run: String,
@@ -54,6 +60,22 @@ pub(crate) struct Branch {
 }
 
 impl Route {
+    /// Returns the name by which people know the place that the deploy goes to.
+    pub(super) fn destination(&self) -> Option<String> {
+        let names = [&self.environment, &self.target.context, &self.target.host];
+        names.into_iter().flatten().find(|it| !it.contains("${")).cloned()
+    }
+
+    /// Returns the values of arguments and matrices that lead to the deploy, each once.
+    pub(super) fn choices(&self) -> Vec<String> {
+        let is_name = |it: &&String| {
+            it.starts_with(char::is_alphabetic) && !matches!(it.as_str(), "true" | "false")
+        };
+        let arms = self.branches.iter().map(|it| &it.arm).filter(is_name);
+        let known = arms.filter(|it| placeholder::is_known(it)).cloned();
+        known.collect::<BTreeSet<_>>().into_iter().collect()
+    }
+
     /// Returns whether both deploys can reach one swarm.
     pub(crate) fn meets(&self, other: &Self) -> bool {
         !self.target.differs_from(&other.target) && !self.excludes(other)

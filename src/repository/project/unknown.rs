@@ -44,7 +44,7 @@ pub(super) fn record(
     let mut downloads = Downloads::default();
     for found in stacks {
         found.facts.unknown.marks = replaced_marks(world, &rewrites, &programs, found);
-        let Discovered { stack, facts, processing } = found;
+        let Discovered { stack, facts, processing, .. } = found;
         let is_guessed = stack.from == Origin::Look;
         // A program that generates the deployed file can join it with any other.
         let is_assembled =
@@ -151,7 +151,8 @@ fn suspected_marks(world: &World, scripts: &[&Script], stack: &Deployment) -> Ve
 }
 
 /// Returns the absolute paths of the missing files that exist if their paths start in a directory above the
-/// stack file, as they do for some tools.
+/// stack file, as they do for some tools. If no command deploys the stack, a path that starts with a tool's
+/// placeholder can lead anywhere.
 fn files_in_other_directory(world: &World, stack: &Deployment) -> Vec<PathBuf> {
     let tree = world.tree;
     let may_exist = |file: &str| tree.has(file) || tree.texts.is_ignored(&tree.path(file));
@@ -165,8 +166,14 @@ fn files_in_other_directory(world: &World, stack: &Deployment) -> Vec<PathBuf> {
             return None;
         }
         // A tool may have its own sign for the root of the project, such as `@/`.
-        let is_sign = |it: &str| !it.contains(|it: char| it.is_alphanumeric() || it == '.');
+        let is_sign = |it: &str| {
+            it.starts_with(['@', '%', '<'])
+                || !it.contains(|it: char| it.is_alphanumeric() || it == '.')
+        };
         let relative = written.split_once('/').filter(|it| is_sign(it.0));
+        if relative.is_some() && stack.from == Origin::Look {
+            return Some(tree.path(&own));
+        }
         let relative = relative.map_or(written.as_str(), |it| it.1);
         let ancestors = path::ancestors(directory);
         let files = ancestors.iter().map(|it| path::join(it, relative));

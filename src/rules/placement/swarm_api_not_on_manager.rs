@@ -74,8 +74,9 @@ const PROGRAMS: &[&str] = &[
 /// Variables of a socket proxy that enable API endpoints which only managers serve.
 const MANAGER_ENDPOINTS: &[&str] = &["NODES", "SERVICES", "SWARM", "TASKS"];
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    let Some(name) = image(service).map(|it| repository(&it.value)) else { return };
+/// Returns whether a service asks the Docker socket of its node for something that only a manager knows.
+pub(crate) fn needs_manager(service: &Named<Service>) -> bool {
+    let Some(name) = image(service).map(|it| repository(&it.value)) else { return false };
     let socket = |it: &str| it.ends_with("/docker.sock");
     let mounted = service.volumes.iter().any(|it| socket(text(it.source.as_ref())));
     let asks_swarm = service.command.iter().flatten().any(|it| {
@@ -85,7 +86,12 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     // With a `tcp://` address, Portainer queries its agents instead of the local socket.
     let asks_others = service.command.iter().flatten().any(|it| it.value.contains("tcp://"));
     let asks_own = PROGRAMS.contains(&name) && !asks_others && !has_unknown_option(service);
-    if !mounted || !(asks_own || asks_swarm || exposes_manager_endpoints(name, service)) {
+    mounted && (asks_own || asks_swarm || exposes_manager_endpoints(name, service))
+}
+
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    let Some(name) = image(service).map(|it| repository(&it.value)) else { return };
+    if !needs_manager(service) {
         return;
     }
     let excludes_managers = parsed_constraints(service).into_iter().find(|written| {

@@ -29,15 +29,19 @@
 //! ```
 //!
 //! The rule also reports a variable without a default that the env file of one environment sets, and that
-//! of another does not.
+//! of another does not. And it reports a command that deploys a stack without the env file that another command
+//! for that stack loads.
 //!
 //! ## Source
 //!
 //! Docker CLI 28.2.2, `cli/command/stack/loader/loader.go`, and `env_reset` in sudoers(5).
 
+use std::collections::BTreeMap;
+
+use swarm_plan_core::plural::count;
 use swarm_plan_core::source::Place;
-use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::loader::Loss;
+use swarm_plan_core::stack::{Stack, VariableUse};
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -56,6 +60,7 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(stack: &Stack, found: &mut Findings) {
+    not_loaded(stack, found);
     for lost in &stack.tool.lost_variables {
         let Some(used) = stack.variables.iter().find(|it| it.name == lost.name) else { continue };
         let (name, command) = (code(&lost.name), code(&format!("{}:{}", lost.path, lost.line)));
@@ -68,6 +73,7 @@ fn check(stack: &Stack, found: &mut Findings) {
                 forgotten(&lost.name, &command, stack, found);
                 continue;
             }
+            Loss::NotLoaded { .. } => continue,
             Loss::Sudo => (
                 format!("`sudo` does not pass variable {name} to Docker"),
                 "use `sudo -E`, or name the variable in `--preserve-env`",
@@ -78,6 +84,33 @@ fn check(stack: &Stack, found: &mut Findings) {
             .report(Place { span: used.span, ..used.place }, message)
             .note(format!("The deploy at {command} gets {instead} instead."))
             .help(help);
+    }
+}
+
+/// Reports each command that skips the env file of another, at the first variable that it loses.
+fn not_loaded(stack: &Stack, found: &mut Findings) {
+    let mut by_command: BTreeMap<_, Vec<&VariableUse>> = BTreeMap::new();
+    for lost in &stack.tool.lost_variables {
+        let Loss::NotLoaded { is_certain } = lost.cause else { continue };
+        let mut uses = stack.variables.iter();
+        let used = uses.find(|it| it.name == lost.name && (is_certain || !it.has_default));
+        by_command.entry((&lost.path, lost.line)).or_default().extend(used);
+    }
+    for ((path, line), mut uses) in by_command {
+        uses.sort_by_key(|it| it.span);
+        let Some(first) = uses.first() else { continue };
+        let (command, name) = (code(&format!("{path}:{line}")), code(&first.name));
+        let more = match uses.len() - 1 {
+            0 => String::new(),
+            others => format!(" and {}", count(others, "more variable")),
+        };
+        found
+            .report(
+                Place { span: first.span, ..first.place },
+                format!("{command} deploys this stack without variable {name}{more}"),
+            )
+            .note("Another command for this stack loads an env file first.")
+            .help("load the same env file before each deploy");
     }
 }
 

@@ -1,7 +1,8 @@
 //! The alternative spellings of keys, keywords and units that an inventory accepts.
 
 /// Aliases of keys, each with its canonical name.
-const KEYS: [(&str, &str); 6] = [
+const KEYS: [(&str, &str); 7] = [
+    ("ip", "address"),
     ("cpu", "cpus"),
     ("cores", "cpus"),
     ("ram", "memory"),

@@ -46,7 +46,7 @@ impl SwarmPage {
         json::write(plan, extras, &mut data)?;
         human::write(plan, extras, &PlanView::whole(), &mut text)?;
         Ok(Self {
-            title: plan.stack.to_owned(),
+            title: PlanExtras::title(extras, plan).to_owned(),
             sign: words::verdict_with(plan, extras).sign,
             data: String::from_utf8_lossy(data.get_ref()).lines().map(str::trim_start).collect(),
             answer: answer(plan, extras),

@@ -70,7 +70,7 @@ function showPlan(main, plan, answer, prefix, signal) {
     problems === 1 ? "Go to the problem" : `Go to the ${problems} problems`);
   main.append(make("header", { class: `card verdict certain ${summary.verdict}` },
     make("span", { class: "sign", "aria-hidden": "true" }, SIGNS[summary.verdict]),
-    make("div", null, make("h1", null, `${plan.stack}: `, make("span", { class: "said" }, withCode(summary.text))),
+    make("div", null, make("h1", null, `${plan.labels?.length === 1 ? plan.labels[0] : plan.stack}: `, make("span", { class: "said" }, withCode(summary.text))),
       answer.after_deploy ? make("p", null, answer.after_deploy) : null, map && problems ? make("p", null, toProblems) : null)));
   if (map) section("map", "Map", ...map.elements);
 

@@ -35,7 +35,12 @@ pub(super) fn write(
     let verdict = words::verdict_with(plan, extras);
     page.verdict(
         verdict.sign,
-        &format!("{}: {}{}", plan.stack, verdict.text, PlanExtras::usual_gaps(extras)),
+        &format!(
+            "{}: {}{}",
+            PlanExtras::title(extras, plan),
+            verdict.text,
+            PlanExtras::usual_gaps(extras)
+        ),
     )?;
     problem::write(plan, page)?;
     for concern in PlanExtras::shown(extras, plan) {

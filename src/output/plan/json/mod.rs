@@ -40,6 +40,9 @@ struct Document<'a> {
     /// If several stacks are planned together, their names in the order of their deploys.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     stacks: &'a [&'a str],
+    /// The label of each deploy, such as `shop (production)`. Absent if each label is just the name of its stack.
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    labels: &'a [&'a str],
     #[serde(skip_serializing_if = "Option::is_none")]
     not_checked: Option<&'a NotChecked>,
     /// The findings of `check` that affect the verdict.
@@ -191,6 +194,9 @@ pub(super) fn write(
         assumed_nodes: extras.is_some_and(|it| it.assumed_nodes.is_some()),
         other_swarms: &[],
         stacks: extras.map(|it| it.stacks).unwrap_or_default(),
+        labels: (extras.filter(|it| it.labels != it.stacks && it.labels != [plan.stack]))
+            .map(|it| it.labels)
+            .unwrap_or_default(),
         not_checked: extras.map(|it| it.not_checked),
         findings: extras.map(|it| it.concerns).unwrap_or_default(),
     };

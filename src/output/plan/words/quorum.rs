@@ -27,8 +27,12 @@ pub(in crate::output::plan) fn about_nodes(
     extras: Option<PlanExtras>,
 ) -> Option<String> {
     if PlanExtras::has_assumed_nodes(extras) {
-        let hint = "For your real nodes, add --live, or describe them with `swarm-plan init`.";
-        extras.filter(|it| !it.is_followed).map(|_| hint.to_owned())
+        let extras = extras.filter(|it| !it.is_followed)?;
+        let advice = match extras.draft_inventory {
+            Some(path) => format!("correct or confirm those in {path}"),
+            None => "describe them with `swarm-plan init`".to_owned(),
+        };
+        Some(format!("For your real nodes, add --live, or {advice}."))
     } else if plan.cluster.nodes.len() == 1 && plan.quorum.is_kept() {
         Some(format!("{} is the only node: if it fails, every service is down.", plan.node(0)))
     } else {

@@ -10,6 +10,7 @@ use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::neighbors::{NeighborStack, Tie};
 
 use crate::repository::project::neighbors::Home;
+use crate::repository::project::words::{environment, words};
 
 /// Returns the deepest directory that contains all of the files.
 pub(super) fn common_folder<'a>(files: impl Iterator<Item = &'a PathBuf>) -> PathBuf {
@@ -22,15 +23,6 @@ pub(super) fn common_folder<'a>(files: impl Iterator<Item = &'a PathBuf>) -> Pat
     });
     common.unwrap_or_default()
 }
-
-/// The names of environments, grouped with their synonyms.
-const ENVIRONMENTS: &[&[&str]] = &[
-    &["prod", "production", "prd", "live"],
-    &["staging", "stage", "stg", "preprod", "preview"],
-    &["dev", "development", "develop", "local"],
-    &["test", "testing", "tests", "qa", "uat", "ci"],
-    &["demo", "example", "sample"],
-];
 
 /// Words that mark a file as a variant of another file.
 const VARIANTS: &[&str] = &["alternative", "backup", "base", "copy", "new", "old", "override"];
@@ -53,7 +45,7 @@ pub(super) struct StackTraits {
     files: Vec<usize>,
     /// The script that deploys it.
     by: Option<usize>,
-    /// The environments that its name and path mention, with a bit for each of [`ENVIRONMENTS`].
+    /// The environments that its name and path mention, with a bit for each [`environment`].
     environments: u8,
     /// The words of its path.
     words: usize,
@@ -71,8 +63,8 @@ impl StackTraits {
         numbers: &mut Numbering,
     ) -> Self {
         let file = home.files.first().map_or(Path::new(""), PathBuf::as_path);
-        let mut words = words(file.strip_prefix(folder).unwrap_or(file));
-        let named = self::words(Path::new(&home.name));
+        let mut words = words(&file.strip_prefix(folder).unwrap_or(file).to_string_lossy());
+        let named = self::words(&home.name);
         let environments = words.iter().chain(&named).filter_map(|it| environment(it));
         let environments = environments.fold(0, |all, it| all | 1 << it);
         let all_words = numbers.of(&words.join(" "));
@@ -120,32 +112,16 @@ impl StackTraits {
             && self.environments == other.environments
     }
 
-    /// Returns whether the services are similar enough that the two are probably the same stack.
+    /// Returns whether the two run the same programs, and so are probably the same stack.
     ///
-    /// With a shared inventory, every service of the smaller stack must match by name and image.
-    /// Otherwise, more than half of them must match by name.
+    /// Every service of the smaller stack must match by name and image. With a shared inventory, there must
+    /// be several of them. Otherwise, they must be most of the larger stack too.
     fn is_like(&self, other: &Self, tie: Tie) -> bool {
         let (own, others) = (&self.services, &other.services);
-        let fewest = own.len().min(others.len());
-        if tie == Tie::Nodes {
-            let same = own.iter().filter(|it| others.binary_search(it).is_ok());
-            return fewest > 1 && same.count() == fewest;
-        }
-        let has_name = |name| others.binary_search_by_key(&name, |it| it.0).is_ok();
-        2 * own.iter().filter(|it| has_name(it.0)).count() > fewest
+        let same = own.iter().filter(|it| others.binary_search(it).is_ok()).count();
+        same == own.len().min(others.len())
+            && if tie == Tie::Nodes { same > 1 } else { 2 * same > own.len().max(others.len()) }
     }
-}
-
-/// Returns the words of a path, in lowercase.
-fn words(path: &Path) -> Vec<String> {
-    let path = path.to_string_lossy().to_lowercase();
-    let words = path.split(|it: char| !it.is_alphanumeric()).filter(|it| !it.is_empty());
-    words.map(str::to_owned).collect()
-}
-
-/// Returns the index in [`ENVIRONMENTS`] of the environment that a word names.
-fn environment(word: &str) -> Option<usize> {
-    ENVIRONMENTS.iter().position(|it| it.contains(&word))
 }
 
 #[cfg(test)]

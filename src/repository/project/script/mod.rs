@@ -6,15 +6,18 @@ pub(super) mod budget;
 mod code;
 mod doco_cd;
 mod document;
+pub(super) mod gitlab;
 mod just;
 mod komodo;
 pub(super) mod make;
 mod portainer;
 mod powershell;
+mod reusable;
 mod scope;
 mod swarm_cd;
 mod terraform;
 mod text;
+mod written;
 mod yaml;
 
 use std::sync::LazyLock;
@@ -23,7 +26,7 @@ use memchr::memmem;
 
 pub(super) use text::read_script;
 
-use swarm_plan_core::yaml::{Node, Value};
+use swarm_plan_core::yaml::{Entry, Node, Value};
 
 use crate::analysis::not_checked::GivenUp;
 use crate::repository::project::kind::{Kind, kind};
@@ -120,6 +123,9 @@ pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFac
         (reader.find_deploys)(world, script, facts);
     } else {
         match script.kind {
+            Kind::Yaml if gitlab::is_pipeline(&script.path) => {
+                yaml::find_deploys_in_jobs(world, script, facts);
+            }
             Kind::Yaml => yaml::find_deploys(world, script, facts),
             Kind::Make => make::find_deploys(world, script, facts),
             Kind::Just => just::find_deploys(world, script, facts),
@@ -190,6 +196,11 @@ fn scalar(node: &Node) -> Option<String> {
         Value::Bool(flag) => Some(flag.to_string()),
         _ => None,
     }
+}
+
+/// Returns the entries of a mapping, or none for any other value.
+fn entries(node: Option<&Node>) -> &[Entry] {
+    node.and_then(Node::as_map).map_or(&[], |it| &it.entries)
 }
 
 /// Parses a boolean as Ansible and actions spell it.

@@ -9,6 +9,7 @@ use crate::repository::project::placeholder;
 use crate::repository::project::script::budget::Budget;
 use crate::repository::project::script::scalar;
 use crate::repository::project::script::text::Dialect;
+use crate::repository::project::script::written::Written;
 use crate::repository::project::shell::Output;
 use crate::repository::project::shell::State;
 use crate::repository::project::world::Among;
@@ -70,8 +71,11 @@ impl Scope {
             // The inputs of an action that runs a script over SSH.
             "host" if has(&["script", "command"]) => {
                 self.state.trail.host = Some(value);
-                if !has(&["envs"]) {
-                    self.state.forget_literals();
+                let passed = map.get("envs").and_then(Node::as_text).unwrap_or_default();
+                for name in self.state.known_values().keys() {
+                    if !passed.split(',').any(|it| it.trim() == name) {
+                        self.state.set_literal(name, None);
+                    }
                 }
             }
             // Conditions that compare the same value with different ones are alternatives.
@@ -110,6 +114,16 @@ impl Scope {
         budget: &Budget,
     ) {
         let lines = written.text.iter().flat_map(|it| it.lines());
+        // The output of a program can set any variable.
+        let is_open = written.text.is_none() && written.sources.is_empty();
+        let mut unknown = Written { is_open, ..Written::default() };
+        for line in lines.clone().filter(|it| !it.contains('=')) {
+            match line.split_once("<<") {
+                Some((name, _)) => unknown.names.extend([name.to_owned()]),
+                None => unknown.is_open |= !placeholder::is_known(line) && unknown.names.is_empty(),
+            }
+        }
+        unknown.apply(&mut self.state);
         for (name, value) in lines.filter_map(|it| it.split_once('=')) {
             self.state.given.insert(name.trim());
             self.state.variables.insert(name.trim(), value);
@@ -122,7 +136,7 @@ impl Scope {
             let found = world.find(&source.folders, &source.path, Among::Files);
             match found.first().filter(|_| is_certain && placeholder::is_known(&source.path)) {
                 Some(file) => self.state.read_env_file(world, &file.path, true, budget),
-                None => self.state.others = true,
+                None => Written { is_open: true, ..Written::default() }.apply(&mut self.state),
             }
         }
     }
@@ -138,8 +152,8 @@ impl Scope {
             }
         } else {
             self.state.given.insert(name);
-            if let Some(value) = entry.node.as_text() {
-                self.state.variables.insert(name, &expressions(value));
+            if let Some(value) = scalar(&entry.node) {
+                self.state.variables.insert(name, &expressions(&value));
             }
             let is_literal =
                 |it: &String| !is_reference && !it.contains(['$', '`']) && !it.contains("{{");

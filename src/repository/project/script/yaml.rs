@@ -2,17 +2,19 @@
 //! that name stack files.
 
 use rustc_hash::FxHashSet;
-use std::collections::BTreeMap;
-use swarm_plan_core::source::SourceId;
+use swarm_plan_core::source::Sources;
 use swarm_plan_core::yaml::{self, Map, Node, Value};
 
 use crate::deployers::{Flags, Login, Method, ResolveImage, Tool};
 use crate::repository::project::path;
 use crate::repository::project::placeholder;
+use crate::repository::project::script::gitlab::{self, Pipeline};
+use crate::repository::project::script::reusable::with_inputs;
 use crate::repository::project::script::scope::{Scope, expressions, turns};
+use crate::repository::project::script::written::Written;
 use crate::repository::project::script::{
-    Script, ansible, flag, may_write, mentions_deploy, mentions_removal, portainer, read_script,
-    scalar, start, starts,
+    Script, ansible, flag, may_write, mentions_deploy, mentions_removal, portainer, scalar, start,
+    starts,
 };
 use crate::repository::project::script_facts::{Place, ScriptFacts, Wanted};
 use crate::repository::project::shell::{FileEdit, Output, Runner, State, Trail};
@@ -21,9 +23,6 @@ use crate::repository::project::world::World;
 /// Parts of the names of actions that deploy a stack or build an image.
 pub(super) const ACTIONS: [&str; 5] =
     ["portainer", "stack-deploy", "swarm-deploy", "deploy-stack", "build-push-action"];
-
-/// The maximum number of callers for which a reusable workflow is read.
-const MAX_CALLERS: usize = 64;
 
 /// The keys that hold the name of a stack.
 const NAMES: [&str; 5] = ["stack_name", "stack-name", "stackName", "stack", "name"];
@@ -45,27 +44,39 @@ pub(super) const KEYS: [&str; 12] = [
 ];
 
 pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
-    let document = yaml::parse(SourceId::default(), &script.text);
-    let lines = Lines::new(&script.text);
-    let mut reader = Reader {
-        world,
-        path: &script.path,
-        lines,
-        route: Vec::new(),
-        trail: Trail::default(),
-        steps: 0,
-        mentions_missing: world.mentions_missing(&script.text),
-        facts,
-    };
+    let mut sources = Sources::default();
+    let document = yaml::parse(sources.add(&script.path, &script.text), &script.text);
     let mut state = start(&script.path);
     if is_workflow(&script.path) {
         state.folders = vec![String::new()].into();
     }
     let is_taskfile = path::name(&script.path).to_ascii_lowercase().starts_with("taskfile");
     let has_final_values = is_taskfile || document.root.as_list().is_some();
-    for (caller, mut state) in reader.with_inputs(&document.root, &state).into_iter().enumerate() {
+    let states = with_inputs(world, &[script.path.as_str()], &document.root, &state, &facts.budget);
+    let mut reader = Reader::new(world, &script.path, &sources, facts);
+    for (caller, mut state) in states.into_iter().enumerate() {
         state.trail.take("caller", caller);
         reader.node(&document.root, &Scope { state, has_final_values, ..Scope::default() }, "");
+    }
+}
+
+/// Like [`find_deploys`], for a pipeline of GitLab. Each job is a run.
+pub(super) fn find_deploys_in_jobs(world: &World, script: &Script, facts: &mut ScriptFacts) {
+    let Pipeline { sources, jobs } = gitlab::build(world, script, &facts.budget);
+    let mut reader = Reader::new(world, &script.path, &sources, facts);
+    for job in &jobs {
+        reader.facts.begin_run(format!("{} {}", script.path, job.name));
+        for (number, variables) in job.variants.iter().enumerate() {
+            let mut state = start(&script.path);
+            state.folders = vec![String::new()].into();
+            variables.apply(job.environment.as_deref(), &mut state, &reader.facts.budget);
+            state.trail.take("variant", number);
+            reader.trail = Trail::default();
+            let scope = Scope { state, ..Scope::default() };
+            for lines in &job.scripts {
+                reader.script(&lines.iter().collect::<Vec<_>>(), &scope);
+            }
+        }
     }
 }
 
@@ -76,7 +87,8 @@ fn is_workflow(path: &str) -> bool {
 struct Reader<'r, 't> {
     world: &'r World<'t>,
     path: &'r str,
-    lines: Lines<'r>,
+    /// The file, followed by those that it includes.
+    sources: &'r Sources,
     /// The indexes of the items and entries that lead to the current node.
     route: Vec<usize>,
     /// What the earlier steps of the run have done.
@@ -88,52 +100,21 @@ struct Reader<'r, 't> {
     facts: &'r mut ScriptFacts,
 }
 
-impl Reader<'_, '_> {
-    /// Returns a state for each workflow that calls this one, with the inputs that it passes.
-    fn with_inputs(&self, root: &Node, state: &State) -> Vec<State> {
-        let Some(call) = root.get("on").and_then(|it| it.get("workflow_call")) else {
-            return vec![state.clone()];
-        };
-        let mut state = state.clone();
-        for input in
-            call.get("inputs").and_then(Node::as_map).into_iter().flat_map(|it| &it.entries)
-        {
-            let name = format!("inputs.{}", input.key.text);
-            let default = input.node.get("default").and_then(scalar).map(|it| expressions(&it));
-            let value = placeholder::variable(&name, default.as_deref());
-            state.variables.insert(&name, &value);
-        }
-        let (directory, own) = (path::folder(self.path), format!("./{}", self.path));
-        let siblings = self
-            .world
-            .below(directory, false)
-            .filter(|it| matches!(it.rsplit_once('.'), Some((_, "yml" | "yaml"))));
-        let texts =
-            siblings.filter_map(|it| read_script(self.world.tree, &path::join(directory, it)));
-        let texts = texts.take_while(|it| self.facts.budget.spend(256 + it.len()));
-        let mut states = Vec::new();
-        for text in texts.filter(|it| it.contains(&own)) {
-            let caller = yaml::parse(SourceId::default(), &text).root;
-            let jobs =
-                caller.get("jobs").and_then(Node::as_map).into_iter().flat_map(|it| &it.entries);
-            let calls = jobs.filter(|it| it.node.get("uses").and_then(Node::as_text) == Some(&own));
-            for job in calls.take(MAX_CALLERS - states.len()) {
-                let mut state = state.clone();
-                for input in job
-                    .node
-                    .get("with")
-                    .and_then(Node::as_map)
-                    .into_iter()
-                    .flat_map(|it| &it.entries)
-                {
-                    let value = scalar(&input.node)
-                        .map_or_else(placeholder::unknown, |it| expressions(&it));
-                    state.variables.insert(&format!("inputs.{}", input.key.text), &value);
-                }
-                states.push(state);
-            }
-        }
-        if states.is_empty() { vec![state] } else { states }
+impl<'r, 't> Reader<'r, 't> {
+    fn new(
+        world: &'r World<'t>,
+        path: &'r str,
+        sources: &'r Sources,
+        facts: &'r mut ScriptFacts,
+    ) -> Self {
+        let mentions_missing = sources.all().any(|it| world.mentions_missing(&it.1.text));
+        let (route, trail) = (Vec::new(), Trail::default());
+        Self { world, path, sources, route, trail, steps: 0, mentions_missing, facts }
+    }
+
+    /// Returns the one-based line on which a node starts.
+    fn line(&self, node: &Node) -> usize {
+        self.sources.get(node.span().source).line_of(node.span().start()) + 1
     }
 
     /// Reads the item or entry at `index` of the current node.
@@ -194,6 +175,10 @@ impl Reader<'_, '_> {
                     }
                     let is_certain =
                         item.get("if").is_none() && self.facts.conditions == conditions;
+                    if key == "steps" {
+                        Written::by_step(item, self.world, &self.facts.budget)
+                            .apply(&mut scope.state);
+                    }
                     for written in std::mem::take(&mut self.facts.handed_on) {
                         scope.receive(&written, is_certain, self.world, &self.facts.budget);
                     }
@@ -224,7 +209,7 @@ impl Reader<'_, '_> {
             }
         }
         self.listed(map, &scope, name);
-        // GitLab runs `before_script` and `script` in the same shell.
+        // CI systems run `before_script` and `script` in the same shell.
         let parts = ["before_script", "script"].map(|it| map.get(it).and_then(Node::as_list));
         if let [Some(before), Some(script)] = parts {
             self.script(&before.iter().chain(script).collect::<Vec<_>>(), &scope);
@@ -255,13 +240,14 @@ impl Reader<'_, '_> {
         if !all.iter().any(|it| it.1.contains("docker") || self.matters(it.1)) {
             return;
         }
+        // The lines can come from several files. The place is in the one that deploys.
+        let main = all.iter().find(|it| mentions_deploy(it.1)).or(all.last());
+        let path = main.map_or(self.path, |it| self.sources.get(it.0.span().source).name.as_str());
+        let path = path.to_owned();
         for (node, it) in all {
-            let first = self.lines.of(node.span().start());
-            let is_block = self
-                .lines
-                .text
-                .get(node.span().start()..)
-                .is_some_and(|it| it.starts_with(['|', '>']));
+            let first = self.line(node);
+            let written = self.sources.get(node.span().source).text.get(node.span().start()..);
+            let is_block = written.is_some_and(|it| it.starts_with(['|', '>']));
             for (at, line) in it.lines().enumerate() {
                 text.push_str(&expressions(line));
                 text.push('\n');
@@ -269,7 +255,7 @@ impl Reader<'_, '_> {
             }
         }
         let text = scope.dialect.translate(text);
-        let place = Place { path: self.path.to_owned(), is_document: false, text, lines };
+        let place = Place { path, is_document: false, text, lines };
         self.run(&place, scope);
     }
 
@@ -295,7 +281,7 @@ impl Reader<'_, '_> {
             .collect();
         let text = words.join(" ");
         let Some(first) = items.first().filter(|_| mentions_deploy(&text)) else { return };
-        let lines = vec![self.lines.of(first.span().start())];
+        let lines = vec![self.line(first)];
         let place = Place { path: self.path.to_owned(), is_document: false, text, lines };
         self.run(&place, scope);
     }
@@ -303,7 +289,7 @@ impl Reader<'_, '_> {
     /// Reads the arguments of `docker_stack`, which are the entry at `index` of the current task.
     fn module(&mut self, index: usize, arguments: &Node, scope: &Scope) {
         let route = [&self.route[..], &[index]].concat();
-        let place = Place::line_of(self.path, self.lines.of(arguments.span().start()));
+        let place = Place::line_of(self.path, self.line(arguments));
         self.steps += 1;
         for state in self.turns(scope) {
             if let Some((name, waits)) = ansible::removal(arguments, &state, &self.facts.budget) {
@@ -449,7 +435,7 @@ impl Reader<'_, '_> {
         files: &str,
         method: &Method,
     ) {
-        let place = Place::line_of(self.path, self.lines.of(node.span().start()));
+        let place = Place::line_of(self.path, self.line(node));
         for state in self.turns(scope) {
             let files = state.resolve(files, &self.facts.budget);
             let files = files.split([',', '\n', ' ']).filter(|it| !it.is_empty());
@@ -481,23 +467,4 @@ fn flat<'n>(node: &'n Node, found: &mut Vec<(&'n Node, &'n str)>) {
 fn is_argv(items: &[Node]) -> bool {
     let words: FxHashSet<&str> = items.iter().filter_map(Node::as_text).collect();
     words.contains("stack") && words.contains("deploy")
-}
-
-/// An index from byte offsets to line numbers.
-struct Lines<'t> {
-    text: &'t str,
-    starts: BTreeMap<usize, usize>,
-}
-
-impl<'t> Lines<'t> {
-    fn new(text: &'t str) -> Self {
-        let breaks = text.bytes().enumerate().filter(|it| it.1 == b'\n').map(|it| it.0 + 1);
-        let starts = std::iter::once(0).chain(breaks).enumerate().map(|(line, at)| (at, line + 1));
-        Self { text, starts: starts.collect() }
-    }
-
-    /// The line of a byte offset, counted from one.
-    fn of(&self, at: usize) -> usize {
-        self.starts.range(..=at).next_back().map_or(1, |it| *it.1)
-    }
 }

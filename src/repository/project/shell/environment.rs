@@ -2,7 +2,7 @@
 
 use crate::repository::project::placeholder;
 use crate::repository::project::script::budget::{Budget, SEARCH};
-use crate::repository::project::script::read_script;
+use crate::repository::project::script::{gitlab, read_script};
 use crate::repository::project::shell::relevant::used;
 use crate::repository::project::shell::run::{Runner, distinct};
 use crate::repository::project::shell::state::{Flow, State};
@@ -70,7 +70,9 @@ impl Runner<'_, '_> {
         if name.starts_with(|it: char| it.is_ascii_alphabetic() || it == '_') {
             self.inputs.insert(name.to_owned());
             // GitLab passes all variables from the project's settings to every job.
-            self.has_more |= self.place.path.contains("gitlab") && !name.starts_with("CI_");
+            let is_in_job = self.place.path.contains("gitlab")
+                || self.facts.calls.is_empty() && self.facts.run.starts_with(gitlab::PIPELINE);
+            self.has_more |= is_in_job && !name.starts_with("CI_");
         }
         match name {
             "WORKSPACE" | "CI_PROJECT_DIR" | "GITHUB_WORKSPACE" | "CI_WORKSPACE"
@@ -154,7 +156,9 @@ impl Runner<'_, '_> {
 
     /// Reads a file of `NAME=value` lines. Returns a state for each file that the path can refer to.
     pub(super) fn env_file(&mut self, mut state: State, path: &str, exports: bool) -> Vec<State> {
-        let found = self.find(&state, path);
+        // The reader of a document fills in a blank such as `<folder>`, so it stands for no file in particular.
+        let has_blank = self.place.is_document && path.contains(&placeholder::unknown());
+        let found = if has_blank { Vec::new() } else { self.find(&state, path) };
         if found.is_empty() {
             state.others |= exports;
             state.forget_literals();

@@ -163,6 +163,11 @@ impl State {
         }
     }
 
+    /// Exports a variable whose value is not known.
+    pub(in crate::repository::project) fn forget(&mut self, name: &str) {
+        self.export(name, "");
+    }
+
     /// Forgets all exact values, after a command that can set or export any variable.
     pub(in crate::repository::project) fn forget_literals(&mut self) {
         self.literals = Table::default();
@@ -261,6 +266,10 @@ impl State {
         }
         for (name, value) in self.variables.iter().filter(|it| !placeholder::is_known(it.1)) {
             state.variables.insert(name, &placeholder::bind(value, values));
+        }
+        if !self.folders.iter().all(|it| placeholder::is_known(it)) {
+            let folders = self.folders.iter().map(|it| placeholder::bind(it, values));
+            state.folders = folders.collect::<Vec<_>>().into();
         }
         for (name, value) in values {
             if !name.is_empty() && state.variables.get(name).is_none() {

@@ -1,0 +1,39 @@
+//! The words in the names of files, stacks and targets, and the environments that they stand for.
+
+/// The names of environments, grouped with their synonyms.
+const ENVIRONMENTS: &[&[&str]] = &[
+    &["prod", "production", "prd", "live"],
+    &["staging", "stage", "stg", "preprod", "preview"],
+    &["dev", "development", "develop", "local"],
+    &["test", "testing", "tests", "qa", "uat", "ci"],
+    &["demo", "example", "sample"],
+];
+
+/// Other spellings of a word, each with that word.
+const SPELLINGS: [(&str, &str); 6] = [
+    ("prod", "production"),
+    ("prd", "production"),
+    ("stage", "staging"),
+    ("stg", "staging"),
+    ("dev", "development"),
+    ("develop", "development"),
+];
+
+/// Words in the names of stack files that do not identify a stack.
+pub(super) const GENERIC: &[&str] = &["stack", "compose", "docker", "swarm", "service", "services"];
+
+/// Returns the words of a path or a name, in lowercase.
+pub(super) fn words(text: &str) -> Vec<String> {
+    let words = text.split(|it: char| !it.is_alphanumeric()).filter(|it| !it.is_empty());
+    words.map(str::to_lowercase).collect()
+}
+
+/// Returns a number for the kind of environment that a lowercase word names. It is less than 8.
+pub(super) fn environment(word: &str) -> Option<usize> {
+    ENVIRONMENTS.iter().position(|it| it.contains(&word))
+}
+
+/// Returns the usual spelling of a lowercase word, such as `production` for `prod`.
+pub(super) fn spelled_out(word: &str) -> &str {
+    SPELLINGS.iter().find(|it| it.0 == word).map_or(word, |it| it.1)
+}
