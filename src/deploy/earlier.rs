@@ -29,11 +29,16 @@ struct Identity {
     is_guess: bool,
     /// The paths from the root of the repository.
     files: Vec<String>,
+    label: String,
+    env_files: Vec<String>,
 }
 
 /// A reason to take two stacks for versions of each other.
 #[derive(Clone, Copy)]
 enum Likeness {
+    LabelAndFiles,
+    /// They have the same name, files and env files.
+    Inputs,
     NameAndFiles,
     /// Both deploys give the same name.
     KnownName,
@@ -47,7 +52,8 @@ impl Likeness {
     /// The parts that must be equal.
     fn key(self, stack: &Identity) -> (&str, &[String]) {
         match self {
-            Self::NameAndFiles => (&stack.name, &stack.files),
+            Self::LabelAndFiles => (&stack.label, &stack.files),
+            Self::Inputs | Self::NameAndFiles => (&stack.name, &stack.files),
             Self::KnownName | Self::Name => (&stack.name, &[]),
             Self::Files => ("", &stack.files),
         }
@@ -55,7 +61,8 @@ impl Likeness {
 
     fn applies(self, old: &Identity, new: &Identity) -> bool {
         match self {
-            Self::NameAndFiles => true,
+            Self::LabelAndFiles | Self::NameAndFiles => true,
+            Self::Inputs => old.env_files == new.env_files,
             Self::KnownName => !old.is_guess && !new.is_guess,
             Self::Files | Self::Name => old.is_guess || new.is_guess,
         }
@@ -102,7 +109,10 @@ impl EarlierProject {
         let identity = |deploy: &StackDeploy| {
             let absolute = deploy.files.iter().filter_map(|it| std::path::absolute(it).ok());
             let files = absolute.map(|it| self.project.relative(&it)).collect();
-            Identity { name: deploy.stack_name(), is_guess: deploy.name.is_none(), files }
+            let env_files = deploy.all_env_files().filter_map(|it| std::path::absolute(it).ok());
+            let env_files = env_files.map(|it| self.project.relative(&it)).collect();
+            let (name, label) = (deploy.stack_name(), deploy.label());
+            Identity { name, is_guess: deploy.name.is_none(), files, label, env_files }
         };
         let identities: Vec<Identity> = deploys.iter().map(identity).collect();
         let matches = self.pair(&identities);
@@ -148,16 +158,23 @@ impl EarlierProject {
     /// Returns the index of the earlier stack for each of today's, and marks these stacks as matched.
     /// Better evidence is used first, so that a new stack cannot take the past of another one.
     fn pair(&mut self, today: &[Identity]) -> Vec<Option<usize>> {
-        let identity = |stack: &Deployment| Identity {
+        let identity = |(index, stack): (usize, &Deployment)| Identity {
+            label: self.project.label(index),
+            env_files: stack.env_files.clone(),
             name: name_of(&self.project.root, stack).unwrap_or_default(),
             is_guess: stack.name.is_none(),
             files: stack.files.clone(),
         };
-        let earlier: Vec<Identity> = self.project.stacks.iter().map(identity).collect();
+        let earlier: Vec<Identity> = self.project.stacks.iter().enumerate().map(identity).collect();
         let mut matches = vec![None; today.len()];
-        for evidence in
-            [Likeness::NameAndFiles, Likeness::KnownName, Likeness::Files, Likeness::Name]
-        {
+        for evidence in [
+            Likeness::LabelAndFiles,
+            Likeness::Inputs,
+            Likeness::NameAndFiles,
+            Likeness::KnownName,
+            Likeness::Files,
+            Likeness::Name,
+        ] {
             let mut candidates: FxHashMap<_, Vec<usize>> = FxHashMap::default();
             for &index in &self.unmatched {
                 candidates.entry(evidence.key(&earlier[index])).or_default().push(index);

@@ -49,6 +49,8 @@ pub struct CheckView<'a> {
 pub(crate) struct CheckExtras<'a> {
     /// The tool that deploys each stack, and the evidence for the stack.
     pub tools: &'a [(Tool, Evidence)],
+    /// The label of each stack.
+    pub labels: &'a [&'a str],
     pub not_checked: &'a NotChecked,
     /// The facts about the findings of each stack, in their order.
     pub marks: &'a [&'a [Mark]],

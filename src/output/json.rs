@@ -43,6 +43,9 @@ struct Check<'a> {
 struct Stack<'a> {
     #[serde(flatten)]
     about: &'a About,
+    /// The name, and what tells it from other stacks of that name, such as `shop (production)`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    label: Option<&'a str>,
     /// The program that deploys the stack.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, schemars(extend("enum" = crate::analysis::settings::schema::tool_names())))]
@@ -170,6 +173,7 @@ pub(super) fn write(
     let version = env!("CARGO_PKG_VERSION");
     let stack = |(index, about): (usize, _)| Stack {
         about,
+        label: extras.and_then(|it| it.labels.get(index).copied()),
         deployed_with: extras.and_then(|it| it.tools.get(index)).map(|it| it.0.name()),
         evidence: extras.and_then(|it| it.tools.get(index)).map(|it| it.1),
     };

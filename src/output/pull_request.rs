@@ -40,7 +40,7 @@ pub(super) fn write(
     let mut comment = Comment::default();
     comment.close(&format!("### {sign} {}\n", with_code(&sentence(report, gaps))));
     if reported.len() > MOST {
-        table(&by_cause(report), &mut comment);
+        table(&by_cause(report, extras), &mut comment);
         fold("All errors and warnings", &rows(report, reported), &mut comment);
     } else if !reported.is_empty() {
         table(&rows(report, reported), &mut comment);
@@ -89,8 +89,8 @@ fn rows(report: CheckView, found: &[StackFinding]) -> Vec<String> {
 }
 
 /// Returns a row for each rule that has findings.
-fn by_cause(report: CheckView) -> Vec<String> {
-    let names = names(report);
+fn by_cause(report: CheckView, extras: Option<CheckExtras>) -> Vec<String> {
+    let names = names(report, extras);
     let severities = Severity::ALL.into_iter().rev().filter(|it| *it >= report.least);
     let causes = severities.flat_map(|it| causes(report, it).into_iter().map(move |of| (it, of)));
     let rows = causes.map(|(severity, (rule, found))| {

@@ -22,6 +22,7 @@ use crate::rules::framework::suppression::Silenced;
 pub(super) struct CheckedStack {
     /// The stack's name, files and origin.
     pub(super) about: About,
+    pub(super) label: String,
     /// The program that deploys the stack.
     pub(super) tool: Tool,
     pub(super) evidence: Evidence,
@@ -79,6 +80,7 @@ impl CheckedStack {
         }
         Self {
             about: inputs.deploy.about(),
+            label: inputs.deploy.label(),
             tool: inputs.deploy.method.tool(),
             evidence: inputs.deploy.evidence,
             not_checked,

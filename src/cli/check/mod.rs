@@ -196,7 +196,8 @@ fn write(
         gaps.remove_usual();
     }
     let marks = marks(checked);
-    let extras = CheckExtras { tools: &tools, not_checked: &gaps, marks: &marks };
+    let labels: Vec<_> = checked.iter().map(|it| it.label.as_str()).collect();
+    let extras = CheckExtras { tools: &tools, labels: &labels, not_checked: &gaps, marks: &marks };
     let write = |out: &mut dyn WriteColor| {
         let stacks = redacted_views(checked, format.sums_up(report));
         format.write_with(CheckView { stacks: &stacks, ..report }, Some(extras), out)

@@ -36,7 +36,8 @@ pub(super) fn list_once(stacks: &mut [CheckedStack]) {
         names.dedup();
         let users = users.get(stacks[at].file_of(finding.span)).copied().unwrap_or_default();
         if having.len() < users && copies.conflict.is_none() {
-            finding.note(format!("This applies to {}.", few(&names)));
+            let labels: Vec<_> = having.iter().map(|it| &stacks[*it].label).collect();
+            finding.note(format!("This applies to {}.", few(&labels)));
         }
         stacks[at].list(finding, names);
     }

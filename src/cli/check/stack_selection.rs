@@ -18,12 +18,13 @@ use crate::cli::error::shown;
 use crate::cli::project::{Projects, Reach};
 use crate::cli::{running_stacks, terminal};
 use crate::deploy::{self, StackDeploy};
+use crate::output::About;
 use crate::repository::disk::{self, ReadAhead};
-use crate::repository::project::{Deployment, LeftOut};
+use crate::repository::project::{DeployId, LeftOut};
 use crate::rules::framework::diagnostic::Severity;
 
-/// Identifies a stack by the absolute paths of its files and env files, and by its name.
-type StackKey = (Vec<PathBuf>, Option<String>);
+/// Identifies a stack by the root of its repository and its identity there.
+type StackKey = (PathBuf, Option<DeployId>);
 
 /// The stacks to check, and facts collected while searching for them.
 #[derive(Default)]
@@ -108,7 +109,10 @@ pub(super) fn select(args: &Arguments, global: &Global) -> Result<StackSelection
             deploy.nodes = None;
         }
         if global.verbose {
-            terminal::complain(&left_out::describe_checked(&deploy.about()));
+            terminal::complain(&left_out::describe_checked(&About {
+                name: deploy.label(),
+                ..deploy.about()
+            }));
             if let Some(nodes) =
                 deploy.nodes.as_ref().filter(|it| inventories.insert((*it).clone()))
             {
@@ -182,29 +186,17 @@ impl StackSelection {
         for path in paths {
             changed.insert(project.path(&project.relative(&disk::absolute(path)?)));
         }
-        for stack in &stacks {
+        for (index, stack) in stacks.iter().enumerate() {
             if changed_files::affects_stack(&root, stack, &changed, projects)? {
-                self.add(&root, stack, projects)?;
+                self.push(projects.deploy_at(&root, index)?);
             }
         }
         Ok(())
     }
 
-    fn add(
-        &mut self,
-        root: &Path,
-        stack: &Deployment,
-        projects: &mut Projects,
-    ) -> Result<(), Error> {
-        self.push(projects.deploy(root, stack)?);
-        Ok(())
-    }
-
     /// Adds a stack, unless it was added before.
     fn push(&mut self, deploy: StackDeploy) {
-        let paths = deploy.files.iter().chain(deploy.all_env_files());
-        let paths = paths.map(|it| disk::absolute(it).unwrap_or_else(|_| it.clone())).collect();
-        if self.added.insert((paths, deploy.name.clone())) {
+        if self.added.insert((deploy.root.clone(), deploy.id.clone())) {
             self.deploys.push(deploy);
         }
     }

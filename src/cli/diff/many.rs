@@ -49,12 +49,14 @@ pub(super) fn run(
     for pair in pairs {
         let about =
             pair.new.as_ref().or(old_deploy(&pair)).map(StackDeploy::about).unwrap_or_default();
+        let label =
+            pair.new.as_ref().or(old_deploy(&pair)).map(StackDeploy::label).unwrap_or_default();
         let is_new = matches!(pair.old, Old::Revision { deploy: None, .. });
         if let (Old::Revision { deploy: Some(deploy), files, .. }, None) = (&pair.old, &pair.new) {
             let services = services(deploy, files)?;
             let is_named = deploy.name.is_some();
             let gone = if is_named { StackChange::gone } else { StackChange::gone_without_name };
-            stacks.push(gone(about, services));
+            stacks.push(gone(about, services).labeled(label));
             continue;
         }
         let mut show = |it: &Reviewed| {
@@ -67,7 +69,7 @@ pub(super) fn run(
             }
             Ok(StackChange::reviewed(about, is_new, it, (format, view), out)?)
         };
-        stacks.push(match compare(pair, if_same, args, global, &mut show)? {
+        let stack = match compare(pair, if_same, args, global, &mut show)? {
             Compared::Shown(stack) => stack,
             Compared::Same => StackChange::same(about),
             Compared::StillRefused(error) => {
@@ -78,7 +80,8 @@ pub(super) fn run(
                 clean = false;
                 StackChange::refused(about)
             }
-        });
+        };
+        stacks.push(stack.labeled(label));
     }
     if is_saved && !saved::check_and_save(args, &saved::of_several(&as_json)?)? {
         return Ok(Outcome::Findings);

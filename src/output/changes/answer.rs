@@ -87,7 +87,7 @@ impl Answer {
         let builder = RowBuilder { comparison: reviewed, has_files, dependents };
         let mut answer = Self {
             sign: reviewed.sign().into(),
-            stack: diff.name.to_owned(),
+            stack: reviewed.review.label.as_deref().unwrap_or(diff.name).to_owned(),
             verdict: document.summary.text.clone(),
             remark: remark(reviewed),
             findings: reviewed.shown().map(|it| veil.concern(it)).collect(),

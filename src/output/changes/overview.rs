@@ -34,6 +34,7 @@ pub struct Overview<'a> {
 /// The result of comparing one stack.
 pub struct StackChange {
     about: About,
+    label: String,
     state: State,
     sign: Sign,
     /// The one-line summary that follows its name.
@@ -191,6 +192,7 @@ impl StackChange {
             PlanFormat::Json | PlanFormat::Html => None,
         };
         Ok(Self {
+            label: about.name.clone(),
             about,
             state,
             sign,
@@ -242,6 +244,7 @@ impl StackChange {
     fn without_details(about: About, state: State, verdict: String, left: Vec<String>) -> Self {
         let sign = if state == State::Gone { Sign::Risk } else { Sign::Fails };
         Self {
+            label: about.name.clone(),
             about,
             state,
             sign,
@@ -253,6 +256,11 @@ impl StackChange {
             left,
             not_checked: NotChecked::default(),
         }
+    }
+
+    /// Sets the label, which is the name of the stack until then.
+    pub(crate) fn labeled(self, label: String) -> Self {
+        Self { label, ..self }
     }
 
     pub fn is_gone(&self) -> bool {
@@ -271,6 +279,9 @@ impl StackChange {
 
     /// Returns a heading with the name and the files of the stack.
     fn title(&self) -> String {
+        if self.label != self.about.name {
+            return self.label.clone();
+        }
         format!("{} ({})", self.about.name, self.about.files.join(", "))
     }
 }
@@ -303,6 +314,9 @@ struct Document<'a> {
 struct Entry<'a> {
     #[serde(flatten)]
     about: &'a About,
+    /// The name, and what tells it from other stacks of that name, such as `shop (production)`.
+    #[cfg_attr(test, schemars(transform = schema::may_be_absent))]
+    label: &'a str,
     /// `gone`: no file deploys it any more, but it still runs; `fails`: the deploy does not finish,
     /// or some tasks cannot run; `refused`: Docker refuses the file.
     state: State,
@@ -394,6 +408,7 @@ impl Overview<'_> {
     ) -> io::Result<()> {
         let entries = self.stacks.iter().map(|stack| Entry {
             about: &stack.about,
+            label: &stack.label,
             state: stack.state,
             left: (stack.left.iter())
                 .map(|name| OrphanedService { object: "service", name, outcome: "left" })
@@ -475,7 +490,7 @@ impl Overview<'_> {
                 ];
                 let parts = parts.into_iter().filter(|it| it.0 > 0).enumerate();
                 let parts = parts.map(|(at, (number, what))| match (at, self.stacks) {
-                    (_, [only]) => format!("{} {what}", only.about.name),
+                    (_, [only]) => format!("{} {what}", only.label),
                     (0, _) => format!("{number} of {all} {what}"),
                     _ => format!("{} {what}", count(number, "other")),
                 });
@@ -537,7 +552,7 @@ impl Overview<'_> {
         comment.close("\n| | | |\n|---|---|---|\n");
         let row = |it: &&StackChange| {
             let sign = plain(it.sign.sign());
-            let (word, name) = (it.state.word(), code(&it.about.name));
+            let (word, name) = (it.state.word(), code(&it.label));
             format!("| {sign} {word} | {name} | {} |\n", with_code(&it.verdict))
         };
         let rows: Vec<String> = changed.iter().map(row).collect();
@@ -568,12 +583,12 @@ impl Overview<'_> {
         if !changed.is_empty() {
             writeln!(out)?;
         }
-        let widths = changed.iter().map(|it| escaped(&it.about.name).chars().count());
+        let widths = changed.iter().map(|it| escaped(&it.label).chars().count());
         let width = widths.max().unwrap_or(0);
         for it in &changed {
             let word = padded(it.state.word(), "refused".len());
             it.sign.color_text(&format!("{} {word}", it.sign.sign()), out)?;
-            let name = padded(&escaped(&it.about.name), width);
+            let name = padded(&escaped(&it.label), width);
             let column = "x refused  ".len() + width + 2;
             let verdict = wrap(&escaped(&it.verdict), column, column, view.width);
             writeln!(out, "  {name}  {verdict}")?;
@@ -603,7 +618,7 @@ impl Overview<'_> {
     fn unchanged(&self, view: View, has_changes: bool, out: &mut dyn WriteColor) -> io::Result<()> {
         let same: Vec<&str> = (self.stacks.iter())
             .filter(|it| it.is_unremarkable())
-            .map(|it| it.about.name.as_str())
+            .map(|it| it.label.as_str())
             .collect();
         match same.len() {
             0 => Ok(()),

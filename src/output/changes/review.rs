@@ -17,6 +17,8 @@ use crate::rules::framework::rule::Stops;
 /// The parts of an outcome for which [`Comparison`] has no fields.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Review {
+    /// The label of the deploy, which replaces the name of the stack in text.
+    pub label: Option<String>,
     /// The findings that affect the verdict, errors first.
     pub concerns: Vec<ShownConcern>,
     /// Why an image changes although the file does not, by the name of the service in the swarm.

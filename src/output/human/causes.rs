@@ -69,7 +69,7 @@ pub(super) fn write(
     extras: Option<CheckExtras>,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
-    let names = names(report);
+    let names = names(report, extras);
     let mut all = ranked(report, extras);
     all.retain(|it| it.finding.severity >= report.least || report.show.info);
     let mut sections: IndexMap<&str, Vec<Ranked>> = IndexMap::new();
@@ -208,8 +208,11 @@ fn places(report: CheckView, names: &[String], found: &[(usize, &Diagnostic)]) -
     format!("{word}{}", text::few(&places))
 }
 
-/// Returns a label for each stack: its name, or its first file if the name is not unique.
-pub(in crate::output) fn names(report: CheckView) -> Vec<String> {
+/// Returns a label for each stack: that of `extras`, or else its name, or its first file if the name is not unique.
+pub(in crate::output) fn names(report: CheckView, extras: Option<CheckExtras>) -> Vec<String> {
+    if let Some(extras) = extras {
+        return extras.labels.iter().map(|&it| it.to_owned()).collect();
+    }
     let mut named: FxHashMap<&str, usize> = FxHashMap::default();
     for about in report.about {
         *named.entry(&about.name).or_default() += 1;

@@ -44,6 +44,7 @@ pub(crate) fn compare<T>(
         let comparison = Comparison { diff, plan, sources, hidden: secrets };
         let gaps = not_checked(inputs, old, &prepared.stack, sources, diff, plan.is_some());
         let review = Review {
+            label: Some(inputs.deploy.label()),
             concerns: concerns::describe(outcome, sources, is_masked.then_some(&hidden), inputs),
             connections: connections::describe(
                 prepared,
@@ -120,7 +121,8 @@ pub(crate) fn unchanged<T>(
             let (diff, plan) = (outcome.diff.as_ref()?, outcome.plan.as_ref());
             let comparison = Comparison { diff, plan, sources, hidden: Some(&[]) };
             let concerns = concerns::describe(outcome, sources, hidden.as_ref(), inputs);
-            let mut review = Review { concerns, is_untouched: true, ..Review::default() };
+            let label = Some(inputs.deploy.label());
+            let mut review = Review { label, concerns, is_untouched: true, ..Review::default() };
             if with_calls {
                 review.connections =
                     connections::describe(prepared, sources, hidden.as_ref(), inputs, &[]);
