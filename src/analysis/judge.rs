@@ -1,5 +1,7 @@
 //! Judges a prepared deploy: compares it with what runs, runs the rules, and places its tasks.
 
+use std::collections::BTreeMap;
+
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::cluster::running::Running;
 use swarm_plan_core::plan::diff::Diff;
@@ -25,6 +27,7 @@ use crate::rules::framework::found::place;
 use crate::rules::framework::rule::{Group, Rule, Stops, Subjects};
 use crate::rules::framework::subject::{Paths, Subject, step};
 use crate::rules::framework::suppression;
+use swarm_plan_core::stack::environment::Environment;
 
 /// Above this product of nodes and services, an editor does not place tasks while someone types.
 pub(crate) const MAX_PLACED_IN_EDITOR: usize = 200_000;
@@ -65,7 +68,9 @@ impl Scope {
         match self.rules {
             Rules::All => true,
             Rules::Verdict => rules::traits(rule.id).stops != Stops::Nothing || is_of_change(),
-            Rules::AssumedChange => is_of_change(),
+            Rules::AssumedChange => {
+                is_of_change() || rules::traits(rule.id).is_stricter_for_changes
+            }
         }
     }
 }
@@ -215,7 +220,7 @@ impl<'a> Trial<'a, '_> {
         silenced.sort_by(|a, b| place(&a.diagnostic).cmp(&place(&b.diagnostic)));
         silenced.dedup_by(|a, b| place(&a.diagnostic) == place(&b.diagnostic));
 
-        identify(&mut findings, stack, sources);
+        identify(&mut findings, stack, sources, environment);
         let unlisted = findings.iter().filter(|it| it.unlisted.is_some());
         let unlisted = unlisted.map(Finding::as_unlisted).collect();
         let findings = collected::joined(collected::listed(findings), rules::ONE_CAUSE);
@@ -239,9 +244,22 @@ fn decide_all(findings: &mut Vec<Finding>, levels: &Levels) {
 }
 
 /// Gives each finding the subject that follows from its span, unless its rule has named one.
-fn identify(findings: &mut [Finding], stack: &Stack, sources: &Sources) {
+fn identify(findings: &mut [Finding], stack: &Stack, sources: &Sources, environment: &Environment) {
     let mut paths = Paths::new(&stack.files);
+    let mut values: BTreeMap<Span, u64> = BTreeMap::new();
+    for it in stack.variables.iter().filter(|_| !findings.is_empty()) {
+        let hash = values.entry(it.place.span).or_default();
+        *hash = step(*hash, environment.get(&it.name).map_or("", String::as_str));
+    }
     for finding in findings {
+        // Each wrong value needs a correction of its own. Other findings are about the written text.
+        let depends_on_values = finding.is_certain && finding.stops != Stops::Nothing;
+        let end = Span::new(finding.span.source, finding.span.start(), u32::MAX as usize);
+        let around = values
+            .range(..=end)
+            .next_back()
+            .filter(|it| depends_on_values && it.0.contains(finding.span));
+        finding.values ^= around.map_or(0, |it| *it.1);
         finding.is_new = finding.origin == Origin::Change;
         if !finding.subjects.is_empty() {
             continue;

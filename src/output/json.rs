@@ -44,6 +44,9 @@ struct Check<'a> {
 struct Stack<'a> {
     #[serde(flatten)]
     about: &'a About,
+    /// The name, and what tells it from other stacks of that name, such as `shop (production)`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    label: Option<&'a str>,
     /// The program that deploys the stack.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, schemars(extend("enum" = crate::analysis::settings::schema::tool_names())))]
@@ -84,7 +87,7 @@ struct Finding<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, schemars(extend("enum" = ["deploy", "tasks", "nothing"])))]
     stops: Option<&'static str>,
-    /// The names of the stacks that have the finding.
+    /// The labels of the stacks that have the finding.
     #[serde(skip_serializing_if = "Option::is_none")]
     stacks: Option<&'a [String]>,
     /// Identifies a conflict between stacks. It is the same on each side of the conflict.
@@ -192,6 +195,7 @@ pub(super) fn write(
     let version = env!("CARGO_PKG_VERSION");
     let stack = |(index, about): (usize, _)| Stack {
         about,
+        label: extras.and_then(|it| it.labels.get(index).copied()),
         deployed_with: extras.and_then(|it| it.tools.get(index)).map(|it| it.0.name()),
         evidence: extras.and_then(|it| it.tools.get(index)).map(|it| it.1),
     };

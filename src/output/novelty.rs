@@ -29,7 +29,12 @@ pub(crate) struct Refusal {
 
 impl Novelty {
     /// Returns the sign and the last sentence of a report that lists only the added findings.
-    pub(super) fn verdict(&self, report: CheckView, gaps: &NotChecked) -> (Sign, String) {
+    pub(super) fn verdict(
+        &self,
+        report: CheckView,
+        labels: &[&str],
+        gaps: &NotChecked,
+    ) -> (Sign, String) {
         let levels = || report.stacks.iter().flat_map(|it| it.diagnostics).map(|it| it.severity);
         let added = || levels().filter(|it| *it >= report.least || report.show.info);
         let is_named = |stack: &Checked| {
@@ -39,8 +44,8 @@ impl Novelty {
                     .iter()
                     .any(|it| it.severity >= report.least || report.show.info)
         };
-        let stacks = report.about.iter().zip(report.stacks).filter(|it| is_named(it.1));
-        let mut names: Vec<_> = stacks.map(|it| it.0.name.as_str()).collect();
+        let stacks = labels.iter().zip(report.stacks).filter(|it| is_named(it.1));
+        let mut names: Vec<_> = stacks.map(|it| *it.0).collect();
         names.dedup();
         let refused: Vec<_> = self.refusals.iter().map(|it| it.stack.as_str()).collect();
         let refusal = self

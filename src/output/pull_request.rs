@@ -42,7 +42,7 @@ pub(super) fn write(
             };
             (sign, sentence(report, gaps))
         },
-        |it| it.verdict(report, gaps),
+        |it| it.verdict(report, extras.map(|it| it.labels).unwrap_or_default(), gaps),
     );
     let sign = match sign {
         Sign::Fails => "❌",
@@ -52,7 +52,7 @@ pub(super) fn write(
     let mut comment = Comment::default();
     comment.close(&format!("### {sign} {}\n", with_code(&verdict)));
     if reported.len() > MOST {
-        table(&by_cause(report), &mut comment);
+        table(&by_cause(report, extras), &mut comment);
         fold("All errors and warnings", &rows(report, reported), &mut comment);
     } else if !reported.is_empty() {
         let has_help = extras.is_some_and(|it| it.novelty.is_some());
@@ -112,8 +112,8 @@ fn rows_with(report: CheckView, found: &[StackFinding], have_help: bool) -> Vec<
 }
 
 /// Returns a row for each rule that has findings.
-fn by_cause(report: CheckView) -> Vec<String> {
-    let names = names(report);
+fn by_cause(report: CheckView, extras: Option<CheckExtras>) -> Vec<String> {
+    let names = names(report, extras);
     let severities = Severity::ALL.into_iter().rev().filter(|it| *it >= report.least);
     let causes = severities.flat_map(|it| causes(report, it).into_iter().map(move |of| (it, of)));
     let rows = causes.map(|(severity, (rule, found))| {

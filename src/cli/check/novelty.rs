@@ -15,6 +15,7 @@ use crate::deploy::old_state::OldState;
 use crate::deploy::{StackDeploy, Workspace};
 use crate::output::{Novelty, Refusal, place};
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::{Finding, Origin};
 use crate::rules::framework::rule::Harm;
 
 /// Marks the findings that the change adds to the `checked` stacks of `deploys`, and adds those about the change
@@ -30,8 +31,12 @@ pub(super) fn mark(
     let mut change = change?;
     // A stack that cannot be read has no result.
     let mut left = deploys.iter().zip(pasts);
-    let found: Vec<_> =
-        checked.iter().filter_map(|stack| left.find(|it| it.0.about() == stack.about)).collect();
+    let found: Vec<_> = checked
+        .iter()
+        .filter_map(|stack| {
+            left.find(|it| it.0.about() == stack.about && it.0.label() == stack.label)
+        })
+        .collect();
     let relations: Vec<_> = found.iter().map(|it| it.1.relation).collect();
     let files = change.files();
     let base = Workspace { inventories: Arc::clone(&files), ..Workspace::disk().with_files(files) };
@@ -80,22 +85,31 @@ impl Job<'_> {
         let Self { stack, new, relation, args } = self;
         let Ok(inputs) = old.read_from(base) else { return Vec::new() };
         let earlier = (relation != Relation::Named).then(|| Earlier::of(&inputs));
+        let mut repaired = Vec::new();
+        if let Some(earlier) = earlier {
+            if args.new.is_some() {
+                stack.not_checked.subtract(&earlier.not_checked);
+            }
+            let has_service = |name: &str| stack.services.contains(name);
+            repaired = earlier.findings.mark_new(&mut stack.findings, has_service, &stack.sources);
+        }
         // With `--diff`, the findings are those of files that were not written.
         let is_edited = matches!(relation, Relation::Touched | Relation::Named) && !args.diff;
         if let Some(today) = is_edited.then(|| new.clone().read().ok()).flatten() {
-            let inputs = inputs
-                .deploy
-                .before(new, &today.name)
-                .read_from(&Workspace::disk().with_files(change.files()));
-            let found = inputs.map(|it| consequences(&today, &OldState::revision(it, "HEAD")));
-            stack.add(found.unwrap_or_default());
+            let old = inputs.deploy.before(new, &today.name);
+            let old = old.read_from(&Workspace::disk().with_files(change.files()));
+            let found = old.map(|it| consequences(&today, &OldState::revision(it, "HEAD")));
+            let mut found = found.unwrap_or_default();
+            let is_added = |it: &Finding| {
+                relation == Relation::Touched
+                    && stack
+                        .findings
+                        .iter()
+                        .all(|own| own.is_new || (own.rule, own.span) != (it.rule, it.span))
+            };
+            found.retain(|it| it.origin == Origin::Change || is_added(it));
+            stack.add(found);
         }
-        let Some(earlier) = earlier else { return Vec::new() };
-        if args.new.is_some() {
-            stack.not_checked.subtract(&earlier.not_checked);
-        }
-        let has_service = |name: &str| stack.services.contains(name);
-        let repaired = earlier.findings.mark_new(&mut stack.findings, has_service, &stack.sources);
         if relation == Relation::Added { Vec::new() } else { repaired }
     }
 }
@@ -110,7 +124,7 @@ pub(super) fn hide_kept(checked: &mut [CheckedStack], novelty: &mut Novelty) {
         novelty.refusals.extend(kept.first().map(|(it, _)| {
             let line = place(&stack.sources, it.span, it.span.start()).0;
             Refusal {
-                stack: stack.about.name.clone(),
+                stack: stack.label.clone(),
                 place: format!("{}:{line}", stack.file_of(it.span)),
                 rule: it.rule,
             }

@@ -34,6 +34,7 @@ pub struct Overview<'a> {
 /// The result of comparing one stack.
 pub struct StackChange {
     about: About,
+    label: String,
     state: State,
     sign: Sign,
     /// The one-line summary that follows its name.
@@ -191,6 +192,7 @@ impl StackChange {
             PlanFormat::Json | PlanFormat::Html => None,
         };
         Ok(Self {
+            label: about.name.clone(),
             about,
             state,
             sign,
@@ -240,6 +242,7 @@ impl StackChange {
     fn without_details(about: About, state: State, verdict: String, left: Vec<String>) -> Self {
         let sign = if state == State::Gone { Sign::Risk } else { Sign::Fails };
         Self {
+            label: about.name.clone(),
             about,
             state,
             sign,
@@ -258,6 +261,11 @@ impl StackChange {
         self.not_checked.extend(gaps);
     }
 
+    /// Sets the label, which is the name of the stack until then.
+    pub(crate) fn labeled(self, label: String) -> Self {
+        Self { label, ..self }
+    }
+
     pub fn is_gone(&self) -> bool {
         self.state == State::Gone
     }
@@ -274,6 +282,9 @@ impl StackChange {
 
     /// Returns a heading with the name and the files of the stack.
     fn title(&self) -> String {
+        if self.label != self.about.name {
+            return self.label.clone();
+        }
         format!("{} ({})", self.about.name, self.about.files.join(", "))
     }
 }
@@ -306,6 +317,9 @@ struct Document<'a> {
 struct Entry<'a> {
     #[serde(flatten)]
     about: &'a About,
+    /// The name, and what tells it from other stacks of that name, such as `shop (production)`.
+    #[cfg_attr(test, schemars(transform = schema::may_be_absent))]
+    label: &'a str,
     /// `gone`: no file deploys it any more, but it still runs; `fails`: the deploy does not finish,
     /// or some tasks cannot run; `refused`: Docker refuses the file.
     state: State,
@@ -406,6 +420,7 @@ impl Overview<'_> {
     ) -> io::Result<()> {
         let entries = self.stacks.iter().map(|stack| Entry {
             about: &stack.about,
+            label: &stack.label,
             state: stack.state,
             left: (stack.left.iter())
                 .map(|name| OrphanedService { object: "service", name, outcome: "left" })
@@ -451,10 +466,10 @@ impl Overview<'_> {
     fn untouched(&self) -> Option<(Sign, String)> {
         let stacks: Vec<_> = self.remarkable().into_iter().filter(|it| it.is_untouched).collect();
         let (worst, others) = stacks.split_first()?;
-        let names: Vec<_> = others.iter().map(|it| &it.about.name).collect();
+        let names: Vec<_> = others.iter().map(|it| &it.label).collect();
         let others =
             if names.is_empty() { String::new() } else { format!("; also {}", few(&names)) };
-        let text = format!("{}: {}{others}", worst.about.name, worst.verdict);
+        let text = format!("{}: {}{others}", worst.label, worst.verdict);
         Some(if worst.state <= State::Fails {
             (
                 Sign::Fails,
@@ -510,7 +525,7 @@ impl Overview<'_> {
                 ];
                 let parts = parts.into_iter().filter(|it| it.0 > 0).enumerate();
                 let parts = parts.map(|(at, (number, what))| match (at, self.stacks) {
-                    (_, [only]) => format!("{} {what}", only.about.name),
+                    (_, [only]) => format!("{} {what}", only.label),
                     (0, _) => format!("{number} of {all} {what}"),
                     _ => format!("{} {what}", count(number, "other")),
                 });
@@ -588,7 +603,7 @@ impl Overview<'_> {
         comment.close("\n| | | |\n|---|---|---|\n");
         let row = |it: &&StackChange| {
             let sign = plain(it.sign.sign());
-            let (word, name) = (it.state.word(), code(&it.about.name));
+            let (word, name) = (it.state.word(), code(&it.label));
             format!("| {sign} {word} | {name} | {} |\n", with_code(&it.verdict))
         };
         let rows: Vec<String> = changed.iter().map(row).collect();
@@ -615,12 +630,9 @@ impl Overview<'_> {
         let has_table = changed.len() > MAX_DETAILED;
         let (sign, verdict) = self.verdict();
         match changed[..] {
-            [only] => headline(
-                sign,
-                &format!("{}: {}{clause}", self.label(only), only.verdict),
-                view,
-                out,
-            )?,
+            [only] => {
+                headline(sign, &format!("{}: {}{clause}", only.label, only.verdict), view, out)?
+            }
             _ => headline(sign, &(verdict + &clause), view, out)?,
         }
         if has_table {
@@ -628,7 +640,7 @@ impl Overview<'_> {
         } else if changed.len() > 1 {
             for it in changed.iter().filter(|it| it.details.is_none()) {
                 writeln!(out)?;
-                self.stack_line(it, view, out)?;
+                Self::stack_line(it, view, out)?;
             }
         }
         if has_table && sections.len() > MAX_DETAILED && !is_all {
@@ -643,7 +655,7 @@ impl Overview<'_> {
                     if has_table {
                         writeln!(out, "{}", wrap(&escaped(&section.title()), 0, 2, view.width))?;
                     } else {
-                        section.stacks.iter().try_for_each(|it| self.stack_line(it, view, out))?;
+                        section.stacks.iter().try_for_each(|it| Self::stack_line(it, view, out))?;
                     }
                     out.write_all(body.strip_prefix(b"\n").unwrap_or(&body))?;
                 }
@@ -659,31 +671,20 @@ impl Overview<'_> {
         })
     }
 
-    /// Returns the name of a stack, with its files if another stack has the same name.
-    fn label(&self, stack: &StackChange) -> String {
-        let namesakes = self.stacks.iter().filter(|it| it.about.name == stack.about.name).count();
-        if namesakes > 1 { stack.title() } else { stack.about.name.clone() }
-    }
-
     /// Writes the line of a stack above its changes.
-    fn stack_line(
-        &self,
-        stack: &StackChange,
-        view: View,
-        out: &mut dyn WriteColor,
-    ) -> io::Result<()> {
-        headline(stack.sign, &format!("{}: {}", self.label(stack), stack.verdict), view, out)
+    fn stack_line(stack: &StackChange, view: View, out: &mut dyn WriteColor) -> io::Result<()> {
+        headline(stack.sign, &format!("{}: {}", stack.label, stack.verdict), view, out)
     }
 
     /// Writes a row for each stack.
     fn table(changed: &[&StackChange], view: View, out: &mut dyn WriteColor) -> io::Result<()> {
         writeln!(out)?;
-        let widths = changed.iter().map(|it| escaped(&it.about.name).chars().count());
+        let widths = changed.iter().map(|it| escaped(&it.label).chars().count());
         let width = widths.max().unwrap_or(0);
         for it in changed {
             let word = padded(it.state.word(), "refused".len());
             it.sign.color_text(&format!("{} {word}", it.sign.sign()), out)?;
-            let name = padded(&escaped(&it.about.name), width);
+            let name = padded(&escaped(&it.label), width);
             let column = "x refused  ".len() + width + 2;
             let verdict = wrap(&escaped(&it.verdict), column, column, view.width);
             writeln!(out, "  {name}  {verdict}")?;
@@ -693,7 +694,7 @@ impl Overview<'_> {
 
     fn unchanged(&self, view: View, out: &mut dyn WriteColor) -> io::Result<()> {
         let same = self.stacks.iter().filter(|it| view.unchanged && it.is_unremarkable());
-        let names: Vec<&str> = same.map(|it| it.about.name.as_str()).collect();
+        let names: Vec<&str> = same.map(|it| it.label.as_str()).collect();
         if names.is_empty() {
             return Ok(());
         }

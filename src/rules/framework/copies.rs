@@ -10,8 +10,8 @@ use crate::rules::framework::subject::Subject;
 /// The keys that a finding shares with its copies in other stacks.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Copies {
-    /// Stacks that use the same file have the finding at the same place.
-    pub in_file: (&'static str, Severity, Option<Subject>, String, Range<usize>),
+    /// Stacks that use the same file have the finding at the same place, and for the same values.
+    pub in_file: (&'static str, Severity, Option<Subject>, String, Range<usize>, u64),
     /// Each side of a conflict has it in its own file.
     pub conflict: Option<(&'static str, Severity, Subject)>,
 }

@@ -17,6 +17,8 @@ pub(crate) struct Finding {
     /// What it is about. Unless its rule says so, this is empty until the subject is derived from the span. A
     /// finding that stands for several places, such as the uses of an anchor, has the subject of each.
     pub subjects: Vec<Subject>,
+    /// A hash of the values behind its text. Stacks that give a shared line different values have different findings.
+    pub values: u64,
     /// What must be true for it to hold.
     pub assumptions: Vec<Assumption>,
     /// What it stops, if its rule has stated that for this finding.
@@ -52,6 +54,7 @@ impl Finding {
         Self {
             diagnostic,
             subjects: Vec::new(),
+            values: 0,
             assumptions: Vec::new(),
             stated_stops: None,
             stops: Stops::Nothing,
@@ -79,7 +82,10 @@ impl Finding {
         let conflict = self.conflict().map(|it| (rule, severity, it.clone()));
         let subject = self.subjects.first().map(Subject::without_stacks);
         let file = sources.get(self.span.source).name.clone();
-        Copies { in_file: (rule, severity, subject, file, self.span.range()), conflict }
+        Copies {
+            in_file: (rule, severity, subject, file, self.span.range(), self.values),
+            conflict,
+        }
     }
 }
 

@@ -25,7 +25,6 @@ pub use reveal::revealed;
 #[expect(deprecated, reason = "part of the released API")]
 pub use crate::compat::Note;
 pub use compare::{Difference, Keyed};
-pub(super) use reveal::revealed;
 
 use std::collections::{BTreeMap, BTreeSet};
 

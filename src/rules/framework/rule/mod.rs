@@ -36,7 +36,9 @@ use crate::rules::framework::finding::{Finding, Origin};
 use crate::rules::framework::found::{Found, MOST};
 use crate::rules::framework::rule::draft::Facts;
 use crate::rules::framework::rule::refusal::docker_note;
+use crate::rules::framework::subject::step;
 use crate::rules::framework::suppression::Directive;
+use swarm_plan_core::stack::fact::Fact;
 
 /// A lint rule. Its documentation is the module comment of its file.
 #[derive(Debug)]
@@ -315,6 +317,9 @@ impl<'a> Findings<'a> {
         let mut finding = Finding::new(diagnostic);
         finding.subjects.extend(facts.subject);
         finding.assumptions = facts.assumptions;
+        if let Some(Fact::ExternalMissing { name, .. }) = self.problem.map(|it| &it.fact) {
+            finding.values = step(0, name);
+        }
         finding.stated_stops = facts.stops;
         finding.origin = facts.origin.unwrap_or(self.origin);
         finding.service = self.service.map(str::to_owned);

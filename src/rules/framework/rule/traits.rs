@@ -25,6 +25,8 @@ pub(crate) struct Traits {
     pub(crate) needs_all_files: bool,
     /// Whether the findings depend on how much room the other stacks of the swarm take.
     pub(crate) depends_on_capacity: bool,
+    /// Whether a finding is milder in a stack that its author has seen run than in the change that adds it.
+    pub(crate) is_stricter_for_changes: bool,
 }
 
 impl Traits {
@@ -38,8 +40,8 @@ impl Traits {
         has_one_cause: false,
         suggests_spelling: false,
         needs_all_files: false,
-
         depends_on_capacity: false,
+        is_stricter_for_changes: false,
     };
     /// The traits of a rule whose findings leave a port, a page, a secret or a node open.
     pub(crate) const EXPOSES: Self = Self { harm: Harm::Exposure, ..Self::STOPS_NOTHING };
