@@ -70,7 +70,13 @@ pub(super) fn run(
     let started = std::time::Instant::now();
     let count = selection.deploys.len();
     let bar = Bar::new("checking stacks", count, global.quiet || count < 2);
-    let shows = |it| global.verbose || args.show.iter().any(|at| [it, Section::All].contains(at));
+    // Someone who selects a rule wants to see its findings.
+    let is_selected = |it| it == Section::Info && !args.rules.select.is_empty();
+    let shows = |it| {
+        global.verbose
+            || is_selected(it)
+            || args.show.iter().any(|at| [it, Section::All].contains(at))
+    };
     let least = if shows(Section::All) { Severity::Hint } else { fail_on.min(Severity::Warning) };
     let least_listed = if shows(Section::Info) { Severity::Hint } else { least };
     let mut fixer = Fixer::from_args(args, global, least_listed);
