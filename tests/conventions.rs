@@ -227,6 +227,11 @@ fn tables_about_images_have_a_date() {
     let others =
         ["mod.rs", "dockerfile.rs", "facts.rs", "product.rs", "version.rs", "end_of_life.rs"];
     let others = others.into_iter().chain([
+        "agent.rs",
+        "build.rs",
+        "open.rs",
+        "program.rs",
+        "table.rs",
         "official.txt",
         "file_variables.tsv",
         "traefik_options.txt",

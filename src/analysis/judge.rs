@@ -169,6 +169,7 @@ impl<'a> Trial<'a, '_> {
         let stack = &prepared.stack;
         let unparsed = UnparsedLines::new(stack, sources);
         cluster_rules::run(prepared, diff, &unparsed, sources, scope, &mut found);
+        super::engine::run_on_assumed(prepared, sources, scope, &mut found);
         let mut findings = found.into_vec();
         super::tool_findings::adjust_findings(&mut findings, stack);
         unparsed.add_assumptions(&mut findings, sources);

@@ -7,6 +7,7 @@ mod certainty;
 pub(crate) mod clearance;
 mod cluster_rules;
 pub(crate) mod contents;
+mod engine;
 mod filters;
 pub mod fix;
 pub(crate) mod inventory;

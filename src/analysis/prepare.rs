@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
-use std::sync::{Arc, LazyLock, Mutex, OnceLock};
+use std::sync::{LazyLock, Mutex, OnceLock};
 
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::cluster::running::Running;
@@ -84,6 +84,7 @@ pub(crate) fn prepare<'a>(sources: &mut Sources, context: Context<'a>) -> Prepar
     let request = &context.request;
     let loaded = context.loaded.and_then(|it| it.lock().ok()?.take());
     let mut stack = loaded.unwrap_or_else(|| crate::analysis::load(sources, request, true));
+    stack.images.read_builds(&stack.services, &context.method.builds, request.disk);
     let mut facts = SpecFacts::default();
     facts.shared_paths.clone_from(context.shared_paths);
     let (mut specs, verdict) = convert(&mut stack, &mut facts, sources, &context);
@@ -100,6 +101,7 @@ pub(crate) fn prepare<'a>(sources: &mut Sources, context: Context<'a>) -> Prepar
     let removed = clearance::removed_services(&specs, &context);
     let jobs = clearance::started_jobs(&specs, &context);
     let swarm = request.cluster.map(|it| clearance::without(it, &removed, &jobs));
+    let swarm = swarm.map(|it| super::engine::on_all_nodes(it, request.levels.engine));
     Prepared {
         context,
         stack,
@@ -157,7 +159,8 @@ fn convert(
 fn read_surroundings(stack: &mut Stack, sources: &mut Sources, context: &Context) {
     let request = &context.request;
     stack.beside = beside::read(stack, request.disk);
-    let (config_contents, unread_configs) = calls::config::contents(stack, request.disk);
+    let (config_contents, unread_configs, marked_configs) =
+        calls::config::contents(stack, request.disk);
     let lacks_variable = stack.variables.iter().any(|it| !it.is_set);
     stack.surroundings = beside::StackContext {
         config_contents,
@@ -166,7 +169,9 @@ fn read_surroundings(stack: &mut Stack, sources: &mut Sources, context: &Context
         set_variables: request.environment.keys().take_while(|_| lacks_variable).cloned().collect(),
         nodes: context.inventory().nodes_of(stack),
         shared_paths: context.shared_paths.clone(),
-        built_images: Arc::clone(&context.method.built_images),
+        builds: context.method.builds.clone(),
+        engine: request.levels.engine,
+        marked_configs,
         reads_secret_paths: context.method.reads_secret_paths,
         neighborhood: context.neighbors.clone().into(),
         ..beside::StackContext::read(stack, request.stack_name, request.disk)

@@ -129,7 +129,7 @@ const GROUPS: &[(&str, &[&str])] = &[
     ("Stack", &["changed", "compose-file", "stack", "env-file", "skip-interpolation"]),
     ("As in docker stack deploy", &["prune", "resolve-image", "with-registry-auth"]),
     ("Compare with", &["git", "snapshot", "check"]),
-    ("Swarm", &["nodes", "live", "host", "context", "images"]),
+    ("Swarm", &["nodes", "live", "host", "context", "images", "engine"]),
     ("Simulation", &["down", "drain", "maintenance", "add", "assume"]),
     ("Rules", &["select", "ignore", "preset", "fail-on", "baseline"]),
     ("Fixes", &["fix", "unsafe-fixes", "diff"]),

@@ -13,7 +13,7 @@ mod table;
 pub(crate) mod template;
 mod tree;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -22,6 +22,7 @@ pub(crate) use compose::convert;
 pub(crate) use dokploy::NETWORK as DOKPLOY_NETWORK;
 pub(crate) use table::Tool;
 
+use swarm_plan_core::image::build::Builds;
 use swarm_plan_core::source::{SourceId, Sources};
 use swarm_plan_core::stack::environment::{Environment, Given};
 use swarm_plan_core::stack::loader::{ComposeUse, Loader, LostVariable};
@@ -151,8 +152,8 @@ pub(crate) struct Method {
     pub(crate) lost_variables: Vec<LostVariable>,
     /// Whether Compose runs the stack files too.
     pub(crate) compose_use: ComposeUse,
-    /// The images that scripts of the repository build, without their tags.
-    pub(crate) built_images: Arc<BTreeSet<String>>,
+    /// The images that scripts of the repository build.
+    pub(crate) builds: Builds,
     /// Whether their source code reads the paths of secrets, if it was searched.
     pub(crate) reads_secret_paths: Option<bool>,
 }

@@ -61,6 +61,7 @@ mod former;
 mod health;
 mod inventory_facts;
 mod list;
+mod listening;
 mod mounts;
 mod node_agent;
 mod part;
@@ -109,6 +110,14 @@ pub(crate) mod id {
     pub(crate) const UNUSED_IGNORE: &str = suppressions::unused_ignore::RULE.id;
     pub(crate) const YAML_SYNTAX: &str = refusals::YAML_SYNTAX.rule.id;
 }
+
+/// The rules that compare a stack with the versions of Docker on its nodes, and need nothing else of a node.
+pub(crate) static ABOUT_ENGINES: [&Rule; 4] = [
+    &compose::log_option_refused::RULE,
+    &compose::logging_driver_unknown::RULE,
+    &placement::engine_fault::RULE,
+    &placement::engine_too_old::RULE,
+];
 
 /// Returns the rules that check any of the given kinds of input, sorted by ID.
 pub fn about(there: Subjects) -> impl Iterator<Item = &'static Rule> {

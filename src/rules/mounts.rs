@@ -8,7 +8,7 @@ use swarm_plan_core::stack::field::{
 use swarm_plan_core::stack::model::{Mount, Text, is_true, text};
 use swarm_plan_core::stack::{Service, Stack, Volume};
 
-use crate::rules::services::has_unknown_variable;
+use crate::rules::services::{has_unknown_variable, variable};
 
 /// Returns the top-level declaration of a volume.
 pub(super) fn volume<'a>(stack: &'a Stack, name: &str) -> Option<&'a Named<Volume>> {
@@ -60,13 +60,15 @@ pub(super) fn bind_source(mount: &Mount) -> Option<&Text> {
 
 /// Returns the writable mount that holds the data of a known image.
 pub(super) fn data_mount<'a>(service: &'a Service, known: &Known) -> Option<&'a Mount> {
-    let paths = known.product.data;
+    let moved = known.program().moved_by.iter().filter_map(|it| variable(service, it));
+    let moved = moved.map(|it| it.value.as_str()).filter(|it| it.starts_with('/'));
+    let paths: Vec<&str> = known.product.data.iter().map(|it| it.1).chain(moved).collect();
     service.volumes.iter().filter(|it| is_writable(it)).find(|mount| {
         let target = mount.target.as_ref().map_or("", |it| it.value.trim_end_matches('/'));
         let lasts = matches!(text(mount.kind.as_ref()), "volume" | "bind");
         lasts
             && mount.source.is_some()
-            && paths.iter().any(|(_, path)| holds(target, path) || holds(path, target))
+            && paths.iter().any(|path| holds(target, path) || holds(path, target))
     })
 }
 

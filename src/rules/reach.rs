@@ -1,6 +1,7 @@
 //! Which networks a reverse proxy shares with a service, also if the proxy is in another stack.
 
-use swarm_plan_core::image::repository;
+use swarm_plan_core::image::has_role;
+use swarm_plan_core::image::program::Role;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::neighborhood::Key;
 use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack};
@@ -30,17 +31,12 @@ pub(crate) enum Proxy {
     Nginx,
 }
 
-const NGINX_PROXY_IMAGES: &[&str] =
-    &["ghcr.io/nginx-proxy/nginx-proxy", "jwilder/nginx-proxy", "nginxproxy/nginx-proxy"];
-
 impl Proxy {
     pub(crate) fn runs_in(self, service: &Service) -> bool {
         match self {
             Self::Traefik => is_traefik(service),
             Self::Caddy => program(service) == Some("caddy-docker-proxy"),
-            Self::Nginx => {
-                image(service).is_some_and(|it| NGINX_PROXY_IMAGES.contains(&repository(it)))
-            }
+            Self::Nginx => image(service).is_some_and(|it| has_role(it, Role::NginxProxy)),
         }
     }
 

@@ -13,7 +13,7 @@ use std::path::Path;
 use globset::GlobSet;
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::source::{SourceId, Span, Spanned};
-use swarm_plan_core::value::release::Release;
+use swarm_plan_core::value::release::{Release, Version};
 
 use crate::analysis::policy::{self, PolicyError};
 use crate::rules;
@@ -126,6 +126,8 @@ pub struct Levels {
     policies: Vec<policy::Policy>,
     policy: Policy,
     docker: Option<Release>,
+    /// The version of `--engine`, which all nodes are taken to run.
+    pub(crate) engine: Option<Version>,
     object_names: Option<String>,
 }
 

@@ -3,6 +3,7 @@
 use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
+use swarm_plan_core::value::release::Version;
 
 use crate::cli::args::{DeployWords, FindingsFormat, Level, Stack};
 use crate::cli::rule_selection::RuleOptions;
@@ -27,6 +28,9 @@ pub(in crate::cli) struct Arguments {
     pub prune: Option<bool>,
     #[command(flatten)]
     pub live: Live,
+    /// Assume that all nodes run this version of Docker, such as `29.7.2`
+    #[arg(long, value_name = "VERSION", value_parser = engine_version)]
+    pub engine: Option<Version>,
     /// Show more than errors and warnings; `-v` shows all
     #[arg(long, value_name = "SECTION", value_delimiter = ',')]
     pub show: Vec<Section>,
@@ -61,4 +65,8 @@ pub(in crate::cli) enum Section {
     Stacks,
     /// Every finding in full
     All,
+}
+
+fn engine_version(text: &str) -> Result<Version, &'static str> {
+    Version::read(text).ok_or("write a version of Docker, such as `29` or `29.7.2`")
 }

@@ -18,6 +18,7 @@ pub(super) fn collect(args: &Arguments, global: &Global) -> Again {
     global.docker.iter().for_each(|it| add("--docker", &it.to_string()));
     args.live.engine.host.iter().for_each(|it| add("--host", it));
     args.live.engine.context.iter().for_each(|it| add("--context", it));
+    args.engine.iter().for_each(|it| add("--engine", &it.to_string()));
     args.baseline.iter().for_each(|it| add("--baseline", &path(it)));
     let preset = args.rules.preset.and_then(|it| it.to_possible_value());
     if let Some(preset) = &preset {

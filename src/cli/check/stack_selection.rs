@@ -100,6 +100,7 @@ pub(super) fn select(args: &Arguments, global: &Global) -> Result<StackSelection
     }
     let (mut settings_files, mut inventories) = (BTreeSet::new(), BTreeSet::new());
     args.rules.apply(&mut selection.deploys)?;
+    selection.deploys.iter_mut().for_each(|it| it.levels.engine = args.engine);
     for deploy in &mut selection.deploys {
         choose::with_options(deploy, &options);
         deploy.requested_flags = args.deploy.flags(args.prune);

@@ -4,6 +4,8 @@
 mod agent;
 mod base;
 #[doc(hidden)]
+pub mod build;
+#[doc(hidden)]
 pub mod dockerfile;
 mod end_of_life;
 #[doc(hidden)]
@@ -15,10 +17,12 @@ mod offered;
 mod official;
 mod open;
 mod product;
-mod products;
+#[doc(hidden)]
+pub mod program;
 #[doc(hidden)]
 pub mod quirks;
 mod settings;
+mod table;
 mod traefik;
 mod traefik_install;
 mod unchecked;
@@ -43,6 +47,8 @@ pub use official::is_official;
 pub use open::page_port;
 pub use open::{is_open, is_open_page};
 pub use product::{Kind, Known, Product, Tool, keeping, known, serving};
+#[doc(hidden)]
+pub use product::{has_role, program};
 #[doc(hidden)]
 pub use settings::config_location;
 pub use settings::{Unread, unread, wants_executable, writes_settings};

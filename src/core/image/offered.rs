@@ -1,13 +1,12 @@
 //! Completion candidates: image names, versions, variables and options.
 
 use crate::image::product::Kind;
-use crate::image::products::PRODUCTS;
-use crate::image::{end_of_life, newest, repository};
+use crate::image::{end_of_life, newest, repository, table};
 use crate::value::day::Day;
 
 /// Returns the names of known images, with databases and other common services first.
 pub fn names() -> Vec<&'static str> {
-    let mut products: Vec<_> = PRODUCTS.iter().collect();
+    let mut products: Vec<_> = table::all().map(|it| it.product).collect();
     products.sort_by_key(|it| it.kind == Kind::Other);
     let first = products.into_iter().filter_map(|it| it.names.first().copied());
     let mut found: Vec<&str> = first.collect();

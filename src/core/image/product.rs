@@ -1,12 +1,9 @@
 //! Looks up facts about a well-known image.
 
-use std::sync::OnceLock;
-
-use rustc_hash::FxHashMap;
-
 use crate::image::mirror::{is_release, possible_originals};
 use crate::image::newest::newest_of;
-use crate::image::products::PRODUCTS;
+use crate::image::program::{Program, Role, is_before};
+use crate::image::table::{self, Row};
 use crate::image::{name_and_tag, upstream, version};
 
 /// A well-known product and its images. The values come from the Dockerfile and entrypoint script,
@@ -63,6 +60,7 @@ pub enum Tool {
 #[derive(Clone, Copy, Debug)]
 pub struct Known<'a> {
     pub product: &'static Product,
+    program: &'static Program,
     /// The tag, as written.
     pub tag: Option<&'a str>,
     /// The newest major version, if the tag follows it.
@@ -77,23 +75,24 @@ pub struct Known<'a> {
 /// the table. The image can also be in a cache, or be a copy in a private registry.
 pub fn known(image: &str) -> Option<Known<'_>> {
     let (name, tag) = (upstream(image), name_and_tag(image).1);
-    if let Some((&name, &product)) = by_name().get_key_value(name) {
+    if let Some((name, Row { program, product })) = table::named(name) {
         let newest = newest_of(image, name, tag);
-        return Some(Known { product, tag, newest, name, is_copy: false });
+        return Some(Known { product, program, tag, newest, name, is_copy: false });
     }
-    let (&name, &product) = possible_originals(name).find_map(|it| by_name().get_key_value(it))?;
+    let (name, Row { program, product }) = possible_originals(name).find_map(table::named)?;
     // Applications are often named after the server that they are built on, but not after a data store.
     let is_copy = name.contains('/') || is_release(name, tag).unwrap_or(!product.ports.is_empty());
-    is_copy.then_some(Known { product, tag, newest: None, name, is_copy })
+    is_copy.then_some(Known { product, program, tag, newest: None, name, is_copy })
 }
 
-/// Returns the products, indexed by each of their names.
-fn by_name() -> &'static FxHashMap<&'static str, &'static Product> {
-    static NAMES: OnceLock<FxHashMap<&str, &Product>> = OnceLock::new();
-    NAMES.get_or_init(|| {
-        let names = |product: &'static Product| product.names.iter().map(move |it| (*it, product));
-        PRODUCTS.iter().flat_map(names).collect()
-    })
+/// Returns the row of a public image. Unlike [`known`], it does not guess that an image is a copy.
+pub fn program(image: &str) -> Option<&'static Program> {
+    table::named(upstream(image)).map(|it| it.1.program)
+}
+
+/// Whether a public image has a role.
+pub fn has_role(image: &str, role: Role) -> bool {
+    program(image).is_some_and(|it| it.is(role))
 }
 
 /// Returns the single-writer product that stores its data in `folder`, if the path is specific to
@@ -101,9 +100,11 @@ fn by_name() -> &'static FxHashMap<&'static str, &'static Product> {
 pub fn keeping(folder: &str) -> Option<Known<'static>> {
     let is_named =
         ["/usr/share/", "/var/lib/", "/var/opt/"].iter().any(|it| folder.starts_with(it));
-    let keeps = |it: &&Product| it.single_writer && it.data.iter().any(|it| it.1 == folder);
-    let product = PRODUCTS.iter().find(keeps).filter(|_| is_named)?;
-    Some(Known { product, tag: None, newest: None, name: product.names.first()?, is_copy: true })
+    let keeps =
+        |it: &Row| it.product.single_writer && it.product.data.iter().any(|it| it.1 == folder);
+    let Row { program, product } = is_named.then(|| table::containing(folder).find(keeps))??;
+    let name = product.names.first()?;
+    Some(Known { product, program, tag: None, newest: None, name, is_copy: true })
 }
 
 /// Ports that are rarely used by anything but one product.
@@ -114,11 +115,30 @@ pub fn serving(port: u32) -> Option<&'static Product> {
     if !WELL_KNOWN.contains(&port) {
         return None;
     }
-    let holds_data = |it: &&Product| !matches!(it.kind, Kind::Keeper | Kind::Proxy | Kind::Other);
-    PRODUCTS.iter().filter(holds_data).find(|it| it.ports.contains(&port))
+    let number = format!("number = {port},");
+    table::containing(&number).map(|it| it.product).find(|it| it.ports.contains(&port))
 }
 
 impl Known<'_> {
+    /// Returns its row in the table of programs.
+    #[doc(hidden)]
+    pub fn program(&self) -> &'static Program {
+        self.program
+    }
+
+    /// Returns the name of the program for messages.
+    #[doc(hidden)]
+    pub fn title(&self) -> &'static str {
+        self.program.title.as_deref().unwrap_or(self.name)
+    }
+
+    /// Returns the same product for an image that is built on this one.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn as_base(self) -> Self {
+        Self { is_copy: true, ..self }
+    }
+
     /// Returns the name of the public image, such as `postgres`.
     #[doc(hidden)]
     pub fn name(&self) -> &'static str {
@@ -155,21 +175,13 @@ impl Known<'_> {
         self.tag.is_some_and(|it| it.contains("alpine"))
     }
 
-    /// Whether the tag certainly names a version before this one. The tag `2` is not before 2.11.
-    fn is_before(&self, first: &[u32]) -> bool {
-        let own = self.tag.map(version).unwrap_or_default();
-        own.iter()
-            .zip(first)
-            .find(|(own, first)| own != first)
-            .is_some_and(|(own, first)| own < first)
-    }
-
     /// Whether a program is known not to be in the image.
     pub fn lacks(&self, program: &str) -> bool {
+        let has_curl =
+            self.program.curl_since.as_deref().is_some_and(|it| !is_before(self.tag, it));
         let tool = match program {
             _ if self.is_copy => Tool::Unknown,
-            // Caddy's image has curl since 2.11.
-            "curl" if self.product.names == ["caddy"] && !self.is_before(&[2, 11]) => Tool::Present,
+            "curl" if has_curl => Tool::Present,
             "curl" => self.product.curl,
             "wget" => self.product.wget,
             _ => Tool::Unknown,
@@ -195,7 +207,7 @@ impl Known<'_> {
 
 #[cfg(test)]
 mod tests {
-    use super::{PRODUCTS, WELL_KNOWN, keeping, known, serving};
+    use super::{WELL_KNOWN, keeping, known, serving};
 
     #[test]
     fn data_directories_identify_products() {
@@ -243,17 +255,20 @@ mod tests {
     }
 
     #[test]
-    fn names_are_unique_and_paths_are_absolute() {
-        let mut names: Vec<_> = PRODUCTS.iter().flat_map(|it| it.names).collect();
-        names.sort();
-        let count = names.len();
-        names.dedup();
-        assert_eq!(names.len(), count);
-        for it in PRODUCTS {
-            assert!(it.data.iter().all(|(_, path)| path.starts_with('/')), "{it:?}");
-            assert!(it.data.is_sorted_by_key(|it| it.0), "{it:?}");
-            assert!(it.ports.is_empty() || !it.speaks.is_empty(), "{it:?}");
+    fn the_version_of_the_api_depends_on_the_release() {
+        let api = |image| known(image).and_then(|it| it.program().api(it.tag)).is_some();
+        for image in
+            ["traefik:v1.7", "traefik:2.11.30", "traefik:v3.5", "portainer/portainer-ce:2.27.1"]
+        {
+            assert!(api(image), "{image}");
         }
+        for image in ["traefik", "traefik:2", "traefik:v3.6", "portainer/portainer-ce:2.20.2"] {
+            assert!(!api(image), "{image}");
+        }
+    }
+
+    #[test]
+    fn well_known_ports_identify_products() {
         assert_eq!(serving(5432).map(|it| it.speaks), Some("PostgreSQL"));
         assert!(WELL_KNOWN.iter().all(|it| serving(*it).is_some()));
         // Home Assistant uses this port as well as ClickHouse, so it identifies neither.

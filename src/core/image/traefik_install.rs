@@ -5,10 +5,12 @@
 //! its sections with the rare and the former ones. Other sections are not checked.
 //! `traefik_releases.txt` has the first and the last release of those that not all releases have.
 
+use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
 use crate::image::offered::{option_paths, traefik_options};
+use crate::image::version;
 
 /// The words that can follow each section. `*` is a name that the user chooses.
 static SECTIONS: LazyLock<BTreeMap<String, BTreeSet<String>>> = LazyLock::new(|| {
@@ -46,16 +48,18 @@ pub struct MissingOption {
     /// Its path in lowercase. `*` is a name that the user chooses.
     pub path: &'static str,
     /// The next release that has it.
-    pub next: Option<[u32; 2]>,
+    pub next: Option<&'static str>,
     /// The last earlier release that had it.
-    pub last: Option<[u32; 2]>,
+    pub last: Option<&'static str>,
 }
 
 /// Returns the shortest start of a lowercase option that `release` does not have, although others do.
-pub fn missing_install_option(option: &str, release: [u32; 2]) -> Option<MissingOption> {
-    let number = |text: &str| {
-        let (major, minor) = text.split_once('.')?;
-        Some([major.parse().ok()?, minor.parse().ok()?])
+/// Without a patch number, `release` is the newest patch.
+pub fn missing_install_option(option: &str, release: &[u32]) -> Option<MissingOption> {
+    // Compares the numbers that both have.
+    let compare = |other: &str| {
+        let mut pairs = release.iter().zip(version(other)).map(|(own, other)| own.cmp(&other));
+        pairs.find(|it| it.is_ne()).unwrap_or(Ordering::Equal)
     };
     let is_start = |path: &&str| {
         let mut words = option.split('.').map(without_index);
@@ -66,9 +70,9 @@ pub fn missing_install_option(option: &str, release: [u32; 2]) -> Option<Missing
         let path = paths.split(' ').find(is_start)?;
         let (mut next, mut last) = (None, None);
         for (first, end) in ranges.split(' ').filter_map(|it| it.split_once('-')) {
-            match (number(first)?, number(end)) {
-                (first, _) if release < first => next = next.or(Some(first)),
-                (_, Some(end)) if end < release => last = Some(end),
+            match (compare(first), compare(end)) {
+                (Ordering::Less, _) => next = next.or(Some(first)),
+                (_, Ordering::Greater) => last = Some(end),
                 _ => return None,
             }
         }
@@ -83,17 +87,19 @@ mod tests {
 
     #[test]
     fn options_have_a_first_and_a_last_release() {
-        let missing = |option, release| {
-            missing_install_option(option, release).map(|it| (it.path, it.last, it.next))
+        let missing = |option, release: [u32; 2]| {
+            missing_install_option(option, &release).map(|it| (it.path, it.last, it.next))
         };
         let jaeger = "tracing.jaeger.disableattemptreconnecting";
         assert_eq!(missing(jaeger, [2, 11]), None);
-        assert_eq!(missing(jaeger, [3, 0]), Some(("tracing.jaeger", Some([2, 11]), None)));
-        let default = Some(("entrypoints.*.asdefault", None, Some([3, 0])));
+        assert_eq!(missing(jaeger, [3, 0]), Some(("tracing.jaeger", Some("2.11"), None)));
+        let default = Some(("entrypoints.*.asdefault", None, Some("3.0")));
         assert_eq!(missing("entrypoints.web.asdefault", [2, 11]), default);
         let backported = "entrypoints.web.http.sanitizepath";
         assert!(missing(backported, [2, 11]).or(missing(backported, [3, 3])).is_none());
-        assert_eq!(missing(backported, [3, 1]).and_then(|it| it.2), Some([3, 3]));
+        assert_eq!(missing(backported, [3, 1]).and_then(|it| it.2), Some("3.3.6"));
+        assert!(missing_install_option(backported, &[3, 3, 5]).is_some());
+        assert!(missing_install_option(backported, &[3, 3, 6]).is_none());
         assert_eq!(missing("pilot.token", [2, 11]), None);
     }
 }

@@ -43,6 +43,8 @@ const PATTERNS: &[(&str, Before, Level)] = &[
     // These only name something: an etcd cluster, a Kubernetes secret or, below, Kafka's files.
     ("initial cluster token", Anything, Level::None),
     ("pull secret", Anything, Level::None),
+    // Traefik's `rootKey` is the prefix of its entries in a store.
+    ("root key", OneOf(&["providers"]), Level::None),
     // These options of `docker service update` take the name of a secret.
     ("secret add|rm", Anything, Level::None),
     // These nginx directives take the address of an upstream server.

@@ -1,19 +1,23 @@
 //! Facts from files next to the stack file, such as `.env` and the contents of configs.
 
-use std::collections::{BTreeMap, BTreeSet};
-use std::path::Path;
-use std::sync::{Arc, OnceLock};
+use std::collections::BTreeMap;
+use std::io::ErrorKind;
+use std::path::{Path, PathBuf};
+use std::sync::OnceLock;
 
 use indexmap::IndexSet;
 
+use crate::image::build::Builds;
 use crate::image::quirks::keeps_newline;
 use crate::secret::is_encrypted;
 use crate::source::{Files, Named};
-use crate::stack::Stack;
-use crate::stack::model::{FileObject, is_true, text};
+use crate::stack::field::{has_unknown, known_items};
+use crate::stack::model::{FileObject, Mount, is_true, text};
 use crate::stack::neighborhood::Neighborhood;
 use crate::stack::nodes::Nodes;
+use crate::stack::{Service, Stack};
 use crate::value::env_file;
+use crate::value::release::Version;
 use crate::value::sha256::sha256;
 use crate::value::shared_paths::SharedPaths;
 
@@ -56,8 +60,14 @@ pub struct StackContext {
     pub nodes: Nodes,
     /// The directories that all nodes mount.
     pub shared_paths: SharedPaths,
-    /// The images that scripts of the repository build, without their tags.
-    pub built_images: Arc<BTreeSet<String>>,
+    /// The images that scripts of the repository build.
+    pub builds: Builds,
+    /// The version of Docker that the user asks about, in place of those of the nodes.
+    pub engine: Option<Version>,
+    /// The absolute paths of the configuration files that start with a byte order mark.
+    pub marked_configs: Vec<String>,
+    /// The absolute paths that a mount needs inside a read-only directory of the repository, which lacks them.
+    pub missing_mount_points: Vec<PathBuf>,
     /// Whether their source code reads the paths of secrets, if it was searched.
     pub reads_secret_paths: Option<bool>,
     /// The other stacks of the swarm. If it is not set, it follows from [`Stack::neighbors`].
@@ -90,10 +100,52 @@ impl StackContext {
             stack_name: stack_name.to_owned(),
             config_contents: BTreeMap::new(),
             secrets_with_newline: secrets.map(|it| it.name.value.clone()).collect(),
+            missing_mount_points: missing_mount_points(stack, disk),
             ..Self::default()
         }
     }
 }
+
+/// Returns each mount whose target is inside a read-only bind mount, with that mount and the path of the target
+/// on the node.
+#[doc(hidden)]
+pub fn mounts_in_read_only(service: &Service) -> impl Iterator<Item = (&Mount, &Mount, PathBuf)> {
+    fn target(mount: &Mount) -> &Path {
+        Path::new(text(mount.target.as_ref()))
+    }
+    let is_read_only = |it: &Mount| text(it.kind.as_ref()) == "bind" && is_true(&it.read_only);
+    let is_relevant = service.volumes.len() <= MAX_MOUNTS
+        && service.volumes.iter().any(is_read_only)
+        && !has_unknown(service.volumes.iter().flat_map(|it| &it.target));
+    service.volumes.iter().filter(move |_| is_relevant).filter_map(move |inner| {
+        let holds =
+            |it: &&Mount| target(it) != target(inner) && target(inner).starts_with(target(it));
+        let outer =
+            service.volumes.iter().filter(holds).max_by_key(|it| target(it).as_os_str().len())?;
+        let source = known_items(&outer.source).find(|_| is_read_only(outer))?;
+        let rest = target(inner).strip_prefix(target(outer)).ok()?;
+        Some((inner, outer, Path::new(&source.value).join(rest)))
+    })
+}
+
+fn missing_mount_points(stack: &Stack, disk: &dyn Files) -> Vec<PathBuf> {
+    let exists = |path: &Path| {
+        !disk.size(path).is_err_and(|it| it.kind() == ErrorKind::NotFound)
+            || !disk.committed(path).is_empty()
+    };
+    let all = stack.services.iter().flat_map(|it| mounts_in_read_only(it));
+    let missing = all.filter(|(_, outer, point)| {
+        let directory = Path::new(text(outer.source.as_ref()));
+        directory.starts_with(&stack.working_dir)
+            && exists(directory)
+            && !exists(point)
+            && !disk.is_ignored(point)
+    });
+    missing.map(|it| it.2).collect()
+}
+
+/// The most mounts of one service that are compared with each other.
+const MAX_MOUNTS: usize = 200;
 
 /// The size in bytes above which a secret is not a password or a token.
 const LONGEST_TOKEN: u64 = 4096;

@@ -4,11 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::sync::Arc;
 
+use crate::image::build::{Builds, Recipe};
 use crate::image::dockerfile;
 use crate::image::facts::{DeployImages, HealthCheck, ImageConfig, ImageFacts};
-use crate::source::{self, Named, Spanned};
+use crate::source::{self, Files, Named, Spanned};
 use crate::stack::model::{Build, Service, Text, is_true};
-use crate::stack::{Input, Stack};
+use crate::stack::{Input, Stack, placeholder};
 
 /// The maximum size of a Dockerfile that is read, in bytes.
 const MAX_DOCKERFILE: u64 = 256 * 1024;
@@ -17,7 +18,7 @@ const MAX_DOCKERFILE: u64 = 256 * 1024;
 #[derive(Clone, Debug, Default)]
 pub struct StackImages {
     pub deploy: Arc<DeployImages>,
-    /// The settings from the Dockerfile of each service with `build`, by the name of the service.
+    /// The settings from the Dockerfile of each service whose image is built, by the name of the service.
     dockerfiles: BTreeMap<String, ImageConfig>,
     /// The images of the services with `build`.
     built: BTreeSet<String>,
@@ -37,6 +38,23 @@ impl StackImages {
         }
     }
 
+    /// Reads the Dockerfiles of the services whose images a script builds.
+    pub fn read_builds(&mut self, services: &[Named<Service>], builds: &Builds, disk: &dyn Files) {
+        let mut read_by_image = BTreeMap::new();
+        for service in services.iter().filter(|it| it.build.is_none() && !builds.all.is_empty()) {
+            let Some(image) = &service.image else { continue };
+            let config = read_by_image
+                .entry(&image.value)
+                .or_insert_with(|| read(builds.recipe(&placeholder::replace(image, "*"))?, disk));
+            self.dockerfiles.extend(config.clone().map(|it| (service.name.value.clone(), it)));
+        }
+    }
+
+    /// Returns the settings from the Dockerfile of a service.
+    pub fn dockerfile(&self, service: &Named<Service>) -> Option<&ImageConfig> {
+        self.dockerfiles.get(&service.name.value)
+    }
+
     /// Returns whether this or another service of the stack builds the image of a service.
     pub fn is_built(&self, service: &Service) -> bool {
         service.image.as_ref().is_some_and(|it| self.built.contains(&it.value))
@@ -50,7 +68,7 @@ impl StackImages {
     /// Returns the config of the image from the registry, or else from the Dockerfile.
     pub fn config(&self, service: &Named<Service>) -> Option<&ImageConfig> {
         let from_registry = self.facts(service).and_then(|it| it.config.as_ref());
-        from_registry.or_else(|| self.dockerfiles.get(&service.name.value))
+        from_registry.or_else(|| self.dockerfile(service))
     }
 
     /// Returns the check that the Engine runs: that of the stack file, completed by that of the
@@ -85,15 +103,19 @@ fn read_dockerfile(build: &Build, input: &Input) -> Option<ImageConfig> {
     let context = build.context.as_ref().map_or(Some("."), known)?;
     let name = build.dockerfile.as_ref().map_or(Some("Dockerfile"), known)?;
     let target = match &build.target {
-        Some(target) => Some(known(target)?),
+        Some(target) => Some(known(target)?.to_owned()),
         None => None,
     };
-    let path = source::clean(&input.working_dir.join(Path::new(context)).join(name));
-    input.disk.size(&path).ok().filter(|it| *it <= MAX_DOCKERFILE)?;
-    let bytes = input.disk.read(&path).ok()?;
+    let dockerfile = source::clean(&input.working_dir.join(Path::new(context)).join(name));
     let arguments = build.args.iter().map(|argument| {
         let value = argument.value.as_ref().and_then(known).map(str::to_owned);
         (argument.name.value.clone(), value)
     });
-    dockerfile::read(&String::from_utf8_lossy(&bytes), target, &arguments.collect())
+    read(&Recipe { dockerfile, target, arguments: arguments.collect() }, input.disk)
+}
+
+fn read(recipe: &Recipe, disk: &dyn Files) -> Option<ImageConfig> {
+    disk.size(&recipe.dockerfile).ok().filter(|it| *it <= MAX_DOCKERFILE)?;
+    let bytes = disk.read(&recipe.dockerfile).ok()?;
+    dockerfile::read(&String::from_utf8_lossy(&bytes), recipe.target.as_deref(), &recipe.arguments)
 }

@@ -7,6 +7,7 @@ use crate::output::changes::value::{SAVED_AS_HASH, SecretFilter, duration, pair,
 use crate::output::changes::{Reviewed, left, words};
 use crate::output::concern::ShownConcern;
 use crate::output::connections::Dependents;
+use crate::output::plan::no_downtime;
 use crate::output::signs::Sign;
 
 use serde_json::Value;
@@ -371,7 +372,7 @@ fn simulated_update(plan: &Plan, update: &Update) -> String {
     };
     let least = update.course.min_running;
     if least >= wanted {
-        return format!("{tasks}, no downtime, takes ~{}", time(done));
+        return format!("{tasks}, {}, takes ~{}", no_downtime(plan, service.spec), time(done));
     }
     let lasts = update.below(wanted).map(|it| format!(" for {}", time(it))).unwrap_or_default();
     let fewer = match least {

@@ -25,7 +25,7 @@ pub(in crate::output) use markdown::{
 pub(in crate::output) use page::{Cell, Page, Table};
 pub(crate) use refusal::{NodeRefusal, node_refusals};
 pub use view::{PlanSection, PlanView};
-pub(in crate::output) use words::{left_out, nowhere, resumes};
+pub(in crate::output) use words::{left_out, no_downtime, nowhere, resumes};
 
 use std::collections::BTreeMap;
 use std::io;

@@ -14,6 +14,7 @@
 //!
 //! [`Project`] combines the result with the settings.
 
+mod builds;
 mod deployment;
 mod earlier;
 mod evidence;
@@ -140,14 +141,15 @@ fn discover(tree: &Tree) -> Discovery {
     Discovery { stacks, left_out, has_second_node, given_up }
 }
 
-/// Returns the contents of the shell scripts and Makefiles that deploy, remove or edit a stack, or call one that
-/// does, by path.
+/// Returns the contents of the shell scripts and Makefiles that deploy, remove or edit a stack, build an image,
+/// or call one that does, by path.
 fn callable_scripts(scripts: &[Script], possible_callers: &[Script]) -> BTreeMap<String, String> {
     let all = scripts.iter().chain(possible_callers);
     let (mut added, mut rest): (Vec<_>, Vec<_>) =
         all.filter(|it| matches!(it.kind, Kind::Shell | Kind::Make)).partition(|it| {
             script::mentions_deploy(&it.text)
                 || script::mentions_removal(&it.text)
+                || builds::mentions_build(&it.text)
                 || it.text.contains("sed -i")
         });
     let mut found = BTreeMap::new();
@@ -310,14 +312,13 @@ fn complete_stacks(
     stacks: &mut [Discovered],
 ) {
     let with_examples = gather::with_examples(world.tree);
-    let built_images = std::sync::Arc::new(facts.built_images.clone());
     let reads_secrets = std::cell::OnceCell::new();
     for Discovered { stack, facts: own, .. } in stacks {
-        if !built_images.is_empty() && source_code::passes_secret_path(world, stack) {
+        if !facts.builds.is_empty() && source_code::passes_secret_path(world, stack) {
             own.method.reads_secret_paths =
                 *reads_secrets.get_or_init(|| source_code::reads_secret_paths(world.tree));
         }
-        own.method.built_images.clone_from(&built_images);
+        own.method.builds = facts.builds.of_stack(own);
         gather::complete(world, facts, &own.method, &with_examples, stack);
         own.method.compose_use = heuristics::compose_use(stack, context);
         let from_contents = || stack.files.iter().find_map(|file| tools.get(file).copied());

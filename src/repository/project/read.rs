@@ -11,6 +11,7 @@ use rustc_hash::FxHashMap;
 
 use crate::deployers::{DOKPLOY_NETWORK, Tool};
 use crate::repository::disk::discover;
+use crate::repository::project::builds::mentions_build;
 use crate::repository::project::deployment::{LeftOut, Reason};
 use crate::repository::project::kind::{Kind, kind};
 use crate::repository::project::path;
@@ -104,6 +105,7 @@ fn classify(tree: &Tree, path: &str, kind: Kind) -> Option<(String, FileClass)> 
     }
     let mentions_deploy = script::mentions_deploy(&text)
         || script::lists(path, kind, &text)
+        || matches!(kind, Kind::Shell | Kind::Make | Kind::Yaml) && mentions_build(&text)
         || kind != Kind::Document && memmem::find(text.as_bytes(), b"swarm join").is_some()
         // Compose commands matter too: a file that Compose starts is not a stack, but one that it
         // renders may be.

@@ -8,6 +8,7 @@ use rustc_hash::FxHashMap;
 use crate::analysis::not_checked::GivenUp;
 use crate::deployers::{Login, Method, Removal};
 use crate::repository::project::Evidence;
+use crate::repository::project::builds::BuildFacts;
 use crate::repository::project::path;
 use crate::repository::project::placeholder;
 use crate::repository::project::script::budget::{Budget, SEARCH};
@@ -33,8 +34,8 @@ pub(super) struct ScriptFacts {
     pub(super) handed_on: Vec<Output>,
     /// Files that Compose starts.
     pub(super) started: Vec<Source>,
-    /// The images that `docker build` names, without their tags.
-    pub(super) built_images: BTreeSet<String>,
+    /// The builds and pushes of images.
+    pub(super) builds: BuildFacts,
     /// Commands that can edit a YAML file in place.
     pub(super) edits: Vec<FileEdit>,
     /// The logins so far in the file that is being read.

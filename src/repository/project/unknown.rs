@@ -180,7 +180,7 @@ fn files_in_other_directory(world: &World, stack: &Deployment) -> Vec<PathBuf> {
 
 /// Returns the absolute paths of the missing files that may exist where a script copies the stack file.
 /// A file is left out if the script also copies one of its directories, since it should then be here, or
-/// a file of nearly its name.
+/// a file of nearly its name, or if its path is right when it starts at the root.
 fn files_beside_copy(
     world: &World,
     scripts: &[&Script],
@@ -201,11 +201,17 @@ fn files_beside_copy(
     let Some(script) = scripts.iter().find(|it| is_own(it) && copies(it, first)) else {
         return Vec::new();
     };
+    let is_from_root = |file: &str| {
+        let written = file.strip_prefix(path::folder(first)).and_then(|it| it.strip_prefix('/'));
+        written
+            .is_some_and(|it| Path::new(it).starts_with(path::folder(first)) && world.has_file(it))
+    };
     missing.retain(|file| {
         let directories = path::ancestors(path::folder(file));
         let is_meant = |it: &str| is_misspelling(path::name(file), it) && copies(script, it);
         !directories.iter().any(|it| world.has_folder(it) && copies(script, it))
             && !world.below(path::folder(file), false).any(is_meant)
+            && !is_from_root(file)
     });
     missing.iter().map(|it| world.tree.path(it)).collect()
 }

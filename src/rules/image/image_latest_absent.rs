@@ -28,6 +28,7 @@
 //! Docker Hub, the page of `elasticsearch`: a tag with a version is required; hashicorp/consul#17973.
 
 use swarm_plan_core::image::facts::Access;
+use swarm_plan_core::image::program;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
@@ -48,22 +49,11 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
-/// The official images that have no `latest` tag, each with the repository that has its current
-/// versions.
-///
-/// Checked on 2026-08-22 against <https://github.com/docker-library/official-images>.
-const WITHOUT_LATEST: &[(&str, &str)] = &[
-    ("consul", "hashicorp/consul"),
-    ("elasticsearch", "elasticsearch"),
-    ("kibana", "kibana"),
-    ("logstash", "logstash"),
-    ("vault", "hashicorp/vault"),
-];
-
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some((written, image)) = reference(service) else { return };
     let name = image.path.strip_prefix("library/").filter(|_| image.domain == "docker.io");
-    let Some((name, successor)) = WITHOUT_LATEST.iter().find(|it| Some(it.0) == name) else {
+    let Some((name, successor)) = name.and_then(|it| program(it)?.without_latest.get_key_value(it))
+    else {
         return;
     };
     let tag = image.tag.as_ref();

@@ -6,6 +6,9 @@
 //! the image is not there, other nodes reject the task with "No such image". On Docker Hub, only
 //! Docker can publish images without a slash in the name.
 //!
+//! An image that is never pushed also has no digest. If the deploy builds it again under the same tag, the service
+//! does not change, and the old code keeps running, even on one node.
+//!
 //! ## Example
 //!
 //! ```yaml bad
@@ -27,17 +30,18 @@
 //! ## Source
 //!
 //! Docker's manual, "Deploy a stack to a swarm": build, push, deploy; docker-library/official-images,
-//! `library`.
+//! `library`. Reported in moby/moby#31357.
 
 use swarm_plan_core::image::facts::ImageFacts;
 use swarm_plan_core::image::{is_official, repository};
 use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::nodes::Holds;
-use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::stack::{Service, Stack, VariableUse};
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::reference;
+use crate::rules::services::{may_be_job, named, reference};
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
@@ -54,6 +58,13 @@ pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some((written, image)) = reference(service) else { return };
+    if stays_on_old_build(service, written, stack) {
+        found
+            .report(written, format!("the deploy builds {} again, but {} keeps the old image", code(written), named(service)))
+            .note("An image that is not pushed has no digest, so with the same tag the service does not change.")
+            .help("use a new tag for each build, such as the commit, or push the image to a registry");
+        return;
+    }
     if image.domain != "docker.io" || written.value.contains('/') {
         return;
     }
@@ -80,6 +91,16 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             "push the image to a registry and use its full name: {}",
             code(&format!("REGISTRY/{name}"))
         ));
+}
+
+/// Whether the deploy builds the image under a fixed tag, and nothing else replaces the tasks.
+fn stays_on_old_build(service: &Named<Service>, image: &Text, stack: &Stack) -> bool {
+    // A value that the deploy sets, such as the time of the build, can change the service.
+    let is_in_service = |it: &VariableUse| it.path.get(1) == Some(&service.name.value);
+    stack.surroundings.builds.misses(image, &service.name)
+        && !image.place.is_interpolated()
+        && !may_be_job(service)
+        && !stack.unknown_uses().any(is_in_service)
 }
 
 /// Returns whether an image name has no variable before its tag. Such a variable could add a

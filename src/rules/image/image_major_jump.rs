@@ -66,18 +66,6 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
-/// The repository of each database image, the name of the product, and the maximum number of major
-/// versions that an upgrade can advance without migrating the data.
-const DATABASES: &[(&str, &str, u32)] = &[
-    ("postgres", "PostgreSQL", 0),
-    ("postgis/postgis", "PostgreSQL", 0),
-    ("pgvector/pgvector", "PostgreSQL", 0),
-    ("mongo", "MongoDB", 1),
-    ("elasticsearch", "Elasticsearch", 1),
-    ("docker.elastic.co/elasticsearch/elasticsearch", "Elasticsearch", 1),
-    ("mysql", "MySQL", u32::MAX),
-];
-
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     for change in diff.changes().filter(|it| it.object == Object::Service) {
         let is_image = |path: &str| path == "TaskTemplate.ContainerSpec.Image";
@@ -92,15 +80,13 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             continue;
         }
         let old = field.old.as_ref().and_then(|it| it.as_str()).unwrap_or_default();
-        let name = known.name();
-        let Some((_, product, max_jump)) = DATABASES.iter().find(|it| it.0 == name) else {
-            continue;
-        };
+        let Some(max_jump) = known.program().upgrade else { continue };
+        let product = known.title();
         let was = image::known(old).filter(|it| std::ptr::eq(it.product, known.product));
         let (Some(was), Some(is)) = (was.and_then(|it| it.major()), known.major()) else {
             continue;
         };
-        if was <= is && is - was <= *max_jump {
+        if was <= is && is - was <= max_jump {
             continue;
         }
         let Some(span) = field.span.or(change.span) else { continue };
@@ -113,7 +99,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         if known.is_copy() {
             finding.at_most(Severity::Warning);
         }
-        finding.help(if was < is && *max_jump > 0 {
+        finding.help(if was < is && max_jump > 0 {
             "update one major version at a time"
         } else {
             "dump the data with the old version, and load it into a new volume"

@@ -28,7 +28,7 @@
 //!
 //! bitnami/containers#83267; google/cadvisor#3806; the pages of the old names on Docker Hub.
 
-use swarm_plan_core::image::repository;
+use swarm_plan_core::image::{program, repository};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
@@ -51,26 +51,17 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
-/// Abandoned repositories on Docker Hub, each with its successor. Checked on 2026-12-21 against the
-/// pages of the images.
-const RENAMED: &[(&str, &str)] = &[
-    ("containous/whoami", "traefik/whoami"),
-    ("google/cadvisor", "ghcr.io/google/cadvisor"),
-    ("library/jenkins", "jenkins/jenkins"),
-    ("portainer/portainer", "portainer/portainer-ce"),
-    ("yandex/clickhouse-server", "clickhouse/clickhouse-server"),
-];
-
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some((written, image)) = reference(service) else { return };
-    let renamed = RENAMED.iter().find(|it| it.0 == image.path && image.domain == "docker.io");
-    if let Some((_, successor)) = renamed {
+    let name = repository(&written.value);
+    let renamed = program(name).and_then(|it| it.moved.get(name));
+    if let Some(successor) = renamed.filter(|_| image.domain == "docker.io") {
         // The new repository might not have the old versions, so offer a fix only for `latest`.
         let is_newest = image.tag.as_ref().is_none_or(|it| it.text == "latest");
         let patch =
             is_newest.then(|| Patch::part(written.place, &(0..image.path_range.end), successor));
         found
-            .report(written, format!("{} gets no more updates", code(repository(&written.value))))
+            .report(written, format!("{} gets no more updates", code(name)))
             .help(format!("use {}", code(successor)))
             .fix(Patch::risky(patch.flatten(), format!("use {}", code(successor))));
     }

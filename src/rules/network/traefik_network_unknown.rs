@@ -4,7 +4,7 @@
 //!
 //! Traefik needs the name of the network in the swarm, which is `STACK_NETWORK`, unless the network
 //! has a `name`. If Traefik does not find the network, it chooses a different one. If it is not on
-//! that network itself, requests fail with `504 Gateway Timeout`.
+//! that network itself, requests fail with `504 Gateway Timeout`. This is info if there is only one to choose.
 //!
 //! ## Example
 //!
@@ -43,14 +43,15 @@
 //! label?" is what it logs.
 
 use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::{is_true, text};
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::reach::is_called;
-use crate::rules::services::networks;
+use crate::rules::reach::{Peer, Proxy, is_called};
+use crate::rules::services::{network, networks};
 use crate::rules::texts;
-use crate::rules::traefik::{of_service, options};
+use crate::rules::traefik::{first_router, is_traefik, of_service, options};
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
@@ -86,6 +87,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         if keys.iter().any(|key| is_called(key, wanted, stack)) {
             continue;
         }
+        let is_harmless = has_no_choice(service, wanted, stack);
         let finding = found.report(
             place,
             format!(
@@ -94,6 +96,9 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
                 code(wanted)
             ),
         );
+        if is_harmless {
+            finding.at_most(Severity::Info);
+        }
         if keys.contains(&wanted) {
             finding.help(format!(
                 "use {}, or add {} to the network",
@@ -104,4 +109,27 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             finding.help("use a network that both Traefik and this service are on");
         }
     }
+}
+
+/// Whether Traefik falls back to the right network, because the services that it concerns have only that one.
+fn has_no_choice(service: &Service, wanted: &str, stack: &Stack) -> bool {
+    // A port in the routing mesh adds the network `ingress`.
+    let has_one = |it: &Service| {
+        networks(it).len() == 1 && it.ports.iter().all(|it| text(it.mode.as_ref()) == "host")
+    };
+    let [key] = networks(service)[..] else { return false };
+    if is_traefik(service) {
+        return stack
+            .services
+            .iter()
+            .filter(|it| first_router(it).is_some())
+            .all(|it| is_traefik(it) || has_one(it));
+    }
+    let proxies = Peer::find(stack, Proxy::Traefik);
+    let is_shared = if proxies.is_empty() {
+        key == wanted || network(stack, key).is_some_and(|it| is_true(&it.external))
+    } else {
+        proxies.iter().any(|it| it.may_be_on(key, stack))
+    };
+    has_one(service) && is_shared
 }

@@ -64,7 +64,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::reach::{Peer, is_called};
+use crate::rules::reach::{Peer, Proxy, is_called};
 use crate::rules::services::{named, networks, replicas};
 use crate::rules::traefik::{
     first_router, has_open_label, of_service, provider_option, skipped, swarm_proxies,
@@ -84,11 +84,21 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::BREAKS };
 
 fn check(stack: &Stack, found: &mut Findings) {
-    let proxies = swarm_proxies(stack);
+    let mut proxies = swarm_proxies(stack);
+    // Whatever is in its configuration file, Traefik needs a network in common with the service.
+    let has_options = !proxies.is_empty();
+    if !has_options {
+        proxies = Peer::find(stack, Proxy::Traefik);
+    }
     for service in stack.services.iter().filter(|_| !proxies.is_empty()) {
         let Some(router) = first_router(service).filter(|_| gets_requests(service)) else {
             continue;
         };
+        let is_apart =
+            |proxy: &Peer| !networks(service).iter().any(|it| proxy.may_be_on(it, stack));
+        if !has_options && !proxies.iter().all(is_apart) {
+            continue;
+        }
         let readers = proxies.iter().filter(|it| skipped(it.service(), service).is_none());
         let faults: Option<Vec<_>> =
             readers.map(|it| fault(*it, service, router.name.place, stack)).collect();

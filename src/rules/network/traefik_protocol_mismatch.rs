@@ -3,7 +3,8 @@
 //! ## Why
 //!
 //! An HTTP router accepts only HTTP. Clients of a database or a message broker cannot connect through it,
-//! and browsers get `502 Bad Gateway`.
+//! and browsers get `502 Bad Gateway`. Traefik also sends plain HTTP to a port that needs TLS, such as port 9443
+//! of Portainer, unless the label `loadbalancer.server.scheme` is `https`.
 //!
 //! ## Example
 //!
@@ -36,14 +37,17 @@
 //!
 //! [TCP routers](https://doc.traefik.io/traefik/reference/routing-configuration/tcp/routing/router/).
 
-use swarm_plan_core::image::serving;
+use swarm_plan_core::image::program::Protocol;
+use swarm_plan_core::image::{program, serving};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::built::known_or_base;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::listening::{may_name_port, may_use_tls};
 use crate::rules::routing::definitions;
-use crate::rules::services::{known, named};
+use crate::rules::services::named;
 use crate::rules::traefik::first_router;
 
 pub(crate) const RULE: Rule = Rule {
@@ -58,22 +62,7 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
-/// The protocols of known servers that are not based on HTTP.
-const NOT_HTTP: &[&str] = &[
-    "AMQP",
-    "Cassandra",
-    "Kafka",
-    "LDAP",
-    "MongoDB",
-    "MySQL",
-    "PostgreSQL",
-    "Redis",
-    "SQL Server",
-    "ZooKeeper",
-    "memcached",
-];
-
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if first_router(service).is_none() {
         return;
     }
@@ -81,23 +70,43 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     if !all.iter().any(|it| it.is("http", "routers")) {
         return;
     }
-    let services = all.iter().filter(|it| it.is("http", "services"));
-    for port in services.filter_map(|it| it.value("loadbalancer.server.port")) {
+    let known = known_or_base(service, stack);
+    for it in all.iter().filter(|it| it.is("http", "services")) {
+        let Some(port) = it.value("loadbalancer.server.port") else { continue };
         let Ok(number) = port.value.parse() else { continue };
-        let product = known(service).map(|it| it.product).or_else(|| serving(number));
-        if let Some(product) =
-            product.filter(|it| it.ports.contains(&number) && NOT_HTTP.contains(&it.speaks))
-        {
-            found
-                .report(
-                    port,
-                    format!(
-                        "Traefik sends HTTP to port {number} of {}, which speaks {}",
-                        named(service),
-                        product.speaks
+        let guessed = || program(serving(number)?.names.first()?);
+        let Some(row) = known.map(|it| it.program()).or_else(guessed) else { continue };
+        let target = format!("port {number} of {}", named(service));
+        let scheme = it.value("loadbalancer.server.scheme").map(|it| it.value.as_str());
+        let is_plain = scheme == Some("http") || !it.may_have("loadbalancer.server.scheme");
+        let is_default = known.is_some_and(|it| !it.is_copy()) && !may_name_port(service, number);
+        let label = format!("traefik.http.services.{}.loadbalancer.server.scheme", it.name);
+        let (message, help) = match row.protocol(number) {
+            Some(Protocol::Native) => (
+                format!("Traefik sends HTTP to {target}, which speaks {}", row.speaks),
+                "remove the router, or use a TCP router: `traefik.tcp.routers.NAME`".to_owned(),
+            ),
+            Some(Protocol::Https) if is_plain && is_default => (
+                format!("Traefik sends plain HTTP to {target}, which speaks only TLS"),
+                match row.ports.iter().find(|it| it.speaks == Protocol::Http) {
+                    Some(plain) if row.other_ports.is_some() => {
+                        format!("use port {}, which speaks HTTP", plain.number)
+                    }
+                    _ => format!(
+                        "add the label `{label}=https`, and let Traefik trust the certificate"
                     ),
+                },
+            ),
+            Some(Protocol::Http)
+                if scheme == Some("https") && is_default && !may_use_tls(service, row) =>
+            {
+                (
+                    format!("Traefik uses TLS for {target}, which speaks plain HTTP"),
+                    format!("remove the label `{label}`"),
                 )
-                .help("remove the router, or use a TCP router: `traefik.tcp.routers.NAME`");
-        }
+            }
+            _ => continue,
+        };
+        found.report(port, message).help(help);
     }
 }

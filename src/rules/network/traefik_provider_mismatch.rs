@@ -43,7 +43,7 @@ use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::command_line;
 use crate::rules::texts;
-use crate::rules::traefik::{has_settings_elsewhere, options, release, version};
+use crate::rules::traefik::{has_settings_elsewhere, options, release, tag_version, version};
 use crate::rules::words::{code, guess, listed, nearest};
 
 pub(crate) const RULE: Rule = Rule {
@@ -112,6 +112,8 @@ fn check_options(service: &Service, version: u32, stack: &Stack, found: &mut Fin
         return;
     }
     let release = release(service).filter(|it| *it <= NEWEST_TRAEFIK);
+    let patch = tag_version(service).get(2).copied().filter(|_| release.is_some());
+    let numbers: Vec<u32> = release.unwrap_or(NEWEST_TRAEFIK).into_iter().chain(patch).collect();
     for (option, written) in options(service) {
         if written.place.is_unset() || stack.is_unknown(written.span()) {
             continue;
@@ -120,7 +122,7 @@ fn check_options(service: &Service, version: u32, stack: &Stack, found: &mut Fin
         if other_provider(name, version).is_some() {
             continue;
         }
-        if let Some(missing) = missing_install_option(name, release.unwrap_or(NEWEST_TRAEFIK)) {
+        if let Some(missing) = missing_install_option(name, &numbers) {
             report_missing(name, written, &missing, found);
             continue;
         }
@@ -154,12 +156,12 @@ fn report_missing(name: &str, written: &Text, missing: &MissingOption, found: &m
     }
     let option = code(&name.split('.').take(length).collect::<Vec<_>>().join("."));
     let (message, help) = match (missing.next, missing.last) {
-        (Some([major, minor]), _) => (
+        (Some(next), _) => (
             format!("this version of Traefik does not have the option {option} yet"),
-            format!("update Traefik to {major}.{minor} or newer, or remove the option"),
+            format!("update Traefik to {next} or newer, or remove the option"),
         ),
-        (None, Some([major, minor])) => (
-            format!("Traefik has the option {option} only up to version {major}.{minor}"),
+        (None, Some(last)) => (
+            format!("Traefik has the option {option} only up to version {last}"),
             "remove the option; Traefik's migration guide names its replacement".to_owned(),
         ),
         (None, None) => return,

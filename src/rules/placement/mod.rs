@@ -3,6 +3,7 @@
 pub(super) mod constraint_pins_to_one_node;
 pub(super) mod constraint_unsatisfiable;
 pub(super) mod cpu_limit_exceeds_node;
+pub(super) mod docker_api_too_old;
 pub(super) mod engine_fault;
 pub(super) mod engine_too_old;
 pub(super) mod generic_resource_missing;
@@ -24,7 +25,6 @@ pub(super) mod subnet_overlap;
 pub(super) mod subnet_too_small;
 pub(super) mod survive_policy;
 pub(super) mod swarm_api_not_on_manager;
-pub(super) mod traefik_too_old;
 pub(super) mod unknown;
 pub(super) mod unplaceable_task;
 pub(super) mod update_start_first_blocked;

@@ -30,7 +30,8 @@
 //!
 //! The manuals of the programs; Docker Engine: `This node is not a swarm manager`.
 
-use swarm_plan_core::image::repository;
+use swarm_plan_core::image::program::Role;
+use swarm_plan_core::image::{has_role, repository};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::nodes::Holds;
@@ -56,21 +57,6 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
-/// Images that need the manager's API regardless of their settings.
-const PROGRAMS: &[&str] = &[
-    "charypar/swarmpit",
-    "swarmpit/swarmpit",
-    "containrrr/shepherd",
-    "crazymax/swarm-cronjob",
-    "dockersamples/visualizer",
-    "lucaslorentz/caddy-docker-proxy",
-    "mazzolino/shepherd",
-    "portainer/portainer",
-    "portainer/portainer-ce",
-    "portainer/portainer-ee",
-    "prodrigestivill/swarm-cronjob",
-];
-
 /// Variables of a socket proxy that enable API endpoints which only managers serve.
 const MANAGER_ENDPOINTS: &[&str] = &["NODES", "SERVICES", "SWARM", "TASKS"];
 
@@ -84,7 +70,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     });
     // With a `tcp://` address, Portainer queries its agents instead of the local socket.
     let asks_others = service.command.iter().flatten().any(|it| it.value.contains("tcp://"));
-    let asks_own = PROGRAMS.contains(&name) && !asks_others && !has_unknown_option(service);
+    let asks_own =
+        has_role(name, Role::ManagerClient) && !asks_others && !has_unknown_option(service);
     if !mounted || !(asks_own || asks_swarm || exposes_manager_endpoints(name, service)) {
         return;
     }

@@ -35,6 +35,7 @@
 //!
 //! [Networking overview](https://docs.docker.com/engine/network/).
 
+use swarm_plan_core::image::program::Role::Telemetry;
 use swarm_plan_core::image::{Kind, Known};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
@@ -92,7 +93,9 @@ fn serves(known: &Known, service: &Service, call: &Call) -> bool {
     let product = known.product;
     let of_scheme = SCHEMES.iter().find(|(scheme, _)| call.scheme.contains(scheme));
     if let Some(port) = call.port.or(of_scheme.map(|(_, port)| *port)) {
-        return product.ports.contains(&port.into());
+        let row = known.program();
+        let takes_telemetry = row.is(Telemetry) && row.protocol(port.into()).is_some();
+        return takes_telemetry || product.ports.contains(&port.into());
     }
     let is_named = |name: &str| call.setting_has(&[&name.to_ascii_uppercase()]);
     let is_sql = product.kind == Kind::Database && product.speaks.contains("SQL");

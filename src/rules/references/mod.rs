@@ -7,6 +7,7 @@ pub(super) mod localhost_for_service;
 pub(super) mod missing_external_volume;
 pub(super) mod misspelt_host;
 pub(super) mod nginx_upstream_unresolved;
+pub(super) mod path_misses_mount;
 pub(super) mod script_not_executable;
 pub(super) mod script_with_windows_lines;
 pub(super) mod secret_file_path_mismatch;

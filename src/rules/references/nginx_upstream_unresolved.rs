@@ -4,7 +4,8 @@
 //!
 //! nginx resolves the hosts in `proxy_pass` and `upstream` once, when it starts, and exits with "host not
 //! found in upstream" if one is missing. Swarm resolves the name of a service only while the service has a
-//! running task, and only on a network that both services are on.
+//! running task, and only on a network that both services are on. Docker passes other names to the name servers
+//! of the node. `haproxy` exits in the same way for a `server`, unless `init-addr` lets it start without one.
 //!
 //! ## Example
 //!
@@ -54,16 +55,17 @@
 //!
 //! Reported in moby/moby#37623 and StackStorm/st2-dockerfiles#28.
 
-use swarm_plan_core::image::repository;
+use swarm_plan_core::image::has_role;
+use swarm_plan_core::image::program::Role;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::{Text, text};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::calls::Resolution;
+use crate::rules::calls::{Call, Program, Resolution, Source};
 use crate::rules::files::config_path;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::{image, named, replicas};
+use crate::rules::services::{command_line, image, named, replicas};
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
@@ -79,34 +81,58 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
-/// The images that run nginx with its usual configuration files.
-const IMAGES: &[&str] = &["nginx", "nginxinc/nginx-unprivileged", "openresty/openresty"];
-
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    if !image(service).is_some_and(|it| IMAGES.contains(&repository(it))) {
+    let runs = |role| image(service).is_some_and(|it| has_role(it, role));
+    let (is_nginx, is_haproxy) = (runs(Role::Nginx), runs(Role::Haproxy));
+    if !is_nginx && !is_haproxy {
         return;
     }
-    for call in found.calls_of(service).iter().filter(|it| it.stops_nginx()) {
+    let (exit, later) = if is_nginx {
+        (
+            "nginx exits with \"host not found in upstream\".",
+            "use `resolver` and a variable in `proxy_pass`",
+        )
+    } else {
+        (
+            "HAProxy exits with \"could not resolve address\".",
+            "use `resolvers` and `init-addr libc,none`",
+        )
+    };
+    let stops =
+        |it: &&Call| if is_nginx { it.stops_nginx() } else { stops_haproxy(it, service, stack) };
+    for call in found.calls_of(service).iter().filter(stops) {
+        let (name, host) = (named(service), code(&call.host));
+        let because = |reason| format!("{name} cannot start, because its upstream {host} {reason}");
         let own = call.target().filter(|it| !it.is_in_other_stack && it.others.is_empty());
-        let (reason, help) = match &call.resolution {
-            _ if own.and_then(|it| replicas(stack.service(&it.service.service)?)) == Some(0) => (
-                "has no replicas",
-                "start the service, or use `resolver` and a variable in `proxy_pass`",
-            ),
-            Resolution::Service(target) if target.shares_network == Some(false) => {
-                ("is on another network", "add both services to the same network")
+        let (message, help) = match &call.resolution {
+            _ if own.and_then(|it| replicas(stack.service(&it.service.service)?)) == Some(0) => {
+                (because("has no replicas"), format!("start the service, or {later}"))
             }
+            Resolution::Service(target) if target.shares_network == Some(false) => (
+                because("is on another network"),
+                "add both services to the same network".to_owned(),
+            ),
             Resolution::Missing if call.setting == "server" || !has_unread_file(service, stack) => {
-                ("is not a service of this stack", "correct the name in the config")
+                (
+                    format!(
+                        "{name} cannot start unless the node resolves {host}, which is not a service of this stack"
+                    ),
+                    "correct the name in the config".to_owned(),
+                )
             }
             _ => continue,
         };
-        let (name, host) = (named(service), code(&call.host));
-        found
-            .report_call(call, format!("{name} cannot start, because its upstream {host} {reason}"))
-            .note("nginx exits with \"host not found in upstream\".")
-            .help(help);
+        found.report_call(call, message).note(exit).help(help);
     }
+}
+
+/// Whether `haproxy` exits if the host of a call does not resolve.
+fn stops_haproxy(call: &Call, service: &Service, stack: &Stack) -> bool {
+    let mut contents = stack.surroundings.config_contents.values();
+    call.source == Source::Config(Program::HaProxy)
+        && call.setting == "server"
+        && !command_line(service).any(|it| it.contains("-dr") || it.place.is_unset())
+        && !contents.any(|it| it.contains("init-addr"))
 }
 
 /// Whether a mount or a config that was not read can define more `upstream` blocks.

@@ -6,6 +6,8 @@
 //! carriage return at its end. A shell that reads the script adds the carriage return to the last word of each
 //! line.
 //!
+//! Editors on Windows can also start a file with a byte order mark. nginx takes it for a directive, and exits.
+//!
 //! ## Example
 //!
 //! ```sh start.sh
@@ -37,10 +39,12 @@
 //!
 //! execve(2); nodejs/docker-node#94.
 
-use swarm_plan_core::image::wants_executable;
+use swarm_plan_core::image::program::Role;
+use swarm_plan_core::image::{has_role, wants_executable};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::calls::config::marked_for_nginx;
 use crate::rules::files::config_path;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -54,7 +58,7 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::References,
     severity: Severity::Error,
     preset: Preset::Default,
-    check: Check::Service(check),
+    check: Check::Several(&[Check::Service(check), Check::Service(check_mark)]),
     ..Rule::USUAL
 };
 
@@ -81,6 +85,20 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             .help(
                 "save the file with LF line ends, and add `*.sh text eol=lf` to `.gitattributes`",
             );
+    }
+}
+
+fn check_mark(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    if !image(service).is_some_and(|it| has_role(it, Role::Nginx)) {
+        return;
+    }
+    for place in marked_for_nginx(service, stack) {
+        // Not every file in its directory is included.
+        found
+            .report(place, "nginx cannot read a file that starts with a byte order mark")
+            .note("nginx exits with \"unknown directive\".")
+            .help("save the file as UTF-8 without BOM")
+            .at_most(Severity::Warning);
     }
 }
 

@@ -46,7 +46,7 @@ use crate::rules::files::{is_same_secret, may_exist, secret_path};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::{command_line, image, named};
+use crate::rules::services::{command_line, image, is_official, named};
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
@@ -127,8 +127,11 @@ fn is_unmounted(variable: &str, path: &str, service: &Service, stack: &Stack) ->
         || known(image).is_some_and(|it| it.is_copy())
         || service.entrypoint.is_some()
         || command_line(service).any(|it| it.contains(name) || Field::of(it).is_unknown());
-    // Programs differ in where they look for a relative path.
-    let is_plain = path.starts_with('/') && !path.contains("..") && !path.contains("//");
+    // Programs differ in where they look for a relative path. The official images look in the working directory.
+    let is_name = is_official(image)
+        && service.working_dir.is_none()
+        && service.secrets.iter().any(|it| text(it.source.as_ref()) == path);
+    let is_plain = is_name || path.starts_with('/') && !path.contains("..") && !path.contains("//");
     // With both variables, the program ignores the file or stops for that reason.
     let plain_variable = variable.strip_suffix("_FILE").map(|it| it.trim_end_matches('_'));
     let has_both = service.environment.iter().any(|it| Some(it.name.as_str()) == plain_variable);

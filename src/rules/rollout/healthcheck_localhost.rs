@@ -38,6 +38,7 @@
 //! IPv6 when they listen on `0.0.0.0`.
 
 use swarm_plan_core::image;
+use swarm_plan_core::image::program::Role;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
@@ -58,13 +59,6 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
-/// Runtimes whose servers accept only IPv4 when they listen on `0.0.0.0`.
-const IPV4_RUNTIMES: &[&str] =
-    &["denoland/deno", "elixir", "node", "oven/bun", "php", "python", "ruby", "rust"];
-
-/// Runtimes whose servers accept both versions of IP on that address.
-const DUAL_STACK_RUNTIMES: &[&str] = &["amazoncorretto", "eclipse-temurin", "golang", "openjdk"];
-
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(command) = HealthCommand::for_service(service, stack) else { return };
     let asks = |host: &str| health_calls(service, found).any(|it| it.host == host);
@@ -74,9 +68,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     }
     let base = stack.images.config(service).and_then(|it| it.base.as_deref());
     let Some(name) = base.or(services::image(service).map(|it| it.value.as_str())) else { return };
-    let repository = image::repository(name);
     let is_alpine = image::tag(name).is_some_and(|it| it.contains("alpine"));
-    if !is_alpine || DUAL_STACK_RUNTIMES.contains(&repository) || image::known(name).is_some() {
+    if !is_alpine || image::known(name).is_some_and(|it| !it.program().is(Role::Ipv4Runtime)) {
         return;
     }
     let values = service.environment.iter().filter_map(|it| it.value.as_ref());
@@ -93,7 +86,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     finding.related(address.span(), "the address of the server");
     finding.help("use `127.0.0.1` instead of `localhost` in the health check");
     // A custom image can contain GNU wget, or a server that also accepts IPv6.
-    if base.is_some() || !IPV4_RUNTIMES.contains(&repository) {
+    if base.is_some() || !image::has_role(name, Role::Ipv4Runtime) {
         finding.at_most(Severity::Info);
     }
 }

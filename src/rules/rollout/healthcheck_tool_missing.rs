@@ -3,7 +3,7 @@
 //! ## Why
 //!
 //! Each check fails. Swarm then stops the task and starts a new one, again and again. The rule knows
-//! where `curl` and `wget` are missing, and follows the Dockerfile of `build` to its last stage.
+//! where `curl` and `wget` are missing, and follows the Dockerfile of a built image to its last stage.
 //!
 //! ## Example
 //!
@@ -61,7 +61,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if may_add(service, program) || service.healthcheck.iter().any(may_be_disabled) {
         return;
     }
-    let (absent, image) = if stack.images.is_built(service) {
+    let is_built = stack.images.is_built(service) || stack.images.dockerfile(service).is_some();
+    let (absent, image) = if is_built {
         let Some(config) = stack.images.config(service) else { return };
         (config.absent_programs.clone(), config.base.as_deref().unwrap_or("scratch"))
     } else {
@@ -76,13 +77,13 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     }
     let message =
         format!("the health check runs {}, which is not in {}", code(program), code(image));
-    let finding = if command.is_inherited() && stack.images.is_built(service) {
+    let finding = if command.is_inherited() && is_built {
         // The Dockerfile proves it, whatever the image is called.
         found.report_known_part(head(service), message)
     } else {
         found.report(command.place_of(program), message)
     };
-    finding.help(if stack.images.is_built(service) {
+    finding.help(if is_built {
         "install it in the last stage of the Dockerfile, or use a program that is in the image"
     } else {
         "use a program that is in the image, or a different image"

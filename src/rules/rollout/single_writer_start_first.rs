@@ -5,6 +5,8 @@
 //! With `order: start-first`, the new task starts while the old one still runs. Both processes then
 //! use the same data: the new one does not start, or the data is damaged.
 //!
+//! The same happens if the service gets a new name, and the deploy has no `--prune`.
+//!
 //! ## Example
 //!
 //! ```yaml bad
@@ -40,14 +42,20 @@
 //! SwarmKit's updater (`manager/orchestrator/update/updater.go`): Swarm stops the old task when the
 //! new one runs. Reported in docker-library/postgres#171.
 
+use swarm_plan_core::image;
+use swarm_plan_core::plan::diff::{Diff, Object};
 use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::swarm::spec::{Mode, Mount, ServiceSpec};
+use swarm_plan_core::value::shell;
 
+use crate::rules::built::known_or_base;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::{data_mount, has_one_writer};
-use crate::rules::services::{known, start_first};
+use crate::rules::services::{replicas, start_first};
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
@@ -56,18 +64,26 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Rollout,
     severity: Severity::Error,
     preset: Preset::Default,
-    check: Check::Service(check),
+    check: Check::Several(&[Check::Service(check), Check::Change(check_renamed)]),
     ..Rule::USUAL
 };
 
 pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    let (Some(order), Some(known)) = (start_first(service), known(service)) else { return };
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    let (Some(order), Some(known)) = (start_first(service), known_or_base(service, stack)) else {
+        return;
+    };
     if !has_one_writer(service, &known) || data_mount(service, &known).is_none() {
         return;
     }
     let patch = found.site(order.place.span).and_then(|it| it.replace("stop-first"));
+    // An image that is built on a database can be a tool that only reads its files.
+    let most = if stack.images.dockerfile(service).is_some() {
+        Severity::Warning
+    } else {
+        Severity::Error
+    };
     found
         .report(
             order,
@@ -77,5 +93,49 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             "`start-first` starts the new task before the old one stops. This can damage the data.",
         )
         .help("use `order: stop-first`")
-        .fix(Patch::safe(patch, "use `stop-first`"));
+        .fix(Patch::safe(patch, "use `stop-first`"))
+        .at_most(most);
+}
+
+/// Reports a service that takes the data of one that has left the file, but keeps running.
+fn check_renamed(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
+    let left = diff.left.iter().filter(|it| it.object == Object::Service);
+    let left = left.filter_map(|it| Some(&diff.running.services.get(&it.name)?.spec));
+    let left: Vec<_> = left
+        .filter(|it| !matches!(&it.mode, Mode::Replicated(it) if it.replicas == Some(0)))
+        .collect();
+    for service in deployment.stack.services.iter().filter(|_| !left.is_empty()) {
+        let known =
+            known_or_base(service, deployment.stack).filter(|it| has_one_writer(service, it));
+        let Some(mount) = known.and_then(|it| data_mount(service, &it)) else { continue };
+        let Some(spec) = deployment.spec(service).filter(|_| replicas(service) != Some(0)) else {
+            continue;
+        };
+        let mut mounts = spec.task_template.container_spec.mounts.iter();
+        let data = mounts
+            .find(|it| it.target == text(mount.target.as_ref()) && !it.source.contains(['{', '$']));
+        let Some(data) = data else { continue };
+        let writes = |old: &&&ServiceSpec| {
+            let container = &old.task_template.container_spec;
+            let is_same =
+                |it: &Mount| !it.read_only && it.source == data.source && it.target == data.target;
+            let is_other_program =
+                image::known(&container.image).is_some_and(|it| !it.product.single_writer);
+            !is_other_program && container.mounts.iter().any(is_same)
+        };
+        let Some(old) = left.iter().find(writes) else { continue };
+        let (name, volume) = (code(&service.name.value), code(&data.source));
+        let finding = found.report(
+            mount.place,
+            format!("{} keeps running, so it and {name} both write to {volume}", code(&old.name)),
+        );
+        finding.service = Some(service.name.value.clone());
+        finding
+            .note("On the same node, the new service does not start, or the data is damaged.")
+            .help(format!(
+                "run `docker service rm {}` before the deploy",
+                shell::argument(&old.name)
+            ))
+            .at_most(Severity::Warning);
+    }
 }

@@ -51,7 +51,7 @@ pub(crate) const RULE: Rule = Rule {
     summary: "secret comes from a variable",
     group: Group::Secrets,
     severity: Severity::Info,
-    preset: Preset::Pedantic,
+    preset: Preset::Default,
     check: Check::Stack(check),
     ..Rule::USUAL
 };
@@ -77,9 +77,15 @@ fn check(stack: &Stack, found: &mut Findings) {
         let is_variable =
             value.starts_with('$') && !value.starts_with("$$") && !value.contains(' ');
         // Test the name with a dummy value to see whether it suggests a credential.
+        // The access key of S3 is the name of an account.
+        let is_account = name.ends_with("ACCESS_KEY") && !name.contains("SECRET");
+        // A default that is a secret has its own finding.
+        let is_exposed = || stack.exposures.iter().any(|it| node.span().contains(it.span));
         if !is_variable
+            || is_account
             || name.to_uppercase().ends_with("_FILE")
             || in_variable(name, "Kx9-vTq27LmW").is_empty()
+            || is_exposed()
         {
             return;
         }
@@ -90,6 +96,7 @@ fn check(stack: &Stack, found: &mut Findings) {
                 node.place,
                 format!("`docker service inspect` shows the value of {} in plain text", code(name)),
             )
+            .note("`docker secret create NAME -` reads a secret from standard input. List it under `secrets`.")
             .help(match file {
                 Some(file) => format!(
                     "create a Docker secret, and set {}",

@@ -34,7 +34,8 @@
 //!
 //! The manuals of the programs.
 
-use swarm_plan_core::image::{is_node_agent, page_port, repository, tag, version};
+use swarm_plan_core::image::program::Role;
+use swarm_plan_core::image::{has_role, is_node_agent, page_port, repository, tag, version};
 use swarm_plan_core::source::{Named, Place};
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
@@ -205,7 +206,7 @@ fn check_published_page(service: &Named<Service>, _: &Stack, found: &mut Finding
         .note("Docker opens published ports before `ufw` and `firewalld` can block them.")
         .help("remove the port, or set up a login; services on the same network can connect without `ports`");
     // Metrics are published so that a program outside the swarm can read them.
-    if is_node_agent(&image.value, false) || repository(&image.value) == "prom/prometheus" {
+    if is_node_agent(&image.value, false) || has_role(image, Role::Metrics) {
         finding.at_most(Severity::Info);
     }
 }

@@ -42,7 +42,8 @@
 //! ```
 //!
 //! This is a warning if the host is public. It is info for a private name such as `metrics.lan`, and if Traefik
-//! uses the DNS challenge, as hosts in a LAN do, or has a configuration file, which can add a login.
+//! uses the DNS challenge, as hosts in a LAN do, or has a configuration file that cannot be read, which can add a
+//! login.
 //!
 //! ## Source
 //!
@@ -52,13 +53,14 @@
 use swarm_plan_core::image::is_open_page;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::calls::config::traefik_options;
 use crate::rules::calls::routes;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::has_unknown_target;
 use crate::rules::reach::{Peer, Proxy};
 use crate::rules::routing::{Definition, names, of_stack};
-use crate::rules::services::{has_unknown_option, has_unknown_variable, image};
+use crate::rules::services::{command_line, has_unknown_option, has_unknown_variable, image};
 use crate::rules::traefik::{has_settings_elsewhere, options, readers_around};
 use crate::rules::words::code;
 
@@ -116,15 +118,30 @@ fn check(stack: &Stack, found: &mut Findings) {
     let (read, _) = of_stack(stack);
     // Middlewares of an entry point apply to each of its routers.
     let is_guarded =
-        |option: &str| option.starts_with("entrypoints.") && option.contains(".middlewares=");
+        |option: &str| option.starts_with("entrypoints.") && option.contains(".middlewares");
     if read.is_empty() || readers_around(stack).any(|it| options(it.0).any(|it| is_guarded(&it.0)))
     {
         return;
     }
-    let may_be_private = Peer::find(stack, Proxy::Traefik).into_iter().any(|proxy| {
-        has_settings_elsewhere(proxy.service())
-            || options(proxy.service()).any(|it| it.0.contains(".acme.dnschallenge"))
-    });
+    let mut may_be_private = false;
+    for proxy in Peer::find(stack, Proxy::Traefik) {
+        let service = proxy.service();
+        let is_own = matches!(proxy, Peer::Own(_));
+        let names: Vec<String> = if has_settings_elsewhere(service) {
+            let names = is_own.then(|| traefik_options(service, stack)).flatten();
+            may_be_private |= names.is_none();
+            names.unwrap_or_default()
+        } else {
+            // The options can be part of a script.
+            let words = command_line(service).flat_map(|it| it.split_whitespace());
+            let words = words.map(|it| it.trim_start_matches('-').to_ascii_lowercase());
+            options(service).map(|it| it.0).chain(words).collect()
+        };
+        if names.iter().any(|it| is_guarded(it)) {
+            return;
+        }
+        may_be_private |= names.iter().any(|it| it.contains(".acme.dnschallenge"));
+    }
     for router in read.iter().filter(|it| it.is("http", "routers")) {
         let Some(rule) = router.value("rule") else { continue };
         let target = router.value("service").map(|it| it.value.as_str());
@@ -156,6 +173,16 @@ fn check(stack: &Stack, found: &mut Findings) {
 fn is_private(host: &str) -> bool {
     if let Ok(address) = host.parse::<std::net::Ipv4Addr>() {
         return address.is_private() || address.is_loopback();
+    }
+    // These services resolve a name to the address in it.
+    if let Some(name) =
+        [".nip.io", ".sslip.io", ".traefik.me"].iter().find_map(|it| host.strip_suffix(it))
+    {
+        let parts: Vec<&str> = name.split(['.', '-']).collect();
+        let address = parts[parts.len().saturating_sub(4)..].join(".");
+        return address
+            .parse::<std::net::Ipv4Addr>()
+            .map_or(true, |it| it.is_private() || it.is_loopback());
     }
     !host.contains('.')
         || host.ends_with(".ts.net")

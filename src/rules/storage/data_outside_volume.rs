@@ -91,7 +91,9 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         || has_unknown_variable(service)
         || service.command.iter().flatten().any(|it| may_move(&it.value, path))
         || service.entrypoint.as_deref().is_some_and(|it| !ends_as_usual(it))
-        || service.environment.iter().any(|it| is_about_data(&it.name.value));
+        || service.environment.iter().any(|it| {
+            is_about_data(&it.name.value) || known.program().moved_by.contains(&it.name.value)
+        });
     let targets = || service.volumes.iter().filter_map(|it| it.target.as_ref());
     let inside = |outer: &str, inner: &str| {
         inner
@@ -137,7 +139,7 @@ fn ends_as_usual(entrypoint: &[Text]) -> bool {
 
 /// Whether a variable is about data: `PGDATA`, not `MYSQL_DATABASE`.
 fn is_about_data(variable: &str) -> bool {
-    const SIGNS: &[&str] = &["DATA", "JENKINS_HOME", "LOG_DIR", "MINIO_VOLUMES"];
+    const SIGNS: &[&str] = &["DATA", "LOG_DIR"];
     let variable = variable.to_uppercase().replace("DATABASE", "");
     SIGNS.iter().any(|it| variable.contains(it))
 }

@@ -33,13 +33,14 @@
 //!
 //! The images' pages on Docker Hub, "Environment Variables".
 
-use swarm_plan_core::image::{repository, tag, version};
+use swarm_plan_core::image::program::NeededPassword;
+use swarm_plan_core::image::{tag, version};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::{has_unknown_variable, head, image};
+use crate::rules::services::{has_unknown_variable, head, image, known};
 use crate::rules::words::advice;
 
 pub(crate) const RULE: Rule = Rule {
@@ -55,32 +56,18 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
-/// Databases that need a password, as `(image, server program, variable to suggest, parts of the
-/// variable names that suffice)`.
-const NEEDS: &[(&str, &str, &str, &[&str])] = &[
-    (
-        "postgres",
-        "postgres",
-        "POSTGRES_PASSWORD_FILE",
-        &["POSTGRES_PASSWORD", "POSTGRES_HOST_AUTH_METHOD"],
-    ),
-    ("mysql", "mysqld", "MYSQL_ROOT_PASSWORD_FILE", &["ROOT_PASSWORD", "ALLOW_EMPTY"]),
-    ("mariadb", "mariadbd", "MARIADB_ROOT_PASSWORD_FILE", &["ROOT_PASSWORD", "ALLOW_EMPTY"]),
-];
-
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some(image) = image(service) else { return };
-    let Some((name, server, variable, enough)) =
-        NEEDS.iter().find(|it| it.0 == repository(&image.value))
-    else {
+    let Some(known) = known(service).filter(|it| !it.is_copy()) else { return };
+    let Some(NeededPassword { server, variable, enough }) = &known.program().needs_password else {
         return;
     };
     let command = service.command.iter().flatten().next().map_or("-", |it| it.value.as_str());
-    let is_server = command.starts_with('-') || [*server, "mysqld"].contains(&command);
+    let is_server = command.starts_with('-') || [server.as_str(), "mysqld"].contains(&command);
     let tag = tag(&image.value).unwrap_or_default();
     let numbers = version(tag);
     let may_be_old = service.has_unknown_image_part() && numbers.first().is_none_or(|it| *it <= 12);
-    let is_old = *name == "postgres" && (may_be_old || starts_without(&numbers));
+    let is_old = known.product.speaks == "PostgreSQL" && (may_be_old || starts_without(&numbers));
     let has_password =
         service.environment.iter().any(|it| enough.iter().any(|part| it.name.value.contains(part)));
     // An env file that could not be read may set the password.
@@ -93,11 +80,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         && !has_password
         && !has_unknown_variable(service)
     {
-        let product = match *name {
-            "postgres" => "PostgreSQL",
-            "mysql" => "MySQL",
-            _ => "MariaDB",
-        };
+        let product = known.title();
         let secret = variable.trim_end_matches("_FILE").to_ascii_lowercase();
         found
             .report(head(service), format!("{product} does not start without a password"))

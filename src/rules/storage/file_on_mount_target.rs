@@ -5,6 +5,9 @@
 //! A config or secret is a file, and a volume or tmpfs is a directory. Docker deploys a service that has both
 //! at one path, and every task fails with "not a directory". Without `target`, a config is the file `/NAME`.
 //!
+//! A task also fails if a mount is inside a read-only bind mount that lacks its directory, because Docker cannot
+//! create it there.
+//!
 //! ## Example
 //!
 //! ```yaml bad
@@ -40,6 +43,7 @@
 use std::path::Path;
 
 use swarm_plan_core::source::{Named, clean};
+use swarm_plan_core::stack::beside::mounts_in_read_only;
 use swarm_plan_core::stack::model::{Text, text};
 use swarm_plan_core::stack::{Service, Stack};
 
@@ -55,7 +59,7 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Storage,
     severity: Severity::Error,
     preset: Preset::Default,
-    check: Check::Service(check),
+    check: Check::Several(&[Check::Service(check), Check::Service(check_read_only)]),
     ..Rule::USUAL
 };
 
@@ -95,5 +99,22 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         } else {
             finding.note("Every task fails with \"not a directory\".");
         }
+    }
+}
+
+/// Reports a mount whose mount point a read-only directory of the repository lacks.
+fn check_read_only(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    let missing = &stack.surroundings.missing_mount_points;
+    if missing.is_empty() {
+        return;
+    }
+    for (inner, outer, _) in mounts_in_read_only(service).filter(|it| missing.contains(&it.2)) {
+        let target = path(text(inner.target.as_ref()));
+        // The node may have a directory that the repository lacks.
+        found
+            .report(inner.place, format!("Docker cannot create {target} inside a read-only mount"))
+            .related(outer.place.span, "the read-only mount, whose source lacks this path")
+            .help("create the path in the source of the outer mount, or use another target")
+            .at_most(Severity::Warning);
     }
 }

@@ -10,6 +10,7 @@ pub(super) mod database_in_memory;
 pub(super) mod database_never_starts;
 pub(super) mod device_as_bind;
 pub(super) mod file_on_mount_target;
+pub(super) mod first_start_variable_changed;
 pub(super) mod local_volume_many_replicas;
 pub(super) mod local_volume_unpinned;
 pub(super) mod mount_target_relative;

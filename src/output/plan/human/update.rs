@@ -70,7 +70,11 @@ fn one(
     for (_, text) in words::dead_ends(plan, it).into_iter().filter(|it| !it.0) {
         page.marked(2, Sign::Risk, &text)?;
     }
-    let notes = [words::delay(service.spec), words::health(service.spec, it, plan.assumptions)];
+    let notes = [
+        words::delay(service.spec),
+        words::health(service.spec, it, plan.assumptions),
+        words::traefik_lag(plan, service.spec),
+    ];
     for note in notes.into_iter().flatten() {
         page.line(2, &note)?;
     }

@@ -11,6 +11,7 @@ mod order;
 mod problem;
 mod quorum;
 mod row;
+mod traefik;
 mod update;
 mod verdict;
 mod why;
@@ -30,6 +31,8 @@ pub(super) use quorum::{about_nodes, lost_nodes, quorum, shared};
 pub(super) use row::{
     Row, RowAfter, SEE_ERROR, replaces, rows, rows_after, task_count, unrecovered,
 };
+pub(in crate::output) use traefik::no_downtime;
+pub(super) use traefik::traefik_lag;
 pub(super) use update::{
     assumed, availability, change, crash, dead_end, dead_ends, delay, health, job, pace, place,
 };

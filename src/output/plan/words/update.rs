@@ -7,6 +7,7 @@ use swarm_plan_core::swarm::spec::ServiceSpec;
 use swarm_plan_core::value::image;
 
 use crate::output::plan::amount::time;
+use crate::output::plan::words::no_downtime;
 use crate::output::text::listed;
 
 /// Names a task, such as `shop_api.2` or `shop_agent on w1`.
@@ -32,7 +33,7 @@ pub(in crate::output::plan) fn availability(plan: &Plan, update: &Update) -> Str
     let wanted = plan.services.get(update.service).filter(|_| update.is_deploy);
     let before = wanted.map_or(before, |it| it.wanted().min(before));
     match (least, update.below(1)) {
-        _ if least >= before => "no downtime".to_owned(),
+        _ if least >= before => no_downtime(plan, plan.services[update.service].spec),
         (0, Some(lasts)) => format!("down for {}", time(lasts)),
         (0, None) => "down".to_owned(),
         _ => format!("{least} of {before} up"),

@@ -3,6 +3,7 @@
 mod ansible;
 mod batch;
 pub(super) mod budget;
+mod build_action;
 mod code;
 mod doco_cd;
 mod document;

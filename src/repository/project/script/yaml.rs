@@ -7,12 +7,13 @@ use swarm_plan_core::source::SourceId;
 use swarm_plan_core::yaml::{self, Map, Node, Value};
 
 use crate::deployers::{Flags, Login, Method, ResolveImage, Tool};
+use crate::repository::project::builds::mentions_build;
 use crate::repository::project::path;
 use crate::repository::project::placeholder;
 use crate::repository::project::script::scope::{Scope, expressions, turns};
 use crate::repository::project::script::{
-    Script, ansible, flag, may_write, mentions_deploy, mentions_removal, portainer, read_script,
-    scalar, start, starts,
+    Script, ansible, build_action, flag, may_write, mentions_deploy, mentions_removal, portainer,
+    read_script, scalar, start, starts,
 };
 use crate::repository::project::script_facts::{Place, ScriptFacts, Wanted};
 use crate::repository::project::shell::{FileEdit, Output, Runner, State, Trail};
@@ -341,23 +342,10 @@ impl Reader<'_, '_> {
         }
     }
 
-    /// Records the images that an action builds or computes the tags of, with `*` for each unknown part.
+    /// Records the images that an action builds or computes the tags of.
     fn record_builds(&mut self, action: &str, inputs: &Node, scope: &Scope) {
-        let key = match action.split('@').next() {
-            Some("docker/build-push-action") => "tags",
-            Some("docker/metadata-action") => "images",
-            _ => return,
-        };
-        let Some(list) = inputs.get(key).and_then(Node::as_text).map(expressions) else { return };
-        // A checkout usually has the name of its repository.
-        let name = self.world.tree.root.file_name().unwrap_or_default().to_string_lossy();
-        let own = [("github.repository".to_owned(), format!("*/{name}"))];
-        for state in self.turns(scope) {
-            let list = placeholder::bind(&state.resolve(&list, &self.facts.budget), &own);
-            let list = placeholder::shown(&list).to_lowercase();
-            let images =
-                list.split([',', '\n']).map(|it| swarm_plan_core::image::repository(it.trim()));
-            self.facts.built_images.extend(images.filter(|it| !it.is_empty()).map(str::to_owned));
+        if let Some(action) = build_action::Action::named(action) {
+            action.record(inputs, &self.turns(scope), self.world, self.facts);
         }
     }
 
@@ -465,6 +453,8 @@ impl Reader<'_, '_> {
 fn prepares_deploy(text: &str) -> bool {
     ["docker login", "context use", "yq -i", "GITHUB_ENV"].iter().any(|it| text.contains(it))
         || mentions_removal(text)
+        || mentions_build(text)
+        || text.contains("service update")
         || text.contains("compose ") && text.contains(" config")
 }
 

@@ -1,6 +1,5 @@
 //! Interprets Docker commands, and records the files that they deploy, render or start.
 
-use swarm_plan_core::image::repository;
 use swarm_plan_core::stack::loader::{Loss, LostVariable};
 
 use crate::deployers::compose::Pipeline;
@@ -29,6 +28,7 @@ impl Runner<'_, '_> {
         if let Some(at) = subcommand(words, &["stack"], &["rm", "remove", "down"]) {
             let (target, mut state) = (aimed(state, &words[..at]).trail.target(), state.clone());
             self.facts.budget.spend(SEARCH + self.at / 16);
+            self.facts.builds.update(&self.facts.run, "*");
             let removal = self.place.removal(self.at, false);
             for name in positionals(&words[at..], &[]) {
                 state.trail.remove(name, target.clone(), removal.clone());
@@ -53,10 +53,7 @@ impl Runner<'_, '_> {
             self.facts.logins.push(login(&words[at..]));
             return Some(vec![state.clone()]);
         }
-        if let Some(at) = subcommand(words, &["docker", "buildx", "image"], &["build"]) {
-            let images = options(&words[at..], &["-t", "--tag"]);
-            self.facts.built_images.extend(images.iter().map(|it| repository(it).to_owned()));
-        }
+        self.record_images(state, words);
         let is_standalone =
             |word: &str| path::name(word).trim_end_matches(".exe") == "docker-compose";
         let at = words.iter().position(|it| is_standalone(it) || path::name(it) == "compose")?;
@@ -289,7 +286,7 @@ pub(super) fn ssh_destination(words: &[String]) -> Option<String> {
 }
 
 /// Returns the index of the first argument after a two-word command such as `stack deploy`.
-fn subcommand(words: &[String], first: &[&str], second: &[&str]) -> Option<usize> {
+pub(super) fn subcommand(words: &[String], first: &[&str], second: &[&str]) -> Option<usize> {
     let found = words
         .windows(2)
         .position(|it| first.contains(&path::name(&it[0])) && second.contains(&it[1].as_str()));

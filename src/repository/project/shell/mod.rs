@@ -11,6 +11,7 @@ mod expand;
 mod files;
 mod filter;
 mod find;
+mod images;
 mod parse;
 mod parsed;
 mod processing;

@@ -132,10 +132,10 @@ pub(super) fn mounted<'s>(service: &Service, stack: &'s Stack) -> Vec<(Mounted, 
     files.filter_map(|it| contents.get(&it.path).map(|content| (it, content.as_str()))).collect()
 }
 
-/// Returns the contents of the configuration files of a stack, and the paths of those that exist but cannot
-/// be read.
-pub(crate) fn contents(stack: &Stack, disk: &dyn Files) -> (Contents, Vec<String>) {
-    let (mut found, mut unread) = (Contents::new(), Vec::new());
+/// Returns the contents of the configuration files of a stack, the paths of those that exist but cannot
+/// be read, and the paths of those that start with a byte order mark.
+pub(crate) fn contents(stack: &Stack, disk: &dyn Files) -> (Contents, Vec<String>, Vec<String>) {
+    let (mut found, mut unread, mut marked) = (Contents::new(), Vec::new(), Vec::new());
     for service in &stack.services {
         // A file can name a directory with more files.
         for _ in 0..2 {
@@ -148,7 +148,11 @@ pub(crate) fn contents(stack: &Stack, disk: &dyn Files) -> (Contents, Vec<String
                 }
                 let Ok(size) = disk.size(Path::new(&path)) else { continue };
                 match (size <= LARGEST).then(|| disk.read(Path::new(&path)).ok()).flatten() {
-                    Some(bytes) => drop(found.insert(path, decode(&bytes))),
+                    Some(bytes) => {
+                        marked
+                            .extend(bytes.starts_with("\u{feff}".as_bytes()).then(|| path.clone()));
+                        found.insert(path, decode(&bytes));
+                    }
                     None => unread.push(path),
                 }
             }
@@ -157,7 +161,7 @@ pub(crate) fn contents(stack: &Stack, disk: &dyn Files) -> (Contents, Vec<String
             }
         }
     }
-    (found, unread)
+    (found, unread, marked)
 }
 
 /// Decodes a file. If it is not UTF-8 or UTF-16, each byte outside ASCII becomes `?`.

@@ -14,6 +14,7 @@ pub(crate) use prometheus::record_types;
 pub(crate) use words::{ConfigFile, config_files};
 
 use swarm_plan_core::image::repository;
+use swarm_plan_core::source::Place;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
 
@@ -123,6 +124,28 @@ pub(crate) fn given_up(stack: &Stack) -> Vec<(String, usize)> {
         Some((file.path, reading.given_up.into_iter().map(lines(content)).min()?))
     });
     first.chain(stack.surroundings.unread_configs.iter().map(|it| (it.clone(), 1))).collect()
+}
+
+/// Returns the configs and mounts that give nginx a file with a byte order mark.
+pub(crate) fn marked_for_nginx(service: &Service, stack: &Stack) -> Vec<Place> {
+    let marked = &stack.surroundings.marked_configs;
+    if marked.is_empty() {
+        return Vec::new();
+    }
+    let files = mounted(service, stack).into_iter().map(|it| it.0);
+    files
+        .filter(|it| it.program == Program::Nginx && marked.contains(&it.path))
+        .map(|it| it.place)
+        .collect()
+}
+
+/// Returns the names of the options in the static configuration file of a Traefik, in lowercase and joined by
+/// dots. Returns `None` if that file was not read in full.
+pub(crate) fn traefik_options(service: &Service, stack: &Stack) -> Option<Vec<String>> {
+    let files = mounted(service, stack).into_iter().filter(|it| it.0.program == Program::Traefik);
+    let mut options =
+        files.filter_map(|(file, content)| traefik::option_names(content, file.is_toml));
+    options.find(|it| it.iter().any(|it| it.starts_with("entrypoints.")))
 }
 
 /// Adds the unresolved calls in the configuration files of a service.

@@ -61,6 +61,13 @@ pub(super) fn directory(content: &str, is_toml: bool) -> Option<&str> {
     Some(content.get(setting.range)?.trim_matches(['"', '\'']))
 }
 
+/// Returns the path of each setting, such as `providers.file.directory`, or `None` if the file has a mistake.
+pub(super) fn option_names(content: &str, is_toml: bool) -> Option<Vec<String>> {
+    let mut reading = Reading::default();
+    let settings = settings(content, is_toml, &mut reading);
+    reading.given_up.is_empty().then(|| settings.iter().map(|it| it.keys.join(".")).collect())
+}
+
 fn settings<'a>(content: &'a str, is_toml: bool, reading: &mut Reading<'a>) -> Vec<Setting> {
     let (text, mut found) = (without_actions(content), Vec::new());
     let error = if is_toml {

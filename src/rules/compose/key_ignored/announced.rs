@@ -5,7 +5,7 @@ use swarm_plan_core::stack::problem::Problem;
 use swarm_plan_core::value::size;
 use swarm_plan_core::yaml::Node;
 
-use crate::rules::compose::key_ignored::is_default;
+use crate::rules::compose::key_ignored::{is_default, is_replaced};
 use crate::rules::framework::diagnostic::{Fix, Severity};
 use crate::rules::framework::edit::{New, Patch, Site};
 use crate::rules::framework::rule::Findings;
@@ -37,13 +37,14 @@ pub(super) fn check(problem: &Problem, found: &mut Findings) {
     let is_dispensable = key == "security_opt"
         && found.is_established()
         && value.and_then(Node::as_list).is_some_and(|it| it.iter().all(hardens));
+    let is_replaced = found.seen(problem.span).is_some_and(|it| is_replaced(key, &it));
     let finding = found.report(problem, format!("Swarm ignores {}", code(key)));
     let help = value
         .and_then(|it| instead(key, it))
         .filter(|_| !is_default)
         .map_or_else(|| format!("remove {}", code(key)), str::to_owned);
     finding.help(help).fix(fix);
-    if is_harmless || is_dispensable {
+    if is_harmless || is_dispensable || is_replaced {
         finding.at_most(Severity::Info);
     }
 }

@@ -6,7 +6,7 @@
 //! even if they are important for security, such as `security_opt`.
 //!
 //! If the repository deploys the stack, `depends_on` and `no-new-privileges` are info, unless a change
-//! adds them.
+//! adds them. A key is also info if a mount or a port does its job, as a mount of `/` does for `pid: host`.
 //!
 //! ## Example
 //!
@@ -51,6 +51,7 @@ mod silent;
 use swarm_plan_core::yaml::{Node, Value};
 
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::Site;
 use crate::rules::framework::rule::{Check, Group, Mark, Preset, Rule, Traits};
 
 pub(crate) const RULE: Rule = Rule {
@@ -74,6 +75,26 @@ fn is_default(value: &Node) -> bool {
         Value::Text(text) => text.is_empty(),
         Value::List(items) => items.is_empty(),
         Value::Map(map) => map.is_empty(),
+        _ => false,
+    }
+}
+
+/// Returns whether a mount or a port of the service does the job of the key at `site`.
+fn is_replaced(key: &str, site: &Site) -> bool {
+    let Some(service) = site.up() else { return false };
+    let items = |key| service.node().get(key).and_then(Node::as_list).unwrap_or_default();
+    let mounts = |test: &dyn Fn(&str) -> bool| {
+        items("volumes").iter().any(|it| match it.as_text() {
+            Some(short) => short.split(':').any(test),
+            None => ["source", "target"].iter().filter_map(|key| it.get(key)?.as_text()).any(test),
+        })
+    };
+    let is_host = site.node().as_text() == Some("host");
+    match key {
+        "network_mode" => is_host && !items("ports").is_empty(),
+        "pid" => is_host && mounts(&|it| matches!(it, "/" | "/proc")),
+        "privileged" => items("devices").is_empty() && mounts(&|it| it.ends_with("/docker.sock")),
+        "shm_size" => mounts(&|it| it == "/dev/shm"),
         _ => false,
     }
 }

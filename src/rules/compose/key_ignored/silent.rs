@@ -4,7 +4,7 @@ use swarm_plan_core::stack::fact::Fact;
 use swarm_plan_core::stack::problem::Problem;
 use swarm_plan_core::yaml::{Node, Value};
 
-use crate::rules::compose::key_ignored::is_default;
+use crate::rules::compose::key_ignored::{is_default, is_replaced};
 use crate::rules::framework::diagnostic::{Fix, Severity};
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
@@ -33,10 +33,11 @@ pub(super) fn check(problem: &Problem, found: &mut Findings) {
         _ => format!("remove {}", code(key)),
     };
     let is_dispensable = key == "depends_on" && found.is_established();
+    let is_replaced = found.seen(problem.span).is_some_and(|it| is_replaced(key, &it));
     let finding = found.report(problem, format!("Swarm ignores {}", code(key)));
     finding.note("Docker prints no warning about this key.").help(help);
     finding.fix(Patch::risky(patch, format!("remove {}", code(key))).map(Fix::without_effect));
-    if is_harmless || is_dispensable {
+    if is_harmless || is_dispensable || is_replaced {
         finding.at_most(Severity::Info);
     }
 }

@@ -7,7 +7,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::Findings;
 use crate::rules::services::{
-    image, is_official, may_be_job, replicas, rolls_back, start_first, update,
+    image, is_official, known, may_be_job, replicas, rolls_back, start_first, update,
 };
 use crate::rules::words::code;
 
@@ -44,7 +44,10 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
         "Swarm treats a task as healthy as soon as its process starts. Then it stops the old task, \
          and it does not roll back.",
     );
-    if !relies || !image_has_none.unwrap_or_else(|| is_official(image)) {
+    // People rarely write a check for a program that is not theirs.
+    let is_stock = stack.images.dockerfile(service).is_none()
+        && (is_official(image) || known(service).is_some());
+    if !relies || is_stock || image_has_none != Some(true) {
         finding.at_most(Severity::Info);
     }
 }

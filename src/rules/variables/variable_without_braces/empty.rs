@@ -13,7 +13,8 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         // A bare `NAME` or a null value requests the shell's value on purpose.
         let is_empty = matches!(written, "\"\"" | "''")
             || written.trim_matches(['"', '\'']) == format!("{name}=");
-        if is_empty {
+        // In an env file, an empty value is a blank for the user to fill in.
+        if is_empty && variable.env_file.is_none() {
             found
                 .report(
                     variable.place,

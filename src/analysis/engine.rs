@@ -1,0 +1,59 @@
+//! Judges a stack for a version of Docker that the nodes do not run yet.
+
+use std::borrow::Cow;
+
+use swarm_plan_core::cluster::{self, Cluster};
+use swarm_plan_core::plan::Policy;
+use swarm_plan_core::scheduler;
+use swarm_plan_core::source::{SourceId, Sources, Spanned};
+use swarm_plan_core::value::release::Version;
+
+use crate::analysis::inventory::assume;
+use crate::analysis::{Prepared, Scope};
+use crate::rules;
+use crate::rules::framework::collected::Collected;
+use crate::rules::framework::rule::Deployment;
+
+/// Returns the swarm in which each node runs `engine`, if that is given.
+pub(super) fn on_all_nodes(mut swarm: Cow<Cluster>, engine: Option<Version>) -> Cow<Cluster> {
+    if let Some(Version(major, minor, patch)) = engine {
+        for node in &mut swarm.to_mut().nodes {
+            let version = format!("{major}.{minor}.{patch}");
+            node.value.engine = Some(Spanned::new(version, node.name.place));
+        }
+    }
+    swarm
+}
+
+/// Runs the rules about versions of Docker on assumed nodes, if a version is given but no node is known.
+pub(super) fn run_on_assumed(
+    prepared: &Prepared,
+    sources: &Sources,
+    scope: Scope,
+    found: &mut Collected,
+) {
+    let Prepared { stack, specs, context, calls, .. } = prepared;
+    let levels = context.request.levels;
+    if levels.engine.is_none() || context.inventory().known().is_some() {
+        return;
+    }
+    let nodes = assume([(stack, context.node_signs)].into_iter());
+    let (swarm, _) = cluster::inventory::read(SourceId::default(), &nodes.inventory());
+    let swarm = on_all_nodes(Cow::Owned(swarm), levels.engine);
+    let deployment = Deployment {
+        cluster: &swarm,
+        stack,
+        name: context.request.stack_name,
+        specs,
+        all: specs,
+        networks: &scheduler::network_drivers(specs, &swarm),
+        policy: &Policy::default(),
+        schedule: None,
+        diff: None,
+    };
+    for rule in
+        rules::ABOUT_ENGINES.into_iter().filter(|it| scope.includes(it) && !levels.is_off(it))
+    {
+        rule.run_on_with(&deployment, None, calls, sources, levels.options(rule.id), found);
+    }
+}

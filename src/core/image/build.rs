@@ -1,0 +1,138 @@
+//! The images that the scripts and workflows of a repository build.
+
+use std::path::PathBuf;
+use std::sync::Arc;
+
+use crate::image::dockerfile::Variables;
+use crate::image::{repository, tag};
+
+/// One name that a build gives to its image.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ImageBuild {
+    /// The name and the tag, with `*` for each unknown part.
+    pub image: String,
+    /// `None` if the Dockerfile or the stage is unknown.
+    pub recipe: Option<Recipe>,
+}
+
+/// The input of a build.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Recipe {
+    /// The absolute path.
+    pub dockerfile: PathBuf,
+    /// The stage, if it is not the last one.
+    pub target: Option<String>,
+    pub arguments: Variables,
+}
+
+/// What the scripts of a repository do with the images of one stack.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Builds {
+    /// The builds of all scripts.
+    pub all: Arc<Vec<ImageBuild>>,
+    /// The images that the deploy itself builds under a fixed tag, and that nothing pushes.
+    pub unpushed: Vec<String>,
+    /// The full names of the services that the deploy also updates by command, with `*` for each unknown part.
+    pub updated_services: Vec<String>,
+}
+
+impl Builds {
+    /// Returns the builds of an image, whatever their tags are. `*` stands for an unknown part.
+    pub fn of<'a>(&'a self, image: &'a str) -> impl Iterator<Item = &'a ImageBuild> + Clone {
+        self.all.iter().filter(|it| is_same(repository(&it.image), repository(image)))
+    }
+
+    /// Returns the recipe of an image, unless the builds that can give it its tag disagree.
+    pub fn recipe<'a>(&'a self, image: &'a str) -> Option<&'a Recipe> {
+        let builds = self.of(image).filter(|it| may_equal(tag_of(&it.image), tag_of(image)));
+        let mut recipes = builds.filter_map(|it| it.recipe.as_ref());
+        let first = recipes.next()?;
+        recipes
+            .all(|it| it.dockerfile == first.dockerfile && it.target == first.target)
+            .then_some(first)
+    }
+
+    /// Whether the deploy builds an image again, but leaves the service with this key on the old one.
+    pub fn misses(&self, image: &str, service: &str) -> bool {
+        let is_it =
+            |it: &String| repository(it) == repository(image) && tag_of(it) == tag_of(image);
+        let name = format!("*_{service}");
+        self.unpushed.iter().any(is_it)
+            && !self.updated_services.iter().any(|it| may_equal(it, &name))
+    }
+}
+
+fn tag_of(image: &str) -> &str {
+    tag(image).unwrap_or("latest")
+}
+
+/// Whether two texts can be equal, judged by what precedes the first `*` and follows the last.
+pub fn may_equal(one: &str, other: &str) -> bool {
+    fn ends(text: &str) -> (&str, &str) {
+        (text.split('*').next().unwrap_or(text), text.rsplit('*').next().unwrap_or(text))
+    }
+    let fits = |pattern: &str, text: &str| {
+        text.starts_with(ends(pattern).0) && text.ends_with(ends(pattern).1)
+    };
+    match (one.contains('*'), other.contains('*')) {
+        (false, false) => one == other,
+        (true, false) => fits(one, other),
+        (false, true) => fits(other, one),
+        (true, true) => {
+            let (one, other) = (ends(one), ends(other));
+            (one.0.starts_with(other.0) || other.0.starts_with(one.0))
+                && (one.1.ends_with(other.1) || other.1.ends_with(one.1))
+        }
+    }
+}
+
+/// Whether two names without tags mean the same image. `*` stands for an unknown part. The registry and the
+/// owner may be unknown, but not all of the last part.
+fn is_same(built: &str, used: &str) -> bool {
+    let is_open = |it: &str| it.contains('*');
+    let (Some((builder, program)), Some((owner, name))) =
+        (built.rsplit_once('/'), used.rsplit_once('/'))
+    else {
+        return built == used && !is_open(used);
+    };
+    let is_named = match program.split_once('*').zip(program.rsplit_once('*')) {
+        Some(((start, _), (_, end))) => {
+            start.len() + end.len() > 1 && name.starts_with(start) && name.ends_with(end)
+        }
+        None => program == name,
+    };
+    is_named && (builder == owner || is_open(builder) || is_open(owner))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{is_same, may_equal};
+
+    #[test]
+    fn unknown_parts_match_anything() {
+        assert!(
+            may_equal("web-*", "web-1") && may_equal("*", "latest") && may_equal("*_web", "shop_*")
+        );
+        assert!(
+            !may_equal("web-*", "worker-*")
+                && !may_equal("1", "2")
+                && !may_equal("*_web", "shop_db")
+        );
+    }
+
+    #[test]
+    fn the_last_part_of_a_name_must_agree() {
+        for (built, used, expected) in [
+            ("shop", "shop", true),
+            ("hub.example/*/api", "hub.example/shop/api", true),
+            ("hub.example/shop/api", "*/api", true),
+            ("*/shop-*", "hub.example/shop-api", true),
+            ("hub.example/*", "hub.example/other/tool", false),
+            ("hub.example/shop/api", "hub.example/other/api", false),
+            ("*/postgres", "postgres", false),
+            ("*", "*", false),
+        ] {
+            assert_eq!(is_same(built, used), expected, "{built} and {used}");
+        }
+    }
+}

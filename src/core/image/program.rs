@@ -1,0 +1,236 @@
+//! A row of the table of programs, `programs.toml`.
+
+use std::collections::BTreeMap;
+
+use serde::Deserialize;
+
+use crate::image::product::{Kind, Tool};
+use crate::image::version;
+
+/// What is known about a program and its images. Only `names` and `source` are required.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields, rename_all = "kebab-case")]
+pub struct Program {
+    /// The names of its images in all registries, without tags, and without the host of Docker Hub.
+    pub names: Vec<String>,
+    /// Where the facts can be checked.
+    pub source: String,
+    /// Its name in messages. The default is the name of the image.
+    pub title: Option<String>,
+    /// Its purpose.
+    #[serde(default = "other_kind", with = "KindName")]
+    pub kind: Kind,
+    /// What rules treat it as, besides its kind.
+    #[serde(default)]
+    pub roles: Vec<Role>,
+    /// The protocol of a data store, such as `PostgreSQL`.
+    #[serde(default)]
+    pub speaks: String,
+    /// The TCP ports that it listens on by default.
+    #[serde(default)]
+    pub ports: Vec<Port>,
+    /// What can make it serve another port. `None` if `ports` may be incomplete.
+    pub other_ports: Option<Settings>,
+    /// The directories of persistent data, the oldest first.
+    #[serde(default)]
+    pub data: Vec<Data>,
+    /// The variables that name another directory for the data.
+    #[serde(default)]
+    pub moved_by: Vec<String>,
+    /// Whether a second process on the same data corrupts it or fails to start.
+    #[serde(default)]
+    pub one_writer: bool,
+    /// The variables that it reads only while it has no data. Each stands for its `_FILE` form too.
+    #[serde(default)]
+    pub first_start: Vec<String>,
+    /// Set if it does not create its data without a password.
+    pub needs_password: Option<NeededPassword>,
+    /// Set if it has no login by default. Holds the settings that may add one.
+    pub open: Option<Login>,
+    /// The number of major versions that an upgrade can advance without migrating the data.
+    pub upgrade: Option<u32>,
+    /// The versions of Docker's API that its releases request without negotiating.
+    #[serde(default)]
+    pub api: Vec<Api>,
+    /// Whether its images have `curl`.
+    #[serde(default = "unknown_tool", with = "ToolName")]
+    pub curl: Tool,
+    /// The first release that has `curl` after all.
+    pub curl_since: Option<String>,
+    /// Whether its images have `wget`.
+    #[serde(default = "unknown_tool", with = "ToolName")]
+    pub wget: Tool,
+    /// The typical duration of the first start in seconds, or 0 if it is short.
+    #[serde(default)]
+    pub boot: u32,
+    /// The names that get no more updates, each with its successor.
+    #[serde(default)]
+    pub moved: BTreeMap<String, String>,
+    /// The names without the tag `latest`, each with the name that has the current versions.
+    #[serde(default)]
+    pub without_latest: BTreeMap<String, String>,
+}
+
+fn other_kind() -> Kind {
+    Kind::Other
+}
+
+fn unknown_tool() -> Tool {
+    Tool::Unknown
+}
+
+/// The spelling of [`Kind`] in the table.
+#[derive(Deserialize)]
+#[serde(remote = "Kind", rename_all = "kebab-case")]
+enum KindName {
+    Database,
+    Quorum,
+    Queue,
+    Cache,
+    Keeper,
+    Proxy,
+    Other,
+}
+
+/// The spelling of [`Tool`] in the table.
+#[derive(Deserialize)]
+#[serde(remote = "Tool", rename_all = "kebab-case")]
+enum ToolName {
+    Unknown,
+    Absent,
+    OnAlpine,
+    Present,
+}
+
+/// A job or a trait that several programs share.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Role {
+    /// Collects measurements or logs of one node.
+    NodeAgent,
+    /// Is an agent if it reads the files of its node.
+    Collector,
+    /// Receives telemetry from other services, on ports that nothing else uses.
+    Telemetry,
+    /// Stores metrics that programs outside the swarm read.
+    Metrics,
+    /// Filters the requests to the Docker socket.
+    SocketProxy,
+    /// Needs the API of a manager, whatever its settings are.
+    ManagerClient,
+    /// Runs nginx with its usual configuration files.
+    Nginx,
+    /// Routes by the variable `VIRTUAL_HOST` of other containers.
+    NginxProxy,
+    /// Runs `haproxy` with its usual configuration file.
+    Haproxy,
+    /// A runtime whose servers accept only IPv4 when they listen on `0.0.0.0`.
+    Ipv4Runtime,
+}
+
+/// A port inside the container.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Port {
+    pub number: u32,
+    pub speaks: Protocol,
+}
+
+/// What a port speaks by default.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Protocol {
+    /// Plain HTTP.
+    Http,
+    /// HTTP, but only over TLS.
+    Https,
+    Grpc,
+    /// The protocol of the data store, which is not HTTP.
+    Native,
+    /// The protocol of the data store, which may be HTTP, with or without TLS.
+    Api,
+    /// Anything else that is not HTTP.
+    Other,
+}
+
+/// The places in which a program can be configured.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Settings {
+    /// Its command and its variables.
+    Options,
+    /// Those, and files outside its data directory.
+    Config,
+}
+
+/// A directory of persistent data.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Data {
+    pub path: String,
+    /// The first major version that uses it.
+    #[serde(default)]
+    pub since: u32,
+}
+
+/// How a database gets its first password.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct NeededPassword {
+    /// The command that starts the server.
+    pub server: String,
+    /// The variable to suggest.
+    pub variable: String,
+    /// Parts of the names of the variables that suffice.
+    pub enough: Vec<String>,
+}
+
+/// The settings that may enable authentication.
+#[derive(Debug, Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct Login {
+    /// Lowercase substrings of arguments that enable it, or name a config file that might.
+    pub options: Vec<String>,
+    /// Prefixes of variables that enable it.
+    pub variables: Vec<String>,
+}
+
+/// The version of Docker's API that some releases request.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields, rename_all = "kebab-case")]
+pub struct Api {
+    pub version: String,
+    /// The first release that requests it.
+    pub since: Option<String>,
+    /// The first release that no longer does.
+    pub before: Option<String>,
+    /// Whether `DOCKER_API_VERSION` replaces it.
+    #[serde(default)]
+    pub is_default: bool,
+}
+
+impl Program {
+    /// Whether it has a role.
+    pub fn is(&self, role: Role) -> bool {
+        self.roles.contains(&role)
+    }
+
+    /// Returns what it speaks on one of its default ports.
+    pub fn protocol(&self, port: u32) -> Option<Protocol> {
+        self.ports.iter().find(|it| it.number == port).map(|it| it.speaks)
+    }
+
+    /// Returns the fixed version of Docker's API that the release with this tag requests.
+    pub fn api(&self, tag: Option<&str>) -> Option<&Api> {
+        self.api.iter().find(|api| {
+            api.since.as_deref().is_none_or(|it| !is_before(tag, it))
+                && api.before.as_deref().is_none_or(|it| is_before(tag, it))
+        })
+    }
+}
+
+/// Whether a tag certainly names a version before `release`. The tag `2` follows 2.11, so it is not before it.
+pub(super) fn is_before(tag: Option<&str>, release: &str) -> bool {
+    let mut pairs = tag.map(version).unwrap_or_default().into_iter().zip(version(release));
+    pairs.find(|(own, first)| own != first).is_some_and(|(own, first)| own < first)
+}

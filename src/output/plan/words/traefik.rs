@@ -1,0 +1,62 @@
+//! The wording of the time for which Traefik still sends requests to a task that an update has stopped.
+
+use swarm_plan_core::image;
+use swarm_plan_core::plan::Plan;
+use swarm_plan_core::swarm::spec::ServiceSpec;
+use swarm_plan_core::value::duration;
+
+use crate::output::plan::amount::time;
+use crate::rules::calls::routes::is_true;
+
+/// The default time between two readings of the tasks, in milliseconds.
+const REFRESH: u64 = 15_000;
+
+/// Describes an update during which no task is missing.
+pub(in crate::output) fn no_downtime(plan: &Plan, spec: &ServiceSpec) -> String {
+    match lag(plan, spec) {
+        Some(lag) => format!("no downtime, but Traefik lags {}", time(lag)),
+        None => "no downtime".to_owned(),
+    }
+}
+
+/// Explains the lag and its remedy, if the service has one.
+pub(in crate::output::plan) fn traefik_lag(plan: &Plan, spec: &ServiceSpec) -> Option<String> {
+    Some(format!(
+        "Traefik reads the addresses of tasks every {}, and requests to a stopped task fail until then. The label \
+         `traefik.swarm.lbswarm=true` (Traefik 2: `traefik.docker.lbswarm`) makes it use the virtual address.",
+        time(lag(plan, spec)?)
+    ))
+}
+
+/// Returns the longest time in milliseconds for which Traefik uses old addresses. `None` if it does not
+/// route to the tasks of the service.
+fn lag(plan: &Plan, spec: &ServiceSpec) -> Option<u64> {
+    let values = |end: &'static str| {
+        let labels = spec.labels.iter().map(|(name, value)| (name.to_ascii_lowercase(), value));
+        labels
+            .filter(move |it| it.0.starts_with("traefik.") && it.0.ends_with(end))
+            .map(|it| it.1.as_str())
+    };
+    let foreign =
+        values(".service").filter(|it| it.ends_with("@internal") || it.ends_with("@file"));
+    let is_routed = values(".rule").count() > foreign.count()
+        && values("traefik.enable").all(|it| is_true(it) || it.contains('$'))
+        && !values(".lbswarm").any(is_true);
+    is_routed
+        .then(|| plan.services.iter().filter_map(|it| refresh(it.spec)).max().unwrap_or(REFRESH))
+}
+
+/// Returns the time between two readings if a service runs Traefik, in milliseconds.
+fn refresh(spec: &ServiceSpec) -> Option<u64> {
+    let container = &spec.task_template.container_spec;
+    if image::upstream(&container.image) != "traefik" {
+        return None;
+    }
+    let settings = container.args.iter().chain(&container.env).filter_map(|it| it.split_once('='));
+    let mut values = settings.filter(|it| it.0.to_ascii_lowercase().ends_with("refreshseconds"));
+    let millis = |value: &str| match value.parse::<u64>() {
+        Ok(seconds) => seconds.checked_mul(1000),
+        Err(_) => u64::try_from(duration::read(value).ok()? / 1_000_000).ok(),
+    };
+    Some(values.find_map(|it| millis(it.1)).unwrap_or(REFRESH))
+}

@@ -1,0 +1,143 @@
+//! Collects the builds and pushes of images in scripts and workflows.
+
+use std::sync::Arc;
+
+use swarm_plan_core::image::build::{Builds, ImageBuild, Recipe, may_equal};
+use swarm_plan_core::image::repository;
+
+use crate::repository::project::facts::DeployFacts;
+use crate::repository::project::world::World;
+use crate::repository::project::{path, placeholder};
+
+/// The most builds, pushes and updates that are kept of each.
+const MOST: usize = 2_000;
+
+/// What all scripts do with images. Names have `*` for each unknown part.
+#[derive(Debug, Default)]
+pub(super) struct BuildFacts {
+    all: Arc<Vec<ImageBuild>>,
+    /// The runs that build an image under a fixed tag without pushing it, each with that image.
+    local: Vec<(String, String)>,
+    pushed: Vec<String>,
+    /// The runs that update or remove a service by command, each with that service.
+    updated: Vec<(String, String)>,
+    /// The images of the last steps that computed tags, for each turn of the matrix.
+    tagged: Vec<Vec<Vec<String>>>,
+    /// Whether a build has followed those steps.
+    has_used_tags: bool,
+}
+
+/// The arguments of a build, with placeholders for what is unknown.
+#[derive(Debug)]
+pub(super) struct BuildCommand {
+    pub(super) images: Vec<String>,
+    pub(super) context: String,
+    /// The path of the Dockerfile from the working directory.
+    pub(super) file: Option<String>,
+    pub(super) target: Option<String>,
+    /// Each is `NAME=value` or `NAME`.
+    pub(super) arguments: Vec<String>,
+    pub(super) pushes: bool,
+}
+
+/// Whether a text has a command that builds or pushes an image.
+pub(super) fn mentions_build(text: &str) -> bool {
+    let mut commands = text.match_indices("docker ").map(|(at, word)| &text[at + word.len()..]);
+    commands.any(|it| {
+        let it = it.trim_start_matches("image ");
+        it.starts_with("build") || it.starts_with("push")
+    })
+}
+
+impl BuildCommand {
+    /// Returns `None` unless the command names the same Dockerfile from all of `folders` that have one.
+    fn recipe(&self, world: &World, folders: &[String]) -> Option<Recipe> {
+        let written = self.file.clone().unwrap_or_else(|| format!("{}/Dockerfile", self.context));
+        let written = placeholder::settled(&written)?;
+        let mut paths =
+            folders.iter().map(|it| path::join(it, &written)).filter(|it| world.has_file(it));
+        let first = paths.next()?;
+        if paths.any(|it| it != first) {
+            return None;
+        }
+        let target = match &self.target {
+            Some(target) => Some(placeholder::settled(target)?.into_owned()),
+            None => None,
+        };
+        let arguments = self.arguments.iter().map(|it| match it.split_once('=') {
+            Some((name, value)) => (name.to_owned(), placeholder::settled(value).map(Into::into)),
+            None => (it.clone(), None),
+        });
+        Some(Recipe { dockerfile: world.tree.path(&first), target, arguments: arguments.collect() })
+    }
+}
+
+impl BuildFacts {
+    pub(super) fn is_empty(&self) -> bool {
+        self.all.is_empty()
+    }
+
+    /// Records a build that starts in one of `folders`. `run` is `None` for an example in a document.
+    pub(super) fn build(
+        &mut self,
+        command: &BuildCommand,
+        world: &World,
+        folders: &[String],
+        run: Option<&str>,
+    ) {
+        let recipe = command.recipe(world, folders);
+        for image in command.images.iter().map(|it| placeholder::shown(it)) {
+            if command.pushes {
+                self.push(&image);
+            } else if let Some(run) = run.filter(|_| !image.contains('*')) {
+                add(&mut self.local, (run.to_owned(), image.clone()));
+            }
+            add(Arc::make_mut(&mut self.all), ImageBuild { image, recipe: recipe.clone() });
+        }
+    }
+
+    pub(super) fn push(&mut self, image: &str) {
+        add(&mut self.pushed, repository(&placeholder::shown(image)).to_owned());
+    }
+
+    pub(super) fn update(&mut self, run: &str, service: &str) {
+        add(&mut self.updated, (run.to_owned(), placeholder::shown(service)));
+    }
+
+    /// Records a step that computes tags. It has a list of images for each turn of its matrix.
+    pub(super) fn tag(&mut self, turns: Vec<Vec<String>>) {
+        if std::mem::take(&mut self.has_used_tags) {
+            self.tagged.clear();
+        }
+        for image in turns.iter().flatten() {
+            add(Arc::make_mut(&mut self.all), ImageBuild { image: image.clone(), recipe: None });
+        }
+        self.tagged.push(turns);
+    }
+
+    /// Returns the images whose tags an earlier step has computed, or none if several steps can be meant.
+    pub(super) fn tagged(&mut self, turn: usize) -> Vec<String> {
+        self.has_used_tags = true;
+        match self.tagged.as_slice() {
+            [turns] => turns.get(turn).cloned().unwrap_or_default(),
+            _ => Vec::new(),
+        }
+    }
+
+    /// Returns the facts for one stack.
+    pub(super) fn of_stack(&self, stack: &DeployFacts) -> Builds {
+        let of_deploy = |all: &[(String, String)]| -> Vec<String> {
+            let own = all.iter().filter(|(run, _)| stack.routes.iter().any(|it| it.run == *run));
+            own.map(|it| it.1.clone()).collect()
+        };
+        let mut unpushed = of_deploy(&self.local);
+        unpushed.retain(|image| !self.pushed.iter().any(|it| may_equal(it, repository(image))));
+        Builds { all: Arc::clone(&self.all), unpushed, updated_services: of_deploy(&self.updated) }
+    }
+}
+
+fn add<T: PartialEq>(list: &mut Vec<T>, item: T) {
+    if list.len() < MOST && !list.contains(&item) {
+        list.push(item);
+    }
+}

@@ -1,0 +1,65 @@
+//! Interprets the Docker commands that build an image, or bring it to a service.
+
+use crate::repository::project::builds::BuildCommand;
+use crate::repository::project::shell::docker::{options, positionals, subcommand};
+use crate::repository::project::shell::run::Runner;
+use crate::repository::project::shell::state::State;
+use crate::repository::project::{path, placeholder};
+
+/// The options of `docker build` that take no value.
+const SWITCHES: &[&str] = &[
+    "--check",
+    "--compress",
+    "--force-rm",
+    "--load",
+    "--no-cache",
+    "--pull",
+    "--push",
+    "--quiet",
+    "--rm",
+    "--squash",
+    "-q",
+];
+
+impl Runner<'_, '_> {
+    /// Records a command that builds or pushes an image, or updates a service.
+    pub(super) fn record_images(&mut self, state: &State, words: &[String]) {
+        let facts = &mut *self.facts;
+        if let Some(at) = subcommand(words, &["docker", "buildx", "image"], &["build"]) {
+            let run = (!facts.is_example).then_some(facts.run.as_str());
+            facts.builds.build(&build_command(&words[at..]), self.world, &state.folders, run);
+        } else if let Some(at) = subcommand(words, &["docker", "image"], &["push"]) {
+            positionals(&words[at..], &["--platform"])
+                .into_iter()
+                .for_each(|it| facts.builds.push(it));
+        } else if let Some(at) = subcommand(words, &["service"], &["update", "rm", "scale"]) {
+            for word in positionals(&words[at..], &["--image"]) {
+                facts.builds.update(&facts.run, word.split('=').next().unwrap_or_default());
+            }
+        } else if words.iter().any(|it| path::name(it).ends_with("compose"))
+            && words.iter().any(|it| it == "push")
+        {
+            facts.builds.push("*");
+        }
+    }
+}
+
+fn build_command(words: &[String]) -> BuildCommand {
+    let takes_value =
+        |it: &&str| it.starts_with('-') && !it.contains('=') && !SWITCHES.contains(it);
+    let with_value: Vec<&str> = words.iter().map(String::as_str).filter(takes_value).collect();
+    // Next to a known context, a variable holds options.
+    let mut paths = positionals(words, &with_value);
+    let has_unknown_options = paths.len() > 1;
+    paths.retain(|it| placeholder::settled(it).is_some());
+    BuildCommand {
+        images: options(words, &["-t", "--tag"]),
+        context: paths.pop().map_or_else(placeholder::unknown, Clone::clone),
+        file: options(words, &["-f", "--file"]).pop(),
+        target: options(words, &["--target"]).pop(),
+        arguments: options(words, &["--build-arg"]),
+        pushes: has_unknown_options
+            || words.iter().any(|it| it.starts_with("--push"))
+            || !options(words, &["-o", "--output"]).is_empty(),
+    }
+}

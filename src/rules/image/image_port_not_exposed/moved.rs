@@ -1,0 +1,72 @@
+//! A change moves the port of a program, but not the route or the published port.
+
+use std::collections::BTreeSet;
+
+use swarm_plan_core::plan::diff::Diff;
+use swarm_plan_core::stack::field::known_items;
+use swarm_plan_core::swarm::spec::ServiceSpec;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Deployment, Findings};
+use crate::rules::image::image_port_not_exposed::routed_ports;
+use crate::rules::listening::may_name_port;
+use crate::rules::services::named;
+
+/// The texts, in lowercase, that precede the port on which a program itself listens.
+const BEFORE_PORT: &[&str] = &[
+    " --http-port ",
+    " --listen ",
+    " --port ",
+    " --server.port ",
+    " -p ",
+    " -port ",
+    " :",
+    " app_port ",
+    " http_port ",
+    " listen_port ",
+    " port ",
+    " server_port ",
+    "0.0.0.0:",
+    "127.0.0.1:",
+    "[::]:",
+    "localhost:",
+];
+
+pub(super) fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
+    for change in diff.changes().filter(|it| !it.fields.is_empty()) {
+        let Some(service) = change.key.as_ref().and_then(|it| deployment.stack.service(it)) else {
+            continue;
+        };
+        let old = diff.running.services.get(&change.name);
+        let Some((old, new)) = old.zip(deployment.spec(service)) else { continue };
+        let (before, after) = (own_ports(&old.spec), own_ports(new));
+        let Some(next) = after.difference(&before).next() else { continue };
+        let routed =
+            routed_ports(service).into_iter().map(|it| ("Traefik still uses", it.0.place, it.1));
+        let published = known_items(service.ports.iter().flat_map(|it| &it.target));
+        let published =
+            published.map(|it| ("the published port still leads to", it.place, it.value));
+        for (user, place, port) in routed.chain(published) {
+            if !before.contains(&port) || after.contains(&port) || may_name_port(service, port) {
+                continue;
+            }
+            let message =
+                format!("{} moves from port {port} to {next}, but {user} {port}", named(service));
+            let finding = found.report(place, message);
+            finding.service = Some(service.name.value.clone());
+            finding.help(format!("use port {next} here too")).at_least(Severity::Warning);
+        }
+    }
+}
+
+/// Returns the ports that the command, the variables and the health check name as those of the program.
+fn own_ports(spec: &ServiceSpec) -> BTreeSet<u32> {
+    let container = &spec.task_template.container_spec;
+    let test = container.healthcheck.iter().flat_map(|it| &it.test);
+    let variables = container.env.iter().filter(|it| !it.contains("://") || it.contains("0.0.0.0"));
+    let words = container.command.iter().chain(&container.args).chain(variables).chain(test);
+    let line: String = words.flat_map(|it| [" ", it.as_str()]).collect();
+    let line = line.to_ascii_lowercase().replace('=', " ");
+    let rests = BEFORE_PORT.iter().flat_map(|it| line.split(it).skip(1));
+    rests.filter_map(|it| it.split(|it: char| !it.is_ascii_digit()).next()?.parse().ok()).collect()
+}

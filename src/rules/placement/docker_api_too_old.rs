@@ -1,0 +1,178 @@
+//! Program requests a version of the API that Docker refuses.
+//!
+//! ## Why
+//!
+//! Docker 29 refuses versions of its API before 1.44, or before 1.40 since Docker 29.3. Traefik before 2.11.31 and
+//! 3.6.1 always requests 1.24. It then finds no services, and every address answers 404. Some releases of Portainer
+//! and Watchtower have a fixed version too, and `DOCKER_API_VERSION` sets one for most programs.
+//!
+//! This is info if the version of Docker is unknown. `check --engine VERSION` answers for that version.
+//!
+//! ## Example
+//!
+//! ```yaml nodes.yml
+//! nodes:
+//!   m1: {role: manager, engine: 29.0.2}
+//!   m2: {role: manager, engine: 29.0.2}
+//!   m3: {role: manager, engine: 29.0.2}
+//! ```
+//!
+//! ```yaml bad
+//! services:
+//!   proxy:
+//!     image: traefik:v3.5
+//!     command: [--providers.swarm.endpoint=tcp://docker.example.org:2375]
+//! ```
+//!
+//! ## Fix
+//!
+//! Update the program. Until then, set `"min-api-version": "1.24"` in `/etc/docker/daemon.json`.
+//!
+//! ```yaml good
+//! services:
+//!   proxy:
+//!     image: traefik:v3.7
+//!     command: [--providers.swarm.endpoint=tcp://docker.example.org:2375]
+//! ```
+//!
+//! ## Source
+//!
+//! Reported in traefik/traefik#12253, portainer/portainer#12925 and containrrr/watchtower#2124.
+
+use swarm_plan_core::source::{Named, Place};
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::model::text;
+use swarm_plan_core::stack::nodes::Nodes;
+use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::release::Version;
+
+use crate::rules::engines::{self, described};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::inventory_facts::managers;
+use crate::rules::placement::placing::eligible;
+use crate::rules::services::{command_line, has_unknown_variable, head, known, named};
+use crate::rules::traefik::options;
+
+pub(crate) const RULE: Rule = Rule {
+    id: "docker-api-too-old",
+    summary: "program requests a version of the API that Docker refuses",
+    group: Group::Placement,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Several(&[Check::Service(check_without_nodes), Check::Placement(check)]),
+    formerly: &["traefik-too-old"],
+    ..Rule::USUAL
+};
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
+
+/// Releases of Docker, the newest first, each with the oldest version of the API that it accepts by default.
+const OLDEST_API: [(Version, Version); 3] = [
+    (Version(29, 3, 0), Version(1, 40, 0)),
+    (Version(29, 0, 0), Version(1, 44, 0)),
+    (Version(25, 0, 0), Version(1, 24, 0)),
+];
+
+const VARIABLE: &str = "DOCKER_API_VERSION";
+
+/// The fixed version of the API that a service requests.
+struct Request {
+    version: Version,
+    /// The image or the variable that decides it.
+    place: Place,
+    help: String,
+}
+
+impl Request {
+    fn of(service: &Named<Service>) -> Option<Self> {
+        let variable = service.environment.iter().find(|it| it.name.value == VARIABLE);
+        let may_be_set = || variable.is_some() || has_unknown_variable(service);
+        let fixed = known(service).and_then(|known| Some((known, known.program().api(known.tag)?)));
+        if let Some((known, api)) = fixed.filter(|it| !it.1.is_default || !may_be_set()) {
+            let help = match &api.before {
+                Some(release) => format!("update {} to {release} or newer", known.title()),
+                None => format!("set `{VARIABLE}` to `1.44`"),
+            };
+            let version = Version::read(&api.version).filter(|_| uses_docker(service))?;
+            return Some(Self { version, place: head(service), help });
+        }
+        let Field::Known(value) = Field::of(&variable?.value) else { return None };
+        let help = format!("set `{VARIABLE}` to `1.44`, or remove it");
+        Some(Self { version: Version::read(value)?, place: value.place, help })
+    }
+
+    fn is_refused_by(&self, engine: Version) -> bool {
+        OLDEST_API.iter().find(|it| it.0 <= engine).is_some_and(|it| self.version < it.1)
+    }
+
+    fn report(
+        self,
+        service: &Named<Service>,
+        refuser: &str,
+        severity: Severity,
+        found: &mut Findings,
+    ) {
+        let version = self.version;
+        found
+            .report(
+                self.place,
+                format!(
+                    "{} requests version {version} of the API, which {refuser} refuses",
+                    named(service)
+                ),
+            )
+            .note(format!("Docker answers \"client version {version} is too old\"."))
+            .help(self.help)
+            .at_most(severity);
+    }
+
+    /// Reports the request as info if some release of Docker refuses it.
+    fn report_for_any(self, service: &Named<Service>, found: &mut Findings) {
+        if self.is_refused_by(OLDEST_API[0].0) {
+            self.report(service, "Docker 29", Severity::Info, found);
+        } else if self.is_refused_by(OLDEST_API[1].0) {
+            self.report(service, "Docker 29 before 29.3", Severity::Info, found);
+        }
+    }
+}
+
+fn check_without_nodes(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    if matches!(stack.surroundings.nodes, Nodes::Known { .. }) {
+        return;
+    }
+    let Some(request) = Request::of(service) else { return };
+    match stack.surroundings.engine {
+        Some(engine) if request.is_refused_by(engine) => {
+            request.report(service, &format!("Docker {engine}"), Severity::Warning, found);
+        }
+        Some(_) => {}
+        None => request.report_for_any(service, found),
+    }
+}
+
+fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
+    let cluster = deployment.cluster;
+    let Some(request) = Request::of(service).filter(|_| !cluster.nodes.is_empty()) else { return };
+    let nodes = if has_socket(service) { eligible(service, cluster) } else { managers(cluster) };
+    let refusing =
+        nodes.iter().find(|it| engines::version(it).is_some_and(|it| request.is_refused_by(it)));
+    if let Some(node) = refusing {
+        request.report(service, &described(node), Severity::Warning, found);
+    } else if nodes.iter().all(|it| it.engine.is_none()) {
+        request.report_for_any(service, found);
+    }
+}
+
+fn has_socket(service: &Service) -> bool {
+    service.volumes.iter().any(|it| text(it.source.as_ref()).ends_with("/docker.sock"))
+}
+
+/// Whether a service has the socket of Docker, or the address of its API.
+fn uses_docker(service: &Service) -> bool {
+    has_socket(service)
+        || options(service)
+            .any(|(it, _)| it.contains("docker.endpoint=") || it.contains("swarm.endpoint="))
+        || command_line(service).any(|it| it.starts_with("tcp://"))
+        || service.environment.iter().any(|it| it.name.value == "DOCKER_HOST")
+}

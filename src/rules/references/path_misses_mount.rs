@@ -1,0 +1,196 @@
+//! Path narrowly misses the mount that it means.
+//!
+//! ## Why
+//!
+//! A program sees only the paths inside its container. With the path of the node, it does not find its data, or
+//! writes it where it is lost with the task. A path that differs a little from the `target` of a config does not
+//! exist, and nothing reads the config.
+//!
+//! ## Example
+//!
+//! ```yaml bad
+//! services:
+//!   notes:
+//!     image: example/notes:1.4
+//!     environment: {DATABASE_PATH: /srv/notes/data/notes.db}
+//!     volumes: ["/srv/notes/data:/var/lib/notes"]
+//!     deploy: {placement: {constraints: [node.hostname == data1]}}
+//! ```
+//!
+//! ## Fix
+//!
+//! Use the path inside the container:
+//!
+//! ```yaml good
+//! services:
+//!   notes:
+//!     image: example/notes:1.4
+//!     environment: {DATABASE_PATH: /var/lib/notes/notes.db}
+//!     volumes: ["/srv/notes/data:/var/lib/notes"]
+//!     deploy: {placement: {constraints: [node.hostname == data1]}}
+//! ```
+//!
+//! ## Source
+//!
+//! Docker's manual, "Bind mounts".
+
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::{has_unknown, known_items};
+use swarm_plan_core::stack::model::{Text, text};
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::files::{config_path, may_exist};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::mounts::{bind_source, ending, holds};
+use crate::rules::services::{command_line, named};
+use crate::rules::words::path;
+
+pub(crate) const RULE: Rule = Rule {
+    id: "path-misses-mount",
+    summary: "path narrowly misses the mount that it means",
+    group: Group::References,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Service(check),
+    covered_by: &[super::secret_file_path_mismatch::RULE.id],
+    ..Rule::USUAL
+};
+
+pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::BREAKS };
+
+/// Directories of which a container has its own, or which programs name in order to describe the node.
+const OF_SYSTEM: &[&str] = &[
+    "/dev",
+    "/etc",
+    "/lib",
+    "/proc",
+    "/run",
+    "/sys",
+    "/tmp",
+    "/usr",
+    "/var/lib/docker",
+    "/var/log",
+    "/var/run",
+    "/var/www",
+];
+
+/// Extensions of files from which a start script of the image may write the real one.
+const TEMPLATES: &[&str] = &["dist", "in", "j2", "template", "tmpl", "tpl"];
+
+/// The most paths and the most mounts of one service that are compared.
+const MOST: usize = 100;
+
+fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+    if !(1..=MOST).contains(&(service.volumes.len() + service.configs.len())) {
+        return;
+    }
+    // An env file often has the paths of the node too, for the stack file. `HOST_DIR` means one.
+    let variables =
+        service.environment.iter().filter(|it| it.env_file.is_none() && !it.name.contains("HOST"));
+    let texts = known_items(variables.flat_map(|it| &it.value).chain(command_line(service)));
+    let texts = texts.filter(|it| !it.place.is_interpolated());
+    let named_paths = texts.flat_map(|text| paths(text).map(move |it| (text, it)));
+    for (written, wanted) in named_paths.take(MOST).filter(|it| !may_exist(service, it.1)) {
+        let name = named(service);
+        if let Some((source, target)) = of_node(service, wanted) {
+            found
+                .report(
+                    written,
+                    format!("{} is a path of the node, which {name} does not see", path(wanted)),
+                )
+                .related(source.span(), "the mount")
+                .help(format!("use a path in {}", path(target)));
+        } else if let Some(meant) = near_file(service, wanted) {
+            found
+                .report(
+                    written,
+                    format!("{name} uses {}, but its file is {}", path(wanted), path(&meant)),
+                )
+                .help("use the same path in both places");
+        }
+    }
+}
+
+/// Returns the absolute paths in a value, an option or a script, unless a shell writes to one of its files.
+fn paths(text: &str) -> impl Iterator<Item = &str> {
+    let words = text.split(|it: char| it.is_whitespace() || "=;'\"".contains(it));
+    let is_path =
+        |it: &&str| it.starts_with('/') && !it.contains(['$', '*', '{', ':', ',', '(', '|']);
+    let is_written =
+        |path: &str| text.match_indices(path).any(|it| text[..it.0].trim_end().ends_with('>'));
+    words.filter(is_path).take(MOST).filter(move |it| !is_written(it))
+}
+
+/// Returns the source and the target of the bind mount that a path is in, or next to, on the node.
+fn of_node<'a>(service: &'a Service, wanted: &str) -> Option<(&'a Text, &'a str)> {
+    let binds = || {
+        service.volumes.iter().filter_map(|it| Some((bind_source(it)?, text(it.target.as_ref()))))
+    };
+    // A program that starts containers needs the paths of the node.
+    if binds().any(|it| it.0.ends_with(".sock")) || OF_SYSTEM.iter().any(|it| holds(it, wanted)) {
+        return None;
+    }
+    let is_specific = |directory: &str| {
+        directory.trim_end_matches('/').matches('/').count() > 1
+            && !service.volumes.iter().any(|it| holds(directory, text(it.target.as_ref())))
+    };
+    let is_data = matches!(ending(wanted), Some("db" | "sqlite" | "sqlite3"));
+    let is_beside = |source: &str| {
+        is_data && directory(source) == directory(wanted) && is_specific(directory(source))
+    };
+    binds()
+        .find(|it| holds(it.0, wanted) && is_specific(it.0))
+        .or_else(|| binds().find(|it| is_beside(it.0)))
+}
+
+/// Returns the config or the mounted file that nothing names, and whose path is nearly `wanted`.
+fn near_file(service: &Service, wanted: &str) -> Option<String> {
+    let values = service.environment.iter().flat_map(|it| &it.value);
+    let test = service.healthcheck.iter().flat_map(|it| &it.test);
+    let texts: Vec<&Text> = values.chain(command_line(service)).chain(test).collect();
+    if ending(wanted).is_none() || has_unknown(command_line(service)) {
+        return None;
+    }
+    let mounts = service.volumes.iter().map(|it| text(it.target.as_ref()).to_owned());
+    let mut files = service.configs.iter().map(config_path).chain(mounts);
+    files.find(|file| {
+        let is_near = if directory(file) == directory(wanted) {
+            stem(file) == stem(wanted) && is_same_kind(file, wanted)
+                || stem(wanted) == file.as_str()
+                || stem(file) == wanted
+        } else {
+            file.rsplit('/').next() == wanted.rsplit('/').next()
+        };
+        is_near
+            && ending(file).is_some_and(|it| !TEMPLATES.contains(&it))
+            && !texts
+                .iter()
+                .any(|it| it.split(|it: char| !is_in_path(it)).any(|it| it == file.as_str()))
+    })
+}
+
+/// Whether two names with one stem mean the same file. `site.crt` and `site.key` do not.
+fn is_same_kind(one: &str, other: &str) -> bool {
+    let is_settings = |file: &str| {
+        ending(stem(file)).is_some()
+            || matches!(
+                ending(file),
+                Some("cfg" | "conf" | "config" | "ini" | "json" | "toml" | "yaml" | "yml")
+            )
+    };
+    is_settings(one) && is_settings(other)
+}
+
+fn is_in_path(character: char) -> bool {
+    character.is_alphanumeric() || "/._-".contains(character)
+}
+
+fn directory(path: &str) -> &str {
+    path.trim_end_matches('/').rsplit_once('/').map_or("", |it| it.0)
+}
+
+/// Returns a path without its last extension.
+fn stem(path: &str) -> &str {
+    ending(path).map_or(path, |it| &path[..path.len() - it.len() - 1])
+}

@@ -1,0 +1,147 @@
+//! Program reads a changed variable only at its first start.
+//!
+//! ## Why
+//!
+//! The images of many databases use their password, user and database name only to create the data directory. After
+//! a change, the tasks restart, but the database keeps the old password. Clients that get the new one are refused.
+//!
+//! ## Example
+//!
+//! ```yaml old.yml
+//! services:
+//!   db:
+//!     image: postgres:17
+//!     environment: {POSTGRES_PASSWORD_FILE: /run/secrets/login}
+//!     secrets: [login]
+//!     volumes: ["data:/var/lib/postgresql/data"]
+//!     deploy: {placement: {constraints: [node.hostname == data1]}}
+//! secrets:
+//!   login: {external: true, name: login_v1}
+//! volumes:
+//!   data: {}
+//! ```
+//!
+//! ```yaml bad
+//! services:
+//!   db:
+//!     image: postgres:17
+//!     environment: {POSTGRES_PASSWORD_FILE: /run/secrets/login}
+//!     secrets: [login]
+//!     volumes: ["data:/var/lib/postgresql/data"]
+//!     deploy: {placement: {constraints: [node.hostname == data1]}}
+//! secrets:
+//!   login: {external: true, name: login_v2}
+//! volumes:
+//!   data: {}
+//! ```
+//!
+//! ## Fix
+//!
+//! Make the same change in the running program, for example with `ALTER ROLE`, and then deploy. If the change was
+//! not meant, keep the old value:
+//!
+//! ```yaml good
+//! services:
+//!   db:
+//!     image: postgres:17
+//!     environment: {POSTGRES_PASSWORD_FILE: /run/secrets/login}
+//!     secrets: [login]
+//!     volumes: ["data:/var/lib/postgresql/data"]
+//!     deploy: {placement: {constraints: [node.hostname == data1]}}
+//! secrets:
+//!   login: {external: true, name: login_v1}
+//! volumes:
+//!   data: {}
+//! ```
+//!
+//! ## Source
+//!
+//! The sections on variables in docker-library/docs, for `postgres`, `mysql`, `mariadb` and `mongo`; Grafana's
+//! manual, `admin_password`.
+
+use swarm_plan_core::plan::diff::{Change, Diff, Outcome};
+use swarm_plan_core::stack::model::text;
+use swarm_plan_core::swarm::spec::ContainerSpec;
+
+use crate::rules::built::known_or_base;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::mounts::data_mount;
+use crate::rules::services::named;
+use crate::rules::words::code;
+
+pub(crate) const RULE: Rule = Rule {
+    id: "first-start-variable-changed",
+    summary: "program reads a changed variable only at its first start",
+    group: Group::Storage,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Change(check),
+    ..Rule::USUAL
+};
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
+
+fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
+    for change in diff.changes().filter(|it| !it.fields.is_empty()) {
+        let Some(service) = change.key.as_ref().and_then(|it| deployment.stack.service(it)) else {
+            continue;
+        };
+        let Some(known) = known_or_base(service, deployment.stack) else { continue };
+        let old = diff.running.services.get(&change.name);
+        let Some((old, new)) = old.zip(deployment.spec(service)) else { continue };
+        let (old, new) =
+            (&old.spec.task_template.container_spec, &new.task_template.container_spec);
+        // On another volume, the program starts from nothing.
+        let target = data_mount(service, &known).map(|it| text(it.target.as_ref()));
+        let data = new.mounts.iter().find(|it| Some(it.target.as_str()) == target);
+        if !data.is_some_and(|data| old.mounts.iter().any(|it| it.source == data.source)) {
+            continue;
+        }
+        for name in &known.program().first_start {
+            let variables = service.environment.iter();
+            let mut forms = variables.filter(|it| {
+                matches!(it.name.strip_prefix(name.as_str()), Some("" | "_FILE" | "__FILE"))
+            });
+            let changed = forms.find_map(|it| {
+                let is_changed = if it.name.value == *name {
+                    has_new_value(change, name)
+                } else {
+                    has_new_secret(old, new, &it.name)
+                };
+                is_changed.then_some(it.name.span())
+            });
+            let Some(span) = changed else { continue };
+            let message = format!(
+                "{} keeps the old value of {}, because {} reads it only at its first start",
+                named(service),
+                code(name),
+                known.title()
+            );
+            let finding = found.report(span, message);
+            finding.service = Some(service.name.value.clone());
+            finding.help("make the same change in the running program before you deploy");
+        }
+    }
+}
+
+/// Whether a variable has a value before and after a change, and these certainly differ.
+fn has_new_value(change: &Change, name: &str) -> bool {
+    let end = format!(".Env[{name}]");
+    let mut fields = change.fields.iter().filter(|it| it.path.ends_with(&end));
+    fields.any(|it| it.outcome == Outcome::Restart && it.old.is_some() && it.new.is_some())
+}
+
+/// Whether a variable names the file of one secret before a change, and that of another after it.
+fn has_new_secret(old: &ContainerSpec, new: &ContainerSpec, variable: &str) -> bool {
+    let secrets = secret_of(old, variable).zip(secret_of(new, variable));
+    secrets.is_some_and(|(old, new)| old != new && !old.contains('$') && !new.contains('$'))
+}
+
+/// Returns the name of the secret whose file a variable names.
+fn secret_of<'a>(container: &'a ContainerSpec, variable: &str) -> Option<&'a str> {
+    let path = container.env.iter().find_map(|it| it.strip_prefix(variable)?.strip_prefix('='))?;
+    let is_it = |name: &str| name == path || path.strip_prefix("/run/secrets/") == Some(name);
+    let mut secrets = container.secrets.iter();
+    secrets.find(|it| it.file.as_ref().is_some_and(|it| is_it(&it.name))).map(|it| it.name.as_str())
+}
