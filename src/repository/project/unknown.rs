@@ -56,7 +56,9 @@ pub(super) fn record(
         let missing = missing_files(world, stack, &facts.method);
         let mut created = submodules.clone();
         created.extend(stack.made.iter().map(|it| tree.path(it)));
+        let misplaced = written_from_root(world, stack, &missing);
         created.extend(files_beside_copy(world, scripts, stack, missing));
+        created.retain(|it| !misplaced.contains(it));
         created.extend(
             may_be_part.then(|| files_in_other_directory(world, stack)).into_iter().flatten(),
         );
@@ -178,9 +180,24 @@ fn files_in_other_directory(world: &World, stack: &Deployment) -> Vec<PathBuf> {
     found.collect()
 }
 
+/// Returns the absolute paths of the missing files whose path is right if it starts at the root, and not in the
+/// directory of the stack file. No copy of the tree puts them where Docker looks.
+fn written_from_root(
+    world: &World,
+    stack: &Deployment,
+    missing: &BTreeSet<String>,
+) -> BTreeSet<PathBuf> {
+    let folder = stack.files.first().map_or("", |it| path::folder(it));
+    let is_from_root = |file: &&String| {
+        let written = file.strip_prefix(folder).and_then(|it| it.strip_prefix('/'));
+        written.is_some_and(|it| Path::new(it).starts_with(folder) && world.tree.has(it))
+    };
+    missing.iter().filter(is_from_root).map(|it| world.tree.path(it)).collect()
+}
+
 /// Returns the absolute paths of the missing files that may exist where a script copies the stack file.
 /// A file is left out if the script also copies one of its directories, since it should then be here, or
-/// a file of nearly its name, or if its path is right when it starts at the root.
+/// a file of nearly its name.
 fn files_beside_copy(
     world: &World,
     scripts: &[&Script],
@@ -201,17 +218,11 @@ fn files_beside_copy(
     let Some(script) = scripts.iter().find(|it| is_own(it) && copies(it, first)) else {
         return Vec::new();
     };
-    let is_from_root = |file: &str| {
-        let written = file.strip_prefix(path::folder(first)).and_then(|it| it.strip_prefix('/'));
-        written
-            .is_some_and(|it| Path::new(it).starts_with(path::folder(first)) && world.has_file(it))
-    };
     missing.retain(|file| {
         let directories = path::ancestors(path::folder(file));
         let is_meant = |it: &str| is_misspelling(path::name(file), it) && copies(script, it);
         !directories.iter().any(|it| world.has_folder(it) && copies(script, it))
             && !world.below(path::folder(file), false).any(is_meant)
-            && !is_from_root(file)
     });
     missing.iter().map(|it| world.tree.path(it)).collect()
 }

@@ -10,7 +10,7 @@
 //! ```yaml bad
 //! services:
 //!   proxy:
-//!     image: traefik:v3.3
+//!     image: traefik:v3.7
 //!     command: [--providers.swarm, "--entrypoints.http.address=:80"]
 //!     volumes: ["/var/run/docker.sock:/var/run/docker.sock:ro"]
 //!     deploy: {placement: {constraints: [node.role == manager]}}
@@ -30,7 +30,7 @@
 //! ```yaml good
 //! services:
 //!   proxy:
-//!     image: traefik:v3.3
+//!     image: traefik:v3.7
 //!     command: [--providers.swarm, "--entrypoints.http.address=:80"]
 //!     volumes: ["/var/run/docker.sock:/var/run/docker.sock:ro"]
 //!     deploy: {placement: {constraints: [node.role == manager]}}

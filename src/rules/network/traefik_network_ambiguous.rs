@@ -11,7 +11,7 @@
 //! ```yaml bad
 //! services:
 //!   proxy:
-//!     image: traefik:v3.3
+//!     image: traefik:v3.7
 //!     command: ["--providers.swarm.endpoint=tcp://socket:2375"]
 //!     networks: [public]
 //!   web:
@@ -33,7 +33,7 @@
 //! ```yaml good
 //! services:
 //!   proxy:
-//!     image: traefik:v3.3
+//!     image: traefik:v3.7
 //!     command: ["--providers.swarm.endpoint=tcp://socket:2375", --providers.swarm.network=public]
 //!     networks: [public]
 //!   web:

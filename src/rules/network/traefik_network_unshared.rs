@@ -11,7 +11,7 @@
 //! ```yaml bad
 //! services:
 //!   proxy:
-//!     image: traefik:v3.3
+//!     image: traefik:v3.7
 //!     command: [--providers.swarm]
 //!     networks: [public]
 //!     volumes: ["/var/run/docker.sock:/var/run/docker.sock:ro"]
@@ -35,7 +35,7 @@
 //! ```yaml good
 //! services:
 //!   proxy:
-//!     image: traefik:v3.3
+//!     image: traefik:v3.7
 //!     command: [--providers.swarm]
 //!     networks: [public]
 //!     volumes: ["/var/run/docker.sock:/var/run/docker.sock:ro"]
@@ -64,7 +64,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::reach::{Peer, Proxy, is_called};
+use crate::rules::reach::{Peer, is_called};
 use crate::rules::services::{named, networks, replicas};
 use crate::rules::traefik::{
     first_router, has_open_label, of_service, provider_option, skipped, swarm_proxies,
@@ -84,21 +84,11 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::BREAKS };
 
 fn check(stack: &Stack, found: &mut Findings) {
-    let mut proxies = swarm_proxies(stack);
-    // Whatever is in its configuration file, Traefik needs a network in common with the service.
-    let has_options = !proxies.is_empty();
-    if !has_options {
-        proxies = Peer::find(stack, Proxy::Traefik);
-    }
+    let proxies = swarm_proxies(stack);
     for service in stack.services.iter().filter(|_| !proxies.is_empty()) {
         let Some(router) = first_router(service).filter(|_| gets_requests(service)) else {
             continue;
         };
-        let is_apart =
-            |proxy: &Peer| !networks(service).iter().any(|it| proxy.may_be_on(it, stack));
-        if !has_options && !proxies.iter().all(is_apart) {
-            continue;
-        }
         let readers = proxies.iter().filter(|it| skipped(it.service(), service).is_none());
         let faults: Option<Vec<_>> =
             readers.map(|it| fault(*it, service, router.name.place, stack)).collect();

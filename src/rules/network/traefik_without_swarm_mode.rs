@@ -10,7 +10,7 @@
 //! ```yaml bad
 //! services:
 //!   proxy:
-//!     image: traefik:v3.3
+//!     image: traefik:v3.7
 //!     command: [--providers.docker=true]
 //!     volumes: ["/var/run/docker.sock:/var/run/docker.sock:ro"]
 //!   web:
@@ -29,7 +29,7 @@
 //! ```yaml good
 //! services:
 //!   proxy:
-//!     image: traefik:v3.3
+//!     image: traefik:v3.7
 //!     command: ["--providers.swarm.endpoint=tcp://socket:2375"]
 //!   web:
 //!     image: example/shop:4.2

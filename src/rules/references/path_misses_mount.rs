@@ -128,7 +128,9 @@ fn of_node<'a>(service: &'a Service, wanted: &str) -> Option<(&'a Text, &'a str)
         service.volumes.iter().filter_map(|it| Some((bind_source(it)?, text(it.target.as_ref()))))
     };
     // A program that starts containers needs the paths of the node.
-    if binds().any(|it| it.0.ends_with(".sock")) || OF_SYSTEM.iter().any(|it| holds(it, wanted)) {
+    if binds().any(|it| ending(it.0) == Some("sock"))
+        || OF_SYSTEM.iter().any(|it| holds(it, wanted))
+    {
         return None;
     }
     let is_specific = |directory: &str| {

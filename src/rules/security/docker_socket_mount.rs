@@ -10,7 +10,7 @@
 //! ```yaml bad
 //! services:
 //!   ui:
-//!     image: portainer/portainer-ce:2.27.1
+//!     image: portainer/portainer-ce:2.33.6
 //!     volumes: ["/var/run/docker.sock:/var/run/docker.sock"]
 //!     deploy: {placement: {constraints: [node.role == manager]}}
 //! ```

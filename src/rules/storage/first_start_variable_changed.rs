@@ -134,13 +134,19 @@ fn has_new_value(change: &Change, name: &str) -> bool {
 
 /// Whether a variable names the file of one secret before a change, and that of another after it.
 fn has_new_secret(old: &ContainerSpec, new: &ContainerSpec, variable: &str) -> bool {
-    let secrets = secret_of(old, variable).zip(secret_of(new, variable));
+    let Some(path) = value_of(new, variable) else { return false };
+    // The variables of a running service can be hidden.
+    let before = value_of(old, variable).and_then(|it| secret_at(old, it));
+    let secrets = before.or_else(|| secret_at(old, path)).zip(secret_at(new, path));
     secrets.is_some_and(|(old, new)| old != new && !old.contains('$') && !new.contains('$'))
 }
 
-/// Returns the name of the secret whose file a variable names.
-fn secret_of<'a>(container: &'a ContainerSpec, variable: &str) -> Option<&'a str> {
-    let path = container.env.iter().find_map(|it| it.strip_prefix(variable)?.strip_prefix('='))?;
+fn value_of<'a>(container: &'a ContainerSpec, variable: &str) -> Option<&'a str> {
+    container.env.iter().find_map(|it| it.strip_prefix(variable)?.strip_prefix('='))
+}
+
+/// Returns the name of the secret whose file has this path.
+fn secret_at<'a>(container: &'a ContainerSpec, path: &str) -> Option<&'a str> {
     let is_it = |name: &str| name == path || path.strip_prefix("/run/secrets/") == Some(name);
     let mut secrets = container.secrets.iter();
     secrets.find(|it| it.file.as_ref().is_some_and(|it| is_it(&it.name))).map(|it| it.name.as_str())

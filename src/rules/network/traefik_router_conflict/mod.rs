@@ -29,7 +29,7 @@
 //! ```yaml bad
 //! services:
 //!   proxy:
-//!     image: traefik:v3.3
+//!     image: traefik:v3.7
 //!     command:
 //!       - --providers.swarm.endpoint=tcp://socket:2375
 //!       - --certificatesresolvers.le.acme.tlschallenge=true
@@ -62,7 +62,7 @@
 //! ```yaml good
 //! services:
 //!   proxy:
-//!     image: traefik:v3.3
+//!     image: traefik:v3.7
 //!     command:
 //!       - --providers.swarm.endpoint=tcp://socket:2375
 //!       - --certificatesresolvers.le.acme.tlschallenge=true
