@@ -11,6 +11,7 @@ services:
   exporter:
     image: example/exporter:1.0
     pid: host
+    command: [--procfs=/host/proc]
     volumes: ["/proc:/host/proc:ro"]
   sync:
     image: example/sync:1.0

@@ -89,11 +89,15 @@ fn is_replaced(key: &str, site: &Site) -> bool {
             None => ["source", "target"].iter().filter_map(|key| it.get(key)?.as_text()).any(test),
         })
     };
+    let has = |key: &str| service.node().get(key).is_some();
     let is_host = site.node().as_text() == Some("host");
     match key {
         "network_mode" => is_host && !items("ports").is_empty(),
-        "pid" => is_host && mounts(&|it| matches!(it, "/" | "/proc")),
-        "privileged" => items("devices").is_empty() && mounts(&|it| it.ends_with("/docker.sock")),
+        // An option has to tell the program where the mount is.
+        "pid" => is_host && has("command") && mounts(&|it| matches!(it, "/" | "/proc")),
+        "privileged" => {
+            !has("devices") && !has("pid") && mounts(&|it| it.ends_with("/docker.sock"))
+        }
         "shm_size" => mounts(&|it| it == "/dev/shm"),
         _ => false,
     }
