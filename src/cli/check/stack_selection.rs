@@ -101,6 +101,7 @@ pub(super) fn select(args: &Arguments, global: &Global) -> Result<StackSelection
         return Err(Error::usage(left_out::no_stacks_message(&selection.left_out)));
     }
     args.rules.apply(&mut selection.deploys)?;
+    selection.deploys.iter_mut().for_each(|it| it.levels.engine = args.engine);
     for deploy in &mut selection.deploys {
         choose::with_options(deploy, &options);
         deploy.requested_flags = args.deploy.flags(args.prune);

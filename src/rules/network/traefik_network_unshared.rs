@@ -11,7 +11,7 @@
 //! ```yaml bad
 //! services:
 //!   proxy:
-//!     image: traefik:v3.3
+//!     image: traefik:v3.7
 //!     command: [--providers.swarm]
 //!     networks: [public]
 //!     volumes: ["/var/run/docker.sock:/var/run/docker.sock:ro"]
@@ -35,7 +35,7 @@
 //! ```yaml good
 //! services:
 //!   proxy:
-//!     image: traefik:v3.3
+//!     image: traefik:v3.7
 //!     command: [--providers.swarm]
 //!     networks: [public]
 //!     volumes: ["/var/run/docker.sock:/var/run/docker.sock:ro"]
