@@ -1,6 +1,8 @@
 //! `swarm-plan convert`: writes a stack file for a Compose project.
 
+use std::ffi::OsString;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 use std::{env, fs};
 
 use clap::Args;
@@ -37,6 +39,9 @@ pub(super) struct Arguments {
     /// The format of the report
     #[arg(long, value_enum, default_value = "human")]
     pub format: ListFormat,
+    /// Write nothing, and run this command with the variables that Compose reads from `.env`
+    #[arg(last = true, value_name = "COMMAND")]
+    pub command: Vec<OsString>,
 }
 
 pub(super) fn run(
@@ -65,9 +70,23 @@ pub(super) fn run(
         is_executable,
     };
     let mut sources = Sources::default();
+    if let Some((program, arguments)) = args.command.split_first() {
+        convert::read_variables(&mut request, &mut sources).map_err(|it| located(it, &sources))?;
+        let added = request.variables.iter().filter(|it| env::var_os(it.0).is_none());
+        let status = Command::new(program).args(arguments).envs(added).status();
+        let status = status.map_err(|error| {
+            Error::usage(format!("cannot run {}: {error}", shown(Path::new(program))))
+        })?;
+        return Ok(if status.success() { Outcome::Clean } else { Outcome::Findings });
+    }
     let converted = convert::convert(&mut request, &mut sources);
+    // The words of the Compose files are public, such as a service whose name is also a password.
+    let mut public = Sources::default();
+    for source in converted.iter().flat_map(|it| &it.compose_files).map(|it| sources.get(*it)) {
+        public.add(source.name.clone(), source.text.clone());
+    }
     let name = converted.as_ref().map_or("", |it| &it.name);
-    redact::add_stack(name, &Environment::from(request.variables), &Sources::default());
+    redact::add_stack(name, &Environment::from(request.variables), &public);
     let conversion = converted.map_err(|it| located(it, &sources))?;
     check_targets(&conversion, args.force)?;
     write_all(&conversion.files)?;

@@ -22,6 +22,7 @@ use crate::cli::terminal::Terminal;
 use crate::cli::write;
 use crate::deploy::together::assumed_nodes;
 use crate::deploy::{self, Workspace};
+use crate::deployers::env_file::{self, Dialect};
 use crate::output::escaped;
 use crate::repository::disk::Disk;
 use crate::repository::project::name_of;
@@ -141,10 +142,9 @@ fn given(project: &Project) -> String {
     };
     let mut names = BTreeSet::new();
     for stack in &project.stacks {
-        let assignments = lines(&stack.env_files);
-        let set =
-            assignments.iter().filter_map(|it| it.trim_start_matches("export ").split_once('='));
-        let set: BTreeSet<&str> = set.map(|(name, _)| name).collect();
+        let texts = stack.env_files.iter().filter_map(|it| Disk.read(&project.path(it)).ok());
+        let files = texts.map(|it| env_file::parse(&String::from_utf8_lossy(&it), Dialect::Shell));
+        let set: BTreeSet<String> = files.flat_map(|it| it.assignments).map(|it| it.name).collect();
         for variable in lines(&stack.files).iter().flat_map(|it| substitute(it, &|_| None).uses) {
             let has_default = matches!(
                 variable.operator,

@@ -254,6 +254,7 @@ impl<'a> Projects<'a> {
             None => self.nodes(directory)?,
         };
         deploy.strict |= self.global.strict;
+        deploy.given.others &= !deploy.strict;
         if let Some(docker) = self.global.docker {
             deploy.levels = deploy.levels.with_docker(docker);
         }

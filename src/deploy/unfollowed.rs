@@ -10,6 +10,7 @@ use swarm_plan_core::stack::model::text;
 
 use crate::analysis::not_checked::GivenUp;
 use crate::deploy::Inputs;
+use crate::deployers::env_file::{self, Dialect};
 use crate::repository::disk::Disk;
 
 /// The most files of one mount that are compared.
@@ -44,7 +45,9 @@ impl Inputs {
     /// Returns the env files in which a variable has changed that the stack needs and that has no known value.
     fn changed_env_files(&self, stack: &Stack, old: &dyn Files) -> Vec<PathBuf> {
         let used = stack.variables.iter().map(|it| it.name.as_str());
-        let open: BTreeSet<&str> = used.filter(|it| !self.environment.contains_key(*it)).collect();
+        let open: BTreeSet<&str> = used
+            .filter(|it| self.environment.get(*it).is_none_or(|it| it.contains("$(")))
+            .collect();
         let root = &self.deploy.root;
         let Some(script) = self.deploy.script().filter(|_| !open.is_empty()) else {
             return Vec::new();
@@ -63,15 +66,17 @@ impl Inputs {
                         && !["example", "sample"].iter().any(|it| inside.contains(it))
                         && path.parent().is_some_and(is_near))
         };
-        let lines = |files: &dyn Files, path: &Path| -> Vec<String> {
+        let lines = |files: &dyn Files, path: &Path| -> Vec<(String, String)> {
             let bytes = files.read(path).unwrap_or_default();
             let text = String::from_utf8_lossy(&bytes);
-            let sets = |line: &&str| {
-                line.trim_start_matches("export ")
-                    .split_once(['=', ':'])
-                    .is_some_and(|it| open.contains(it.0.trim()))
-            };
-            text.lines().map(str::trim).filter(sets).map(str::to_owned).collect()
+            let mut found = Vec::new();
+            for dialect in [Dialect::Shell, Dialect::Compose] {
+                let file = env_file::parse(&text, dialect);
+                let values = file.values(|_, earlier| earlier.cloned()).into_iter();
+                let values = values.filter(|it| open.contains(it.0.name.as_str()));
+                found.extend(values.map(|(it, value)| (it.name.clone(), value)));
+            }
+            found
         };
         let files = old.committed(root).into_iter().filter(may_be_loaded);
         files.filter(|it| lines(old, it) != lines(&Disk, it)).collect()

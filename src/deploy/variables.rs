@@ -13,9 +13,12 @@ use swarm_plan_core::stack::unknown::Unknown;
 
 use crate::analysis::not_checked::GivenUp;
 use crate::deploy::{Error, StackDeploy, Workspace};
+use crate::deployers::env_file::{self, Dialect};
 use crate::repository::disk::decode::decode;
-use crate::repository::disk::{self, Disk, env_file, shown};
+use crate::repository::disk::revision::Revision;
+use crate::repository::disk::{self, Disk, shown};
 use crate::repository::project::Origin;
+use crate::secrecy::redact;
 
 /// The variables that Docker would see. The shell wins over the env files that the user names,
 /// these over the values that a script exports, and those over the env files that it sources.
@@ -53,45 +56,87 @@ fn merged(
     workspace: &Workspace,
     given_up: &mut Vec<GivenUp>,
 ) -> Result<Environment, Error> {
-    if sourced.is_empty() && deploy.env_files.is_empty() {
+    // A running swarm was deployed with the files that Git ignores, which may be here.
+    let absent = deploy.method.absent_env_files.iter().filter(|_| deploy.live.is_some());
+    let ignored: Vec<PathBuf> = absent
+        .map(|it| deploy.root.join(it))
+        .filter(|it| workspace.files.is_ignored(it) && text(it, &*workspace.files).is_ok())
+        .collect();
+    if sourced.is_empty() && deploy.env_files.is_empty() && ignored.is_empty() {
         return Ok(workspace.variables.clone());
     }
-    let mut variables = BTreeMap::new();
+    let mut reader = Reader { deploy, workspace, variables: BTreeMap::new() };
+    for path in &ignored {
+        reader.read(path, Some(given_up))?;
+    }
+    reader.variables.values().for_each(|it| redact::add_ignored_value(it));
     for path in sourced {
-        variables.extend(read(path, Some(given_up), workspace)?);
+        reader.read(path, Some(given_up))?;
     }
-    variables.extend(deploy.method.variables.clone());
+    reader.variables.extend(deploy.method.variables.clone());
     for path in &deploy.env_files {
-        variables.extend(read(path, workspace.editor.is_some().then_some(given_up), workspace)?);
+        reader.read(path, workspace.editor.is_some().then_some(given_up))?;
     }
+    let mut variables = reader.variables;
     variables.extend(workspace.variables.iter().map(|(name, value)| (name.clone(), value.clone())));
     Ok(variables.into())
 }
 
-/// Returns the variables of a file. Any other line is an error, unless there is a list to record it in.
-fn read(
-    path: &Path,
-    given_up: Option<&mut Vec<GivenUp>>,
-    workspace: &Workspace,
-) -> Result<Vec<(String, String)>, Error> {
-    let text = match text(path, &*workspace.files) {
-        Err(_) if workspace.editor.is_some() => return Ok(Vec::new()),
-        other => other?,
-    };
-    let reading = env_file::read_all(&text);
-    let mut bad_lines = reading.given_up.iter().copied();
-    if let Some(given_up) = given_up {
-        let lines: Vec<&str> = env_file::lines(&text).collect();
-        let first = bad_lines.find(|it| may_set_variables(lines[it.0 - 1]));
-        given_up.extend(first.map(|(line, _)| GivenUp {
-            path: shown(path),
-            line: Some(line),
-            reason: "only lines with `NAME=value` are read",
-        }));
-    } else if let Some((line, reason)) = bad_lines.next() {
-        return Err(Error::Invalid(format!("{}:{line}: {reason}", shown(path))));
+/// Reads the env files of a deploy in order.
+struct Reader<'a> {
+    deploy: &'a StackDeploy,
+    workspace: &'a Workspace,
+    variables: BTreeMap<String, String>,
+}
+
+impl Reader<'_> {
+    /// Adds the variables of a file. Any other line is an error, unless there is a list to record it in.
+    fn read(&mut self, path: &Path, given_up: Option<&mut Vec<GivenUp>>) -> Result<(), Error> {
+        let Self { deploy, workspace, .. } = *self;
+        let text = match text(path, &*workspace.files) {
+            Err(_) if workspace.editor.is_some() => return Ok(()),
+            other => other?,
+        };
+        let absolute = disk::clean(&disk::absolute(path).unwrap_or_default());
+        let run = deploy.method.shell_env_files.iter().find(|it| deploy.root.join(it) == absolute);
+        let is_of_compose = deploy.method.pipeline.is_some() && run.is_none();
+        let file =
+            env_file::parse(&text, if is_of_compose { Dialect::Compose } else { Dialect::Shell });
+        let first_cr = file.assignments.iter().find(|it| it.ends_with_cr);
+        let kept_cr =
+            first_cr.filter(|_| run.is_some_and(|it| is_committed_with_cr(&deploy.root, it)));
+        if let Some(given_up) = given_up {
+            let at = |line, reason| GivenUp { path: shown(path), line: Some(line), reason };
+            let first = file.given_up.iter().find(|it| may_set_variables(&text[it.range.clone()]));
+            given_up.extend(first.map(|it| at(it.line, "only lines with `NAME=value` are read")));
+            given_up.extend(
+                kept_cr.map(|it| at(it.line, "the shell keeps the CR at the end of the value")),
+            );
+        } else if let Some(it) = file.given_up.first() {
+            return Err(Error::Invalid(format!("{}:{}: {}", shown(path), it.line, it.reason)));
+        }
+        let values = file.values(|name, earlier| {
+            let exported = || deploy.method.variables.get(name);
+            workspace
+                .variables
+                .get(name)
+                .or(earlier)
+                .or_else(exported)
+                .or_else(|| self.variables.get(name))
+                .cloned()
+        });
+        for (assignment, mut value) in values {
+            value.extend((kept_cr.is_some() && assignment.ends_with_cr).then_some('\r'));
+            self.variables.insert(assignment.name.clone(), value);
+        }
+        Ok(())
     }
-    Ok(reading.variables)
+}
+
+/// Returns whether the last commit has CRLF in a file, and not only this checkout.
+fn is_committed_with_cr(root: &Path, path: &str) -> bool {
+    let stored = Revision::open(root, "HEAD").ok().flatten().and_then(|it| it.show(path).ok());
+    stored.is_some_and(|it| it.contains(&b'\r'))
 }
 
 /// Returns whether a shell could set a variable through a line that is not `NAME=value`.

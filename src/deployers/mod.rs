@@ -7,10 +7,11 @@ mod additions;
 mod ansible;
 pub(crate) mod compose;
 mod dokploy;
-mod env_files;
+pub(crate) mod env_file;
 pub(crate) mod names;
 mod table;
 pub(crate) mod template;
+mod tool_files;
 mod tree;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -28,7 +29,7 @@ use swarm_plan_core::stack::loader::{ComposeUse, Loader, LostVariable};
 use swarm_plan_core::stack::{self, Input, Stack};
 use swarm_plan_core::yaml::Document;
 
-use crate::deployers::env_files::GeneratedEnvFile;
+use crate::deployers::tool_files::GeneratedEnvFile;
 
 /// The flags of `docker stack deploy` that change its result. A flag is `None` if it is not known.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -149,6 +150,10 @@ pub(crate) struct Method {
     pub(crate) working_dir: Option<String>,
     /// The variables that every deploy sets without passing them to Docker.
     pub(crate) lost_variables: Vec<LostVariable>,
+    /// The env files that a shell runs with `source`.
+    pub(crate) shell_env_files: Vec<String>,
+    /// The env files that the deploy loads, but that the repository lacks.
+    pub(crate) absent_env_files: Vec<String>,
     /// Whether Compose runs the stack files too.
     pub(crate) compose_use: ComposeUse,
     /// The images that scripts of the repository build, without their tags.

@@ -7,7 +7,6 @@ use indexmap::IndexMap;
 use serde::Serialize;
 use swarm_plan_core::plural::count;
 use swarm_plan_core::source::Sources;
-use swarm_plan_core::value::shell;
 use termcolor::{Color, ColorSpec, WriteColor};
 
 use crate::deployers::convert::{Conversion, Kind, Note};
@@ -41,7 +40,7 @@ struct Converted<'a> {
     /// The changes that keep the meaning.
     translations: Vec<Finding<'a>>,
     /// The shell commands that lead to the deploy, in order.
-    next: Vec<String>,
+    next: &'a [String],
 }
 
 #[derive(Serialize)]
@@ -76,7 +75,7 @@ impl ConversionReport<'_> {
             files: self.conversion.files.iter().map(|it| it.shown.as_str()).collect(),
             findings: findings.into_iter().map(|it| self.finding(it)).collect(),
             translations: translations.into_iter().map(|it| self.finding(it)).collect(),
-            next: self.next(),
+            next: &self.conversion.steps,
         };
         write_json(out, &report)?;
         writeln!(out)
@@ -151,7 +150,7 @@ impl ConversionReport<'_> {
             }
         }
         writeln!(out, "\nNext:")?;
-        self.next().iter().try_for_each(|it| writeln!(out, "  {}", escaped(it)))
+        self.conversion.steps.iter().try_for_each(|it| writeln!(out, "  {}", escaped(it)))
     }
 
     fn write_places(&self, out: &mut dyn WriteColor, notes: &[&Note]) -> io::Result<()> {
@@ -177,12 +176,6 @@ impl ConversionReport<'_> {
 
     fn stack_file(&self) -> &str {
         self.conversion.files.last().map_or("", |it| &it.shown)
-    }
-
-    fn next(&self) -> Vec<String> {
-        let stack = format!("-c {} {}", shell::word(self.stack_file()), self.conversion.name);
-        let last = [format!("swarm-plan check {stack}"), format!("docker stack deploy {stack}")];
-        self.conversion.preparations.iter().cloned().chain(last).collect()
     }
 }
 

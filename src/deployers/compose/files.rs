@@ -28,13 +28,10 @@ struct ProjectFile {
     path: PathBuf,
     /// Whether all of the file is merged, and not only the services that others extend.
     is_merged: bool,
-}
-
-impl ProjectFile {
-    /// Returns the directory at which the relative paths of the file start.
-    fn directory(&self) -> &Path {
-        self.path.parent().unwrap_or(&self.path)
-    }
+    /// The directory at which the relative paths of the file start.
+    directory: PathBuf,
+    /// The number of files that lead to it.
+    depth: usize,
 }
 
 impl Project {
@@ -45,16 +42,30 @@ impl Project {
         root: &Path,
     ) -> (Self, Vec<(SourceId, Document)>) {
         let mut documents = parse_files(sources, input.files, input);
-        let own = |_| ProjectFile { path: PathBuf::new(), is_merged: true };
+        // Compose accepts an empty override.
+        for (_, document) in documents.iter_mut().skip(1).filter(|it| it.1.root.is_null()) {
+            document.root.value = Value::Map(Map::default());
+        }
+        let own = |_| ProjectFile {
+            path: PathBuf::new(),
+            is_merged: true,
+            directory: PathBuf::new(),
+            depth: 0,
+        };
         let mut project = Self { files: documents.iter().map(own).collect(), unread: None };
         let first = input.files.first().map(|it| PathBuf::from(&sources.get(*it).name));
         let shown_directory = first.as_deref().and_then(Path::parent).unwrap_or(Path::new(""));
         let mut next = 0;
         while let Some((_, document)) = documents.get(next) {
-            for (written, is_merged) in named_files(&document.root) {
+            for (written, start) in named_files(&document.root) {
                 let lookup = |name: &str| input.environment.get(name).cloned();
-                let path = substitute(&written, &lookup).result.unwrap_or_default();
-                let path = clean(&project.files[next].directory().join(path));
+                let resolve = |text: &str| {
+                    let path = substitute(text, &lookup).result.unwrap_or_default();
+                    clean(&project.files[next].directory.join(path))
+                };
+                let (path, is_merged) = (resolve(&written), start.is_some());
+                let directory = resolve(&start.unwrap_or_else(|| format!("{written}/..")));
+                let depth = project.files[next].depth + 1;
                 if let Some(known) = project.files.iter_mut().find(|it| it.path == path) {
                     known.is_merged |= is_merged;
                     continue;
@@ -70,7 +81,7 @@ impl Project {
                 let known = sources.all().find(|(_, source)| source.name == name).map(|it| it.0);
                 let id = known.unwrap_or_else(|| sources.add(name, text));
                 documents.push((id, yaml::parse(id, &sources.get(id).text)));
-                project.files.push(ProjectFile { path, is_merged });
+                project.files.push(ProjectFile { path, is_merged, directory, depth });
             }
             next += 1;
         }
@@ -86,17 +97,19 @@ impl Project {
     }
 
     /// Merges the interpolated files as Compose does.
-    pub(super) fn merge(&self, files: &[File], sources: &Sources) -> Node {
+    pub(super) fn merge(&self, files: &[File], sources: &Sources, working_dir: &Path) -> Node {
         let rules = Merger { sources };
         let place = files.first().map(|it| it.tree().place).unwrap_or_default();
         let mut merged = Node::new(Value::Map(Map::default()), place);
         // The files of the command can override included ones.
-        let (own, included): (Vec<_>, Vec<_>) = (0..files.len())
+        let (own, mut included): (Vec<_>, Vec<_>) = (0..files.len())
             .filter(|it| self.files[*it].is_merged)
             .partition(|it| self.files[*it].path.as_os_str().is_empty());
-        for index in included.into_iter().rev().chain(own) {
+        included.sort_by_key(|it| std::cmp::Reverse(self.files[*it].depth));
+        for index in included.into_iter().chain(own) {
             let mut root = files[index].tree().clone();
-            let directory = self.files[index].directory();
+            let directory = &self.files[index].directory;
+            resolve_devices(&mut root, &working_dir.join(directory));
             if root.as_map().is_none() {
                 continue;
             }
@@ -136,18 +149,22 @@ impl Project {
         let mut bases = Vec::new();
         while let Some(extends) = service.get("extends").filter(|_| bases.len() < MAX_EXTENDS) {
             if let Some(file) = extends.get("file").and_then(Node::as_text) {
-                let path = clean(&self.files[index].directory().join(file));
+                let path = clean(&self.files[index].directory.join(file));
                 let Some(found) = self.files.iter().position(|it| it.path == path) else { break };
                 index = found;
             }
             let name = extends.get("service").unwrap_or(extends).as_text().unwrap_or_default();
-            let Some(base) = files[index].tree().get("services").and_then(|it| it.get(name)) else {
-                break;
-            };
+            let included = (0..files.len()).filter(|it| {
+                self.files[*it].is_merged && self.files[*it].depth > self.files[index].depth
+            });
+            let mut candidates = [index].into_iter().chain(included);
+            let declared = |it: usize| Some((it, files[it].tree().get("services")?.get(name)?));
+            let Some((found, base)) = candidates.find_map(declared) else { break };
+            index = found;
             service = base;
             let mut base = base.clone();
             tree::remove(&mut base, "extends");
-            rebase_service(&mut base, self.files[index].directory());
+            rebase_service(&mut base, &self.files[index].directory);
             bases.push(base);
         }
         bases.reverse();
@@ -155,15 +172,35 @@ impl Project {
     }
 }
 
-/// Returns the paths under `include`, marked with true, and under `extends`, marked with false.
-fn named_files(root: &Node) -> Vec<(String, bool)> {
-    let included = root.get("include").and_then(Node::as_list).unwrap_or_default().iter();
-    let included = included.map(|it| it.get("path").unwrap_or(it));
-    let included = included.flat_map(|it| it.as_list().unwrap_or(std::slice::from_ref(it)));
+/// Returns the paths under `include`, each with the directory of its project, and those under `extends`.
+fn named_files(root: &Node) -> Vec<(String, Option<String>)> {
+    let mut named = Vec::new();
+    for item in root.get("include").and_then(Node::as_list).unwrap_or_default() {
+        let paths = item.get("path").unwrap_or(item);
+        let paths = paths.as_list().unwrap_or(std::slice::from_ref(paths));
+        let own = item.get("project_directory").and_then(tree::scalar_text);
+        let start = own.or_else(|| Some(format!("{}/..", paths.first()?.as_text()?)));
+        named.extend(paths.iter().filter_map(tree::scalar_text).map(|it| (it, start.clone())));
+    }
     let services = root.get("services").into_iter().flat_map(tree::entries);
-    let extended = services.filter_map(|it| it.node.get("extends")?.get("file"));
-    let all = included.map(|it| (it, true)).chain(extended.map(|it| (it, false)));
-    all.filter_map(|(node, is_merged)| Some((node.as_text()?.to_owned(), is_merged))).collect()
+    let extended = services.filter_map(|it| it.node.get("extends")?.get("file")?.as_text());
+    named.extend(extended.map(|it| (it.to_owned(), None)));
+    named
+}
+
+/// Makes the `device` of each local volume that binds a directory start at the absolute path `directory`.
+pub(super) fn resolve_devices(root: &mut Node, directory: &Path) {
+    for volume in tree::get_mut(root, &["volumes"]).into_iter().flat_map(tree::entries_mut) {
+        let option = volume.node.get("driver_opts").and_then(|it| it.get("o")?.as_text());
+        if volume.node.get("driver").and_then(Node::as_text) == Some("local")
+            && option == Some("bind")
+            && let Some(device) = tree::get_mut(&mut volume.node, &["driver_opts", "device"])
+            && let Some(path) = device.as_text().filter(|it| !it.starts_with(['/', '~', '$']))
+        {
+            let path = clean(&directory.join(path)).to_string_lossy().into_owned();
+            tree::set_text(device, path);
+        }
+    }
 }
 
 /// Makes the relative paths of a service start at the project directory instead of `directory`.

@@ -8,7 +8,7 @@ use crate::deployers::compose::variables::fields;
 use crate::deployers::tree;
 
 /// Keys whose lists are replaced instead of extended.
-const REPLACED: [&str; 3] = ["command", "entrypoint", "test"];
+const REPLACED: [&str; 4] = ["config", "command", "entrypoint", "test"];
 
 /// Keys that take a mapping, or a list of names or of `NAME=value`.
 const MAPPINGS: [&str; 7] =
@@ -33,6 +33,10 @@ impl Merger<'_> {
             list_to_mapping(base);
             list_to_mapping(&mut later);
         }
+        if key == "extra_hosts" {
+            hosts_to_list(base);
+            hosts_to_list(&mut later);
+        }
         // The options of one logging driver mean nothing to another.
         let drivers = base.get("driver").zip(later.get("driver"));
         if key == "logging" && drivers.is_some_and(|it| it.0 != it.1) {
@@ -41,13 +45,10 @@ impl Merger<'_> {
         match (&mut base.value, later.value) {
             (Value::Map(base), Value::Map(later)) => self.merge_entries(base, later),
             (Value::List(base), Value::List(later)) if !REPLACED.contains(&key) => {
-                let items = std::mem::take(base).into_iter().chain(later).enumerate();
-                let unique: IndexMap<_, _> =
-                    items.map(|(index, item)| (identity(key, &item).ok_or(index), item)).collect();
-                *base = unique.into_values().collect();
+                *base = unique(key, std::mem::take(base).into_iter().chain(later));
             }
             (Value::Map(_) | Value::List(_), Value::Null) if !REPLACED.contains(&key) => {}
-            (_, value) => *base = self.alone(Node::new(value, later.place)),
+            (_, value) => *base = self.alone(key, Node::new(value, later.place)),
         }
     }
 
@@ -61,14 +62,22 @@ impl Merger<'_> {
                 Some(earlier) if !tag.starts_with("!override") => {
                     self.merge(&key.text, &mut earlier.node, node);
                 }
-                _ => drop(entries.insert(key.text.clone(), Entry { key, node: self.alone(node) })),
+                _ => {
+                    let node = self.alone(&key.text, node);
+                    entries.insert(key.text.clone(), Entry { key, node });
+                }
             }
         }
         base.entries = entries.into_values().collect();
     }
 
-    /// Applies the tags within a value that has no earlier value.
-    fn alone(&self, node: Node) -> Node {
+    /// Applies the tags within a value that has no earlier value, and drops its repeated variables and mounts.
+    fn alone(&self, key: &str, mut node: Node) -> Node {
+        if let Value::List(items) = &mut node.value
+            && matches!(key, "environment" | "labels" | "sysctls" | "volumes")
+        {
+            *items = unique(key, std::mem::take(items).into_iter());
+        }
         let Value::Map(later) = node.value else { return node };
         let mut map = Map::default();
         self.merge_entries(&mut map, later);
@@ -76,12 +85,33 @@ impl Merger<'_> {
     }
 }
 
+/// Returns the items of a list. A later item takes the place of an earlier one with the same identity.
+fn unique(key: &str, items: impl Iterator<Item = Node>) -> Vec<Node> {
+    let items = items.enumerate().map(|(index, item)| (identity(key, &item).ok_or(index), item));
+    items.collect::<IndexMap<_, _>>().into_values().collect()
+}
+
+/// Turns the mapping of `extra_hosts` into a list with one item for each address.
+pub(super) fn hosts_to_list(node: &mut Node) {
+    let Some(map) = node.as_map() else { return };
+    let items = map.entries.iter().flat_map(|host| {
+        let addresses = host.node.as_list().unwrap_or(std::slice::from_ref(&host.node));
+        addresses.iter().map(move |address| {
+            let mut item = address.clone();
+            let text = tree::scalar_text(address).unwrap_or_default();
+            tree::set_text(&mut item, format!("{}:{text}", host.key.text));
+            item
+        })
+    });
+    node.value = Value::List(items.collect());
+}
+
 /// Returns the part of a list item by which a later item replaces it.
 fn identity(key: &str, item: &Node) -> Option<String> {
     let field = |name: &str| item.get(name).and_then(tree::scalar_text);
     let Some(text) = tree::scalar_text(item) else {
         return match key {
-            "volumes" => field("target"),
+            "volumes" => field("target").map(|it| it.trim_end_matches('/').to_owned()),
             "secrets" | "configs" => field("target").or_else(|| field("source")),
             "env_file" => field("path"),
             "ports" => {
@@ -93,7 +123,18 @@ fn identity(key: &str, item: &Node) -> Option<String> {
         };
     };
     let part = match key {
-        "volumes" => fields(&text).into_iter().take(2).next_back(),
+        "volumes" => {
+            let parts = fields(&text);
+            let has_drive = parts.len() > 2
+                && parts[0].len() == 1
+                && parts[0] != "."
+                && parts[2].starts_with('/');
+            parts
+                .into_iter()
+                .take(2 + usize::from(has_drive))
+                .next_back()
+                .map(|it| it.trim_end_matches('/'))
+        }
         "ports" => Some(text.trim_end_matches("/tcp")),
         _ if MAPPINGS.contains(&key) => text.split('=').next(),
         _ => Some(text.as_str()),

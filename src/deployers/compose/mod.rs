@@ -13,6 +13,7 @@ mod merge;
 mod output;
 mod pipeline;
 mod scalars;
+pub(super) mod template;
 mod variables;
 
 use std::cell::RefCell;
@@ -26,8 +27,20 @@ use swarm_plan_core::stack::{self, File, Input, Network, Stack};
 
 use crate::deployers::compose::files::Project;
 use crate::deployers::compose::output::Printer;
-use crate::deployers::env_files::ComposeEnvFiles;
+use crate::deployers::tool_files::ComposeEnvFiles;
 use crate::deployers::{ToolLoader, tree};
+
+/// The files that Compose looks for if none is named, in its order.
+pub(crate) const DEFAULT_FILES: [&str; 4] =
+    ["compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml"];
+
+/// Compose adds the first of these that is next to the default file, whatever the name of that is.
+pub(crate) const OVERRIDE_FILES: [&str; 4] = [
+    "compose.override.yml",
+    "compose.override.yaml",
+    "docker-compose.override.yml",
+    "docker-compose.override.yaml",
+];
 
 pub(super) fn load(loader: &ToolLoader, sources: &mut Sources, input: &Input) -> Stack {
     let pipeline = loader.method.pipeline.clone().unwrap_or_else(Pipeline::unknown);
@@ -40,7 +53,7 @@ pub(super) fn load(loader: &ToolLoader, sources: &mut Sources, input: &Input) ->
     let mut printer = Printer::new(&pipeline, input, &raw);
     let mut written_name = None;
     let mut combine = |files: &[File], sources: &Sources| {
-        let mut root = project.merge(files, sources);
+        let mut root = project.merge(files, sources, input.working_dir);
         written_name = root.get("name").and_then(tree::scalar_text);
         printer.print(&mut root);
         root

@@ -257,7 +257,7 @@ impl Revision {
     }
 
     /// Returns the stored content of a file or link. `path` is relative to the root.
-    fn show(&self, path: &str) -> io::Result<Vec<u8>> {
+    pub(crate) fn show(&self, path: &str) -> io::Result<Vec<u8>> {
         if path.contains('\n') {
             return Err(ErrorKind::NotFound.into());
         }

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use swarm_plan_core::stack::loader::{Loss, LostVariable};
 
+use crate::deployers::env_file::{self, Dialect};
 use crate::repository::project::Origin;
 use crate::repository::project::facts::Discovered;
 use crate::repository::project::world::World;
@@ -44,12 +45,8 @@ fn assignments(world: &World, files: &[String]) -> BTreeMap<String, (String, usi
     let mut found = BTreeMap::new();
     for file in files {
         let text = world.tree.text(file).unwrap_or_default();
-        for (line, number) in text.lines().zip(1..) {
-            let line =
-                line.trim_start_matches(['\u{feff}', ' ', '\t']).trim_start_matches("export ");
-            let name = line.split_once('=').map(|it| it.0.trim()).filter(|it| !it.starts_with('#'));
-            found.extend(name.map(|it| (it.to_owned(), (file.clone(), number))));
-        }
+        let assignments = env_file::parse(&text, Dialect::Shell).assignments;
+        found.extend(assignments.into_iter().map(|it| (it.name, (file.clone(), it.line))));
     }
     found
 }

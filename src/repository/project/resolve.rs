@@ -6,6 +6,7 @@ use swarm_plan_core::stack::environment::Given;
 use swarm_plan_core::stack::loader::{Loss, LostVariable};
 use swarm_plan_core::stack::unknown::Partial;
 
+use crate::deployers::env_file::{self, Dialect};
 use crate::repository::disk::discover::kind_of;
 use crate::repository::project::deployment::{Deployment, Origin};
 use crate::repository::project::evidence::Evidence;
@@ -281,10 +282,14 @@ impl Resolver<'_, '_> {
     /// `config/$STAGE` also matches other files.
     fn is_env_file(&self, file: &str) -> bool {
         let Some(text) = self.world.tree.text(file) else { return true };
-        let lines = text.lines().map(|it| it.trim().trim_start_matches("export "));
-        let mut lines = lines.filter(|it| !it.is_empty() && !it.starts_with('#')).peekable();
-        lines.peek().is_none()
-            || lines.any(|it| it.split_once('=').is_some_and(|(name, _)| is_name(name.trim())))
+        let file = env_file::parse(&text, Dialect::Compose);
+        let assigns = |it: &env_file::Assignment| {
+            is_name(&it.name)
+                && text[it.range.end..].trim_start_matches([' ', '\t']).starts_with('=')
+        };
+        file.assignments.is_empty() && file.given_up.is_empty()
+            || file.assignments.iter().any(assigns)
+            || env_file::parse(&text, Dialect::Shell).assignments.iter().any(assigns)
     }
 
     /// Returns what the command shows about the files of a reading, or `None` if it shows nothing.

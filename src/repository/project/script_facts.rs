@@ -230,6 +230,8 @@ impl ScriptFacts {
         if !place.is_document {
             method.variables = state.known_values();
         }
+        method.shell_env_files = state.shell_env_files.to_vec();
+        method.absent_env_files = state.absent_env_files.to_vec();
         method.logins.clone_from(&self.logins);
         if !self.is_example {
             method.removal = method.removal.or_else(|| state.trail.removal(name.as_deref()?));

@@ -107,6 +107,11 @@ pub(crate) fn add_stack(name: &str, environment: &Environment, sources: &Sources
     });
 }
 
+/// Hides a value of an env file that Git ignores.
+pub(crate) fn add_ignored_value(value: &str) {
+    with_state(|state| state.filter.add_secret(value));
+}
+
 /// Hides the content of a file outside the repository.
 pub(crate) fn add_outside_file(path: &Path, text: &str) {
     with_state(|state| {

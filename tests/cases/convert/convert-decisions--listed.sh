@@ -11,7 +11,7 @@ services:
   db:
     <<: *base
     image: example/db:1.0
-    depends_on: [web]
+    depends_on: {web: {condition: service_healthy}}
 END
 converts 1 --format json
 holds "sorted((it['service'], it['key'].split('.')[2], it['range']['start']['line']) for it in warnings) == [('db', 'depends_on', 11), ('db', 'privileged', 2), ('web', 'build', 6), ('web', 'ports', 7), ('web', 'ports', 7), ('web', 'ports', 7), ('web', 'privileged', 2)]"

@@ -13,6 +13,6 @@ services:
 secrets:
   token: {file: ./absent.txt}
 END
-converts 1; says 'debug'
+converts 0; says 'debug'
 sends web "env == {'LEVEL': '1'} and list(report['services']) == ['web'] and not report['secrets']"
 refuses 'no service has the profile `debg`' --force --profile debg

@@ -12,7 +12,7 @@ services:
       FORMAT: "{{.Name}}"
 END
 echo KEY=north > .env
-converts 0; says 'set -a; \. \./\.env; set \+a'
+converts 0; says 'swarm-plan convert -- docker stack deploy'
 has '${KEY:?set it first}'
 export KEY=south
 sends web "box['Args'][2] == 'echo \$1 \$(date) \$HOME' and env == {'KEY': 'south', 'HOST': 'south-a', 'PRICE': '5\$', 'FORMAT': '{{\"{{\"}}.Name}}'}"

@@ -17,6 +17,6 @@ secrets:
 END
 printf 'WORD="marzipan"\nTITLE=two words\n' > .env
 converts 1 -v; lacks marzipan; has_no marzipan; has_no marzipan stack.files; has_no 'two words'
-says 'printf %s "\$WORD" \| docker secret create shop_token -'; says '\.env:2:1 +TITLE'
+says 'printf %s "\$WORD". \| docker secret create shop_token -'
 export WORD=other
 run config -c stack.yml --show-secrets; says 'FIRST: other'; says 'SECOND: is-other'; says 'WORD: other'

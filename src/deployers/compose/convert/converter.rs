@@ -4,12 +4,13 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use swarm_plan_core::source::{self, SourceId, Sources, Span, clean, go_error};
-use swarm_plan_core::value::shell;
 use swarm_plan_core::yaml::Node;
 
+use crate::deployers::compose::convert::steps::Step;
 use crate::deployers::compose::convert::{
-    Conversion, Invalid, Kind, NewFile, Note, Request, nodes, template,
+    Conversion, Invalid, Kind, NewFile, Note, Request, nodes,
 };
+use crate::deployers::compose::template;
 use crate::deployers::tree;
 
 /// What differs in a swarm, and what a person can do about it.
@@ -18,11 +19,6 @@ pub(super) type Topic = (&'static str, &'static str);
 const FIXED: Topic = (
     "Docker cannot take this value from a variable, so it is written for the present one",
     "keep it, and change the stack file when the variable changes",
-);
-
-const FOR_SHELL: Topic = (
-    "Docker does not read `.env`, and a shell reads these lines differently than Compose",
-    "write each as `NAME='value'` before you export the file",
 );
 
 pub(super) struct Converter<'a, 'r> {
@@ -37,14 +33,14 @@ pub(super) struct Converter<'a, 'r> {
     pub(super) dotenv: Vec<PathBuf>,
     /// The variables that these files set, and the process does not.
     pub(super) from_files: Vec<String>,
-    /// The lines of these files that a shell reads differently.
-    pub(super) unsuited: Vec<(Span, String)>,
+    /// The names of the new files that have text from a file that Git ignores.
+    pub(super) ignored: BTreeSet<String>,
     /// The variables that the stack file needs.
     pub(super) used: BTreeSet<String>,
     pub(super) inputs: Vec<PathBuf>,
     pub(super) files: Vec<NewFile>,
     pub(super) notes: Vec<Note>,
-    pub(super) preparations: Vec<String>,
+    pub(super) steps: BTreeSet<Step>,
     /// Whether a password of an env file has moved into the stack file.
     pub(super) has_password: bool,
     /// The path of the object that is being translated.
@@ -61,12 +57,12 @@ impl<'a, 'r> Converter<'a, 'r> {
             compose_files: Vec::new(),
             dotenv: Vec::new(),
             from_files: Vec::new(),
-            unsuited: Vec::new(),
+            ignored: BTreeSet::new(),
             used: BTreeSet::new(),
             inputs: Vec::new(),
             files: Vec::new(),
             notes: Vec::new(),
-            preparations: Vec::new(),
+            steps: BTreeSet::new(),
             has_password: false,
             owner: Vec::new(),
         }
@@ -185,21 +181,17 @@ impl<'a, 'r> Converter<'a, 'r> {
     }
 
     pub(super) fn finish(mut self, text: String) -> Conversion {
+        if !self.ignored.is_empty() {
+            let path = self.request.output.with_extension("files").join(".gitignore");
+            let text = self.ignored.iter().flat_map(|it| ["/", it, "\n"]).collect();
+            self.files.push(NewFile { shown: self.shown(&path), path, text, is_private: false });
+        }
         let path = self.request.output.clone();
         let is_private = self.has_password;
         self.files.push(NewFile { shown: self.shown(&path), path, text, is_private });
-        if self.from_files.iter().any(|it| self.used.contains(it)) {
-            let run =
-                |path: &PathBuf| format!(". {}; ", shell::word(&format!("./{}", self.shown(path))));
-            let files: String = self.dotenv.iter().map(run).collect();
-            self.preparations.insert(0, format!("set -a; {files}set +a"));
-            self.enter(&[]);
-            for (span, name) in std::mem::take(&mut self.unsuited) {
-                self.decide("", span, &name, FOR_SHELL);
-            }
-        }
-        let Self { name, files, inputs, notes, preparations, .. } = self;
-        Conversion { name, files, inputs, notes, preparations }
+        let steps = self.commands_to_run();
+        let Self { name, files, inputs, notes, compose_files, .. } = self;
+        Conversion { name, files, inputs, notes, compose_files, steps }
     }
 }
 

@@ -2,16 +2,16 @@
 
 use std::path::Path;
 
-use swarm_plan_core::secret::is_secret_name;
-use swarm_plan_core::source::SourceId;
+use swarm_plan_core::secret;
+use swarm_plan_core::source::{SourceId, Span};
 use swarm_plan_core::value::env_file;
 use swarm_plan_core::yaml::Node;
 
 use crate::deployers::compose::convert::converter::{Converter, Topic};
-use crate::deployers::compose::convert::dotenv::{self, Line};
-use crate::deployers::compose::convert::template::{self, Variables};
 use crate::deployers::compose::convert::variables::without_templates;
 use crate::deployers::compose::convert::{Invalid, nodes};
+use crate::deployers::compose::template::{self, Variables};
+use crate::deployers::env_file::{Dialect, MAX_VALUE, parse};
 use crate::deployers::tree;
 
 const ABSENT: Topic = (
@@ -19,9 +19,14 @@ const ABSENT: Topic = (
     "do without, or create the file and add it to `env_file`",
 );
 
-const NOT_EXPORTED: Topic = (
-    "a shell cannot export this variable of `.env`, so the service does not get it",
-    "set it in `environment`, or in an env file of its own",
+const FILLED_IN: Topic = (
+    "Git ignores this env file, so its variables are filled into a copy that Git ignores too",
+    "keep it, and convert again when such a variable changes",
+);
+
+const NOT_MOVED: Topic = (
+    "only the stack file could hold this, but Git ignores the file that has it, so it is left out",
+    "pass it as a secret, or set it from a variable of `.env`",
 );
 
 const PROXY: Topic = (
@@ -29,7 +34,30 @@ const PROXY: Topic = (
     "move them to `deploy.labels`, name the port, and switch the proxy to its provider for Swarm",
 );
 
+/// One variable of an env file.
+pub(super) struct Line {
+    pub(super) name: String,
+    /// The span of the name.
+    pub(super) span: Span,
+    /// The value in the syntax of a Compose file, or `None` if the line has only a name.
+    pub(super) text: Option<String>,
+}
+
 impl Converter<'_, '_> {
+    /// Returns the variables of an env file. Fails at the first line that Compose refuses.
+    pub(super) fn lines(&self, source: SourceId) -> Result<Vec<Line>, Invalid> {
+        let file = parse(&self.sources.get(source).text, Dialect::Compose);
+        if let Some(it) = file.given_up.first() {
+            return Err(Invalid::at(Span::new(source, it.range.start, it.range.start), it.reason));
+        }
+        let lines = file.assignments.into_iter().map(|it| Line {
+            name: it.name,
+            span: Span::new(source, it.range.start, it.range.end),
+            text: it.text,
+        });
+        Ok(lines.collect())
+    }
+
     pub(super) fn env_files(&mut self, service: &mut Node) -> Result<(), Invalid> {
         let mut kept = Vec::new();
         // The values so far, for which later lines can ask, and those that no env file can hold.
@@ -65,10 +93,7 @@ impl Converter<'_, '_> {
         for Line { name, text, span, .. } in moved {
             let text = text.unwrap_or_default();
             let has_password = |(name, value): (&String, &String)| {
-                is_secret_name(name)
-                    && template::names_in(value).is_empty()
-                    && !value.is_empty()
-                    && text.contains(value)
+                secret::in_variable(name, value).into_iter().any(|it| text.contains(&value[it]))
             };
             self.has_password |= text.contains('\n') || known.iter().any(has_password);
             nodes::add_pair(service, "environment", &name, &text, span);
@@ -79,11 +104,11 @@ impl Converter<'_, '_> {
 
     /// Reads an env file, and fills in the variables that only it and the earlier files set.
     fn read_lines(&self, source: SourceId, known: &mut Variables) -> Result<Vec<Line>, Invalid> {
-        let mut lines = dotenv::parse(source, &self.sources.get(source).text)?;
+        let mut lines = self.lines(source)?;
         for line in &mut lines {
             let Some(parts) = line.text.as_deref().and_then(template::parse) else { continue };
             let sizes = template::names(&parts).into_iter().filter_map(|it| known.get(it));
-            if sizes.map(String::len).sum::<usize>() > dotenv::MAX_VALUE {
+            if sizes.map(String::len).sum::<usize>() > MAX_VALUE {
                 return Err(Invalid::at(line.span, "the variables make this value too long"));
             }
             let text = template::inline(&parts, known, &self.request.variables);
@@ -115,6 +140,7 @@ impl Converter<'_, '_> {
         moved: &mut Vec<Line>,
     ) -> String {
         let is_exported = self.dotenv.iter().any(|it| it == path);
+        let is_ignored = self.request.disk.is_ignored(path);
         let mut plain =
             vec![format!("# Written by `swarm-plan convert` from {}.", self.shown(path))];
         if is_exported {
@@ -123,13 +149,16 @@ impl Converter<'_, '_> {
         for line in lines {
             moved.retain(|it| it.name != line.name);
             match &line.text {
-                _ if is_exported && !template::is_name(&line.name) => {
-                    self.decide("env_file", item.span(), &line.name, NOT_EXPORTED);
-                }
                 Some(text) if !is_exported => {
-                    if text.contains(['\n', '\r']) || !template::names_in(text).is_empty() {
+                    let has_variables = !template::names_in(text).is_empty();
+                    if is_ignored && self.expand(text).contains(['\n', '\r']) {
+                        self.decide("env_file", line.span, &line.name, NOT_MOVED);
+                    } else if !is_ignored && (has_variables || text.contains(['\n', '\r'])) {
                         moved.push(line);
                     } else {
+                        if has_variables {
+                            self.decide("env_file", line.span, &line.name, FILLED_IN);
+                        }
                         plain.push(format!(
                             "{}={}",
                             line.name,
@@ -145,14 +174,23 @@ impl Converter<'_, '_> {
         }
         self.translated("env_file", item.span(), "an env file is copied in the syntax of Docker");
         let name = path.file_name().unwrap_or_default().to_string_lossy();
-        self.add_file(&name, plain.join("\n") + "\n", true)
+        let copy = self.add_file(&name, plain.join("\n") + "\n", true);
+        if is_ignored && !is_exported {
+            self.ignored.extend(copy.rsplit('/').next().map(str::to_owned));
+        }
+        copy
     }
 
     pub(super) fn labels(&mut self, service: &mut Node) -> Result<(), Invalid> {
         let files = tree::remove(service, "label_file").map(|it| it.node);
         let (mut known, mut lines) = (Variables::new(), Vec::new());
         for item in nodes::items(files.as_ref()) {
-            let source = self.read(&self.resolve(&self.value(Some(item))), Some(item.span()))?;
+            let path = self.resolve(&self.value(Some(item)));
+            if self.request.disk.is_ignored(&path) {
+                self.decide("label_file", item.span(), "", NOT_MOVED);
+                continue;
+            }
+            let source = self.read(&path, Some(item.span()))?;
             lines.extend(self.read_lines(source, &mut known)?);
             self.translated("label_file", item.span(), "`label_file` is copied into `labels`");
         }

@@ -6,8 +6,9 @@ use swarm_plan_core::value::duration;
 use swarm_plan_core::yaml::{Entry, Node, Value};
 
 use crate::deployers::compose::convert::converter::Converter;
-use crate::deployers::compose::convert::{Invalid, Kind, nodes, template};
+use crate::deployers::compose::convert::{Invalid, Kind, nodes};
 use crate::deployers::compose::scalars::read_long_duration;
+use crate::deployers::compose::template;
 use crate::deployers::tree;
 
 const DO_WITHOUT: &str = "do without it, or keep this service outside the swarm";

@@ -8,7 +8,6 @@
 
 mod commands;
 mod converter;
-mod dotenv;
 mod env_files;
 mod keys;
 mod mounts;
@@ -18,7 +17,7 @@ mod objects;
 mod ports;
 mod project;
 mod services;
-mod template;
+mod steps;
 mod text;
 mod variables;
 mod verify;
@@ -28,7 +27,7 @@ use std::path::{Path, PathBuf};
 
 pub(crate) use services::{CPU_PERIOD, MOVED_KEYS};
 
-use swarm_plan_core::source::{Files, Sources, Span};
+use swarm_plan_core::source::{Files, SourceId, Sources, Span};
 use swarm_plan_core::yaml::Node;
 
 use crate::deployers::compose::convert::converter::Converter;
@@ -60,8 +59,10 @@ pub(crate) struct Conversion {
     /// The absolute paths of all files that the project reads.
     pub(crate) inputs: Vec<PathBuf>,
     pub(crate) notes: Vec<Note>,
-    /// The shell commands that must run before the deploy, in order.
-    pub(crate) preparations: Vec<String>,
+    /// The Compose files among the sources.
+    pub(crate) compose_files: Vec<SourceId>,
+    /// The shell commands that lead to the deploy, in order.
+    pub(crate) steps: Vec<String>,
 }
 
 /// A file to write.
@@ -135,6 +136,15 @@ pub(crate) fn convert(request: &mut Request, sources: &mut Sources) -> Result<Co
     let names: Vec<_> = left_out.iter().map(String::as_str).collect();
     let text = text::write(&converter, &first, root, &names);
     Ok(converter.finish(text))
+}
+
+/// Adds the variables of the project's env files to the request, with the values that Compose gives them.
+///
+/// # Errors
+///
+/// Fails if a file cannot be read, or if Compose would refuse it.
+pub(crate) fn read_variables(request: &mut Request, sources: &mut Sources) -> Result<(), Invalid> {
+    Converter::new(request, sources).read_project().map(drop)
 }
 
 impl Converter<'_, '_> {

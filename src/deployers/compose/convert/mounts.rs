@@ -1,11 +1,14 @@
 //! Translates `volumes`, `tmpfs` and `shm_size`.
 
-use swarm_plan_core::source::Span;
+use swarm_plan_core::secret::Gravity;
+use swarm_plan_core::source::{SourceId, Span};
+use swarm_plan_core::stack::exposure::{self, Section};
 use swarm_plan_core::value::{path, size};
 use swarm_plan_core::yaml::{Node, Value};
 
 use crate::deployers::compose::convert::converter::{Converter, Topic};
-use crate::deployers::compose::convert::{Invalid, nodes};
+use crate::deployers::compose::convert::steps::Step;
+use crate::deployers::compose::convert::{Invalid, Kind, nodes};
 use crate::deployers::compose::variables::fields;
 use crate::deployers::tree;
 
@@ -26,9 +29,19 @@ const ON_EVERY_NODE: [&str; 9] = [
 ];
 
 const STORAGE: Topic = (
-    "each node has its own volumes and paths, so a task that moves leaves its data behind",
+    "with a second node, a task that moves leaves its volumes and paths behind",
     "pin each service to a node with a constraint, or use shared storage; a path must exist on that \
      node, and a file that is only read can be a config",
+);
+
+const ANONYMOUS: Topic = (
+    "Compose keeps a volume without a name for the next container, but each task gets an empty one",
+    "if its data matters, copy it to a named volume before you stop the project",
+);
+
+const SELINUX: Topic = (
+    "Swarm sets no labels for SELinux, so `z` and `Z` are left out",
+    "on a node that enforces SELinux, label the paths with `chcon`",
 );
 
 const MOUNT_OPTION: Topic = (
@@ -77,6 +90,10 @@ impl Converter<'_, '_> {
                     matches!(&*self.value(volume.get("driver")), "" | "local")
                         && matches!(&*kind, "" | "none" | "bind")
                 }
+                "volume" => {
+                    self.decide("volumes", span, &mount.target, ANONYMOUS);
+                    false
+                }
                 "image" => {
                     self.decide("volumes", span, &mount.source, IMAGE_MOUNT);
                     false
@@ -84,12 +101,9 @@ impl Converter<'_, '_> {
                 _ => false,
             };
             if is_local {
-                self.decide(
-                    "volumes",
-                    span,
-                    &format!("{}:{}", mount.source, mount.target),
-                    STORAGE,
-                );
+                let shown = format!("{}:{}", mount.source, mount.target);
+                self.note(Kind::Remark, ("volumes", span, &shown), STORAGE);
+                self.create_directory(&mount);
             }
             kept.push(item);
         }
@@ -97,6 +111,22 @@ impl Converter<'_, '_> {
             nodes::set_items(service, "volumes", kept);
         }
         self.memory_mounts(service, targets)
+    }
+
+    /// Adds a step for the source of a bind mount that is missing, unless its name suggests a file.
+    fn create_directory(&mut self, mount: &Mount) {
+        let path = self.resolve(&mount.source);
+        let size = self.request.disk.size(&path);
+        let is_missing = size.is_err_and(|it| it.kind() == std::io::ErrorKind::NotFound);
+        let name = path.file_name().unwrap_or_default().to_string_lossy();
+        let is_file = name.contains('.')
+            && !mount.source.ends_with('/')
+            && path.extension().is_none_or(|it| it != "d");
+        if mount.kind == "bind" && is_missing && !is_file && !mount.source.contains(['$', ':']) {
+            let is_absolute = mount.source.starts_with(['/', '~']);
+            let shown = if is_absolute { path.display().to_string() } else { self.shown(&path) };
+            self.steps.insert(Step::Directory(shown));
+        }
     }
 
     fn read_mount(&self, item: &Node) -> Mount {
@@ -153,8 +183,14 @@ impl Converter<'_, '_> {
             return false;
         }
         let Ok(content) = self.request.disk.read(&file) else { return false };
-        let is_key = String::from_utf8_lossy(&content).contains("PRIVATE KEY-----");
-        let (section, word) = if is_key { ("secrets", "secret") } else { ("configs", "config") };
+        let leaks = exposure::in_file(
+            SourceId::default(),
+            &String::from_utf8_lossy(&content),
+            Section::Config,
+        );
+        let has_secret = leaks.iter().any(|it| it.leak.gravity > Gravity::Placeholder);
+        let (section, word) =
+            if has_secret { ("secrets", "secret") } else { ("configs", "config") };
         // The name of the file could come from a variable, so the target gives the name.
         let last = mount.target.rsplit('/').next().unwrap_or_default();
         let words = last.split(|it: char| !it.is_ascii_alphanumeric()).filter(|it| !it.is_empty());
@@ -188,15 +224,18 @@ impl Converter<'_, '_> {
                 options.split(',').filter(|it| !it.eq_ignore_ascii_case("z")).collect();
             let text = format!("{source}:{target}:{}", kept.join(","));
             tree::set_text(item, text.trim_end_matches(':').to_owned());
-            self.decide("volumes", span, "the label for SELinux", MOUNT_OPTION);
+            self.remark("volumes", span, SELINUX);
         }
         for (group, supported) in
             [("bind", "propagation"), ("volume", "nocopy"), ("tmpfs", "size"), ("image", "")]
         {
             let Some(options) = tree::get_mut(item, &[group]) else { continue };
             tree::retain(options, |option| {
-                let is_kept = option.key.text == supported;
-                if !is_kept && !nodes::is_blank(&option.node) {
+                let is_kept = option.key.text == supported
+                    || (group, &*option.key.text) == ("volume", "subpath");
+                if option.key.text == "selinux" {
+                    self.remark("volumes", span, SELINUX);
+                } else if !is_kept && !nodes::is_blank(&option.node) {
                     let name = format!("{group}.{}", option.key.text);
                     self.decide("volumes", nodes::extent(option), &name, MOUNT_OPTION);
                 }

@@ -4,7 +4,9 @@ use swarm_plan_core::source::Span;
 use swarm_plan_core::yaml::{Node, Value};
 
 use crate::deployers::compose::convert::converter::{Converter, Topic};
+use crate::deployers::compose::convert::steps::Step;
 use crate::deployers::compose::convert::{Invalid, nodes};
+use crate::deployers::compose::merge::hosts_to_list;
 use crate::deployers::compose::variables::fields;
 use crate::deployers::tree;
 
@@ -26,7 +28,7 @@ const SHARED_MODE: Topic = (
 
 const EXTERNAL: Topic = (
     "an external network must exist in the swarm, and one that Compose used is local",
-    "create it with `docker network create --driver overlay --attachable NAME`",
+    "remove the local one, and create it with `docker network create --driver overlay --attachable NAME`",
 );
 
 const LOCAL_DRIVER: Topic = (
@@ -220,17 +222,7 @@ impl Converter<'_, '_> {
     fn extra_hosts(&mut self, service: &mut Node) {
         let Some(hosts) = tree::get_mut(service, &["extra_hosts"]) else { return };
         if tree::entries(hosts).iter().any(|it| it.node.as_list().is_some()) {
-            let mut items = Vec::new();
-            for host in tree::entries(hosts) {
-                let line =
-                    |it: &Node| format!("{}:{}", host.key.text, it.as_text().unwrap_or_default());
-                items.extend(
-                    nodes::items(Some(&host.node))
-                        .iter()
-                        .map(|it| nodes::text(line(it), it.span())),
-                );
-            }
-            hosts.value = Value::List(items);
+            hosts_to_list(hosts);
             self.translated(
                 "extra_hosts",
                 hosts.span(),
@@ -255,6 +247,12 @@ impl Converter<'_, '_> {
             let network = &mut entry.node;
             if self.is_external(network) && self.value(network.get("name")) != "host" {
                 self.decide("external", entry.key.span, "", EXTERNAL);
+                let old = nodes::get(network, &["external", "name"]);
+                let name =
+                    network.get("name").or(old).and_then(Node::as_text).unwrap_or(&entry.key.text);
+                if !name.contains('$') && !matches!(name, "host" | "bridge" | "none") {
+                    self.steps.insert(Step::Network(name.to_owned()));
+                }
             }
             if let Some(driver) = tree::get_mut(network, &["driver"]) {
                 match self.value(Some(driver)).as_str() {

@@ -5,7 +5,9 @@ use swarm_plan_core::value::shell;
 use swarm_plan_core::yaml::{Entry, Node, Value};
 
 use crate::deployers::compose::convert::converter::{Converter, Topic};
-use crate::deployers::compose::convert::{Invalid, nodes, template};
+use crate::deployers::compose::convert::steps::Step;
+use crate::deployers::compose::convert::{Invalid, nodes};
+use crate::deployers::compose::template;
 use crate::deployers::tree;
 
 const FROM_VARIABLE: Topic = (
@@ -131,16 +133,14 @@ impl Converter<'_, '_> {
         if entry.key.text == "content" {
             let file = self.add_file(&object.key.text, text.replace("$$", "$"), false);
             let file = self.shown(&self.resolve(&self.expand(&file)));
-            self.preparations.push(format!("{create} {}", shell::argument(&file)));
+            self.steps.insert(Step::Plain(format!("{create} {}", shell::argument(&file))));
             return Some((span, WITH_VARIABLES));
         }
         let variable = self.expand(&text);
-        let print = if template::is_name(&variable) {
-            format!("printf %s \"${variable}\"")
-        } else {
-            format!("printenv {}", shell::argument(&variable))
-        };
-        self.preparations.push(format!("{print} | {create} -"));
+        if template::is_name(&variable) {
+            self.steps
+                .insert(Step::Piped { variable: variable.clone(), into: format!("{create} -") });
+        }
         self.used.insert(variable);
         Some((nodes::extent(&entry), FROM_VARIABLE))
     }

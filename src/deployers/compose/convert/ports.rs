@@ -5,7 +5,8 @@ use std::collections::BTreeSet;
 use swarm_plan_core::yaml::{Node, Value};
 
 use crate::deployers::compose::convert::converter::{Converter, Topic};
-use crate::deployers::compose::convert::{Invalid, nodes, template};
+use crate::deployers::compose::convert::{Invalid, nodes};
+use crate::deployers::compose::template;
 use crate::deployers::compose::variables::fields;
 use crate::deployers::tree;
 

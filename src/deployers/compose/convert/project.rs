@@ -8,22 +8,19 @@ use swarm_plan_core::source::{SourceId, Span, clean};
 use swarm_plan_core::yaml::{self, Entry, Node, Value};
 
 use crate::deployers::compose::convert::converter::{Converter, Topic, relative};
-use crate::deployers::compose::convert::{Invalid, dotenv, nodes, template};
-use crate::deployers::compose::files::{MAX_EXTENDS, MAX_FILES};
+use crate::deployers::compose::convert::{Invalid, nodes};
+use crate::deployers::compose::files::{MAX_EXTENDS, MAX_FILES, resolve_devices};
 use crate::deployers::compose::merge::Merger;
-use crate::deployers::compose::project_name;
+use crate::deployers::compose::template;
 use crate::deployers::compose::variables::fields;
+use crate::deployers::compose::{DEFAULT_FILES, OVERRIDE_FILES, project_name};
 use crate::deployers::tree;
-
-/// The files that Compose looks for, in its order.
-const DEFAULTS: [&str; 4] =
-    ["compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml"];
 
 const SECTIONS: [&str; 5] = ["services", "networks", "volumes", "configs", "secrets"];
 
 const OWN_VARIABLES: Topic = (
     "an included file has its own variables, but a stack has only one set",
-    "export both files, and rename the variables that need different values",
+    "rename the variables that need different values",
 );
 
 /// A parsed Compose file.
@@ -93,14 +90,15 @@ impl Converter<'_, '_> {
             files = listed.map(|it| clean(&here.join(it))).collect();
         }
         if files.is_empty() {
-            let candidates = here.ancestors().flat_map(|it| DEFAULTS.map(|name| it.join(name)));
+            let candidates =
+                here.ancestors().flat_map(|it| DEFAULT_FILES.map(|name| it.join(name)));
             let main =
                 candidates.into_iter().find(|it| self.exists(it)).ok_or_else(|| Invalid {
                     span: None,
                     message: "there is no compose.yaml or docker-compose.yml here; name the file"
                         .into(),
                 })?;
-            let overrides = ["override.yml", "override.yaml"].map(|it| main.with_extension(it));
+            let overrides = OVERRIDE_FILES.map(|it| main.with_file_name(it));
             files.push(main);
             files.extend(overrides.into_iter().find(|it| self.exists(it)));
         }
@@ -126,10 +124,7 @@ impl Converter<'_, '_> {
             replaceable.clone_from(&self.from_files);
         }
         let source = self.read(path, named_at)?;
-        for line in dotenv::parse(source, &self.sources.get(source).text)? {
-            if !line.suits_shell {
-                self.unsuited.push((line.span, line.name.clone()));
-            }
+        for line in self.lines(source)? {
             let Some(text) = &line.text else { continue };
             let value = self.checked_value(text, line.span)?;
             if replaceable.contains(&line.name) || !self.request.variables.contains_key(&line.name)
@@ -139,10 +134,7 @@ impl Converter<'_, '_> {
                 replaceable.push(line.name);
             }
         }
-        // A shell lets the last file win, so files that yield to the others go first.
-        let at =
-            if self.request.env_files.iter().any(|it| it == path) { self.dotenv.len() } else { 0 };
-        self.dotenv.insert(at, path.to_owned());
+        self.dotenv.push(path.to_owned());
         Ok(())
     }
 
@@ -162,7 +154,11 @@ impl Converter<'_, '_> {
         if let Some(span) = document.second_document {
             return Err(Invalid::at(span, "move this second document to a file, and name both"));
         }
-        let root = document.root;
+        let mut root = document.root;
+        // Compose accepts an empty override.
+        if root.is_null() && !progress.parsed.is_empty() {
+            root = nodes::mapping([], Span::new(source, 0, 0));
+        }
         if root.as_map().is_none() {
             let start = Span::new(source, 0, 0);
             return Err(Invalid::at(start, "a Compose file must be a mapping with `services`"));
@@ -215,7 +211,8 @@ impl Converter<'_, '_> {
                 Merger { sources: self.sources }.merge("", &mut merged, included);
             }
             progress.open.pop();
-            self.flatten(&mut root, &file, directory, progress)?;
+            resolve_devices(&mut root, directory);
+            self.flatten(&mut root, &file, &merged, directory, progress)?;
             Merger { sources: self.sources }.merge("", &mut merged, root);
         }
         Ok(merged)
@@ -260,6 +257,7 @@ impl Converter<'_, '_> {
         &mut self,
         root: &mut Node,
         file: &Rc<File>,
+        included: &Node,
         directory: &Path,
         progress: &mut Progress,
     ) -> Result<(), Invalid> {
@@ -276,7 +274,8 @@ impl Converter<'_, '_> {
         };
         for Entry { key, node } in std::mem::take(&mut services.entries) {
             self.enter(&["services", &key.text]);
-            let mut chain = self.lineage(node, Rc::clone(file), directory.to_owned(), progress)?;
+            let mut chain =
+                self.lineage(node, Rc::clone(file), included, directory.to_owned(), progress)?;
             // Entries with the same key are merged in order. Only the last has the tag of the service.
             while let Some(node) = chain.pop() {
                 let span = if chain.is_empty() { key.span } else { key.span.part(0, 0) };
@@ -291,6 +290,7 @@ impl Converter<'_, '_> {
         &mut self,
         mut service: Node,
         mut file: Rc<File>,
+        included: &Node,
         mut directory: PathBuf,
         progress: &mut Progress,
     ) -> Result<Vec<Node>, Invalid> {
@@ -312,7 +312,14 @@ impl Converter<'_, '_> {
             }
             let written = node.get("service").unwrap_or(&node);
             let name = self.value(Some(written));
-            service = nodes::get(&file.root, &["services", &name]).cloned().ok_or_else(|| {
+            let own = nodes::get(&file.root, &["services", &name]);
+            if let (None, None, Some(base)) =
+                (own, node.get("file"), nodes::get(included, &["services", &name]))
+            {
+                chain.push(base.clone());
+                return Ok(chain);
+            }
+            service = own.cloned().ok_or_else(|| {
                 let file = &self.sources.get(file.source).name;
                 Invalid::at(written.span(), format!("{file} has no service `{name}` to extend"))
             })?;

@@ -6,7 +6,8 @@ use swarm_plan_core::source::Span;
 use swarm_plan_core::yaml::{Entry, Node};
 
 use crate::deployers::compose::convert::converter::{Converter, Topic};
-use crate::deployers::compose::convert::{Invalid, nodes};
+use crate::deployers::compose::convert::steps::Step;
+use crate::deployers::compose::convert::{Invalid, Kind, nodes};
 use crate::deployers::tree;
 
 /// The keys of a service whose values mean the same at another path.
@@ -60,7 +61,7 @@ impl Converter<'_, '_> {
             if is_active {
                 self.translated("profiles", entry.key.span, "the profile is active");
             } else {
-                self.decide("profiles", service.key.span, &own.join(", "), PROFILE);
+                self.note(Kind::Remark, ("profiles", service.key.span, &own.join(", ")), PROFILE);
                 left_out.push(service.clone());
             }
             offered.extend(own);
@@ -148,6 +149,7 @@ impl Converter<'_, '_> {
         }
         if let Some(build) = &build {
             self.decide("build", nodes::extent(build), "", BUILD);
+            self.steps.insert(Step::Build);
         }
         if let Some(policy) = tree::remove(service, "pull_policy") {
             if build.is_none() && matches!(&*self.value(Some(&policy.node)), "never" | "build") {
@@ -198,6 +200,8 @@ impl Converter<'_, '_> {
             return;
         }
         let condition = match restart.split(':').next() {
+            // It no longer waits for what it needs, so its first attempt may fail.
+            Some("no") if !nodes::names(service.get("depends_on")).is_empty() => "on-failure",
             Some("no") => "none",
             // Docker reads `restart` only if there is no policy.
             Some("on-failure") if nodes::get(service, &path[..2]).is_none() => return,
@@ -221,7 +225,15 @@ impl Converter<'_, '_> {
         if names.is_empty() {
             self.translated("depends_on", entry.key.span, "an empty `depends_on` is removed");
         } else {
-            self.decide("depends_on", nodes::extent(&entry), &names.join(", "), ORDER);
+            let waits = |it: &Entry| {
+                !matches!(&*self.value(it.node.get("condition")), "" | "service_started")
+            };
+            let kind = if tree::entries(&entry.node).iter().any(waits) {
+                Kind::Decision
+            } else {
+                Kind::Remark
+            };
+            self.note(kind, ("depends_on", nodes::extent(&entry), &names.join(", ")), ORDER);
         }
     }
 }

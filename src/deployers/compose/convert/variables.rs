@@ -3,9 +3,10 @@
 use swarm_plan_core::source::Span;
 use swarm_plan_core::yaml::{Node, Value};
 
+use crate::deployers::compose::convert::Invalid;
 use crate::deployers::compose::convert::converter::{Converter, Topic};
-use crate::deployers::compose::convert::template::{self, PROJECT, Part, Variable, Variables};
-use crate::deployers::compose::convert::{Invalid, dotenv};
+use crate::deployers::compose::template::{self, PROJECT, Part, Variable, Variables};
+use crate::deployers::env_file::MAX_VALUE;
 use crate::deployers::tree;
 
 const NO_EFFECT: Topic = (
@@ -29,7 +30,7 @@ impl Converter<'_, '_> {
         })?;
         let variables = &self.request.variables;
         let sizes = template::names(&parts).into_iter().filter_map(|it| variables.get(it));
-        if sizes.map(String::len).sum::<usize>() > dotenv::MAX_VALUE {
+        if sizes.map(String::len).sum::<usize>() > MAX_VALUE {
             return Err(Invalid::at(span, "the variables make this value too long"));
         }
         template::evaluate(&parts, variables).map_err(|name| {

@@ -123,6 +123,8 @@ fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
                 .export(name, if value.contains("[[") || value.contains('$') { "" } else { value });
             if state.known_value(name).is_some() {
                 generated.extend([name, "=", value, "\n"]);
+            } else if !value.is_empty() {
+                generated.extend([name, "=[[", name, "]]\n"]);
             }
         }
         let env_file = if config.env_file_path.is_empty() { ".env" } else { &config.env_file_path };

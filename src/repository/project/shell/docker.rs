@@ -3,7 +3,7 @@
 use swarm_plan_core::image::repository;
 use swarm_plan_core::stack::loader::{Loss, LostVariable};
 
-use crate::deployers::compose::Pipeline;
+use crate::deployers::compose::{DEFAULT_FILES, OVERRIDE_FILES, Pipeline};
 use crate::deployers::{Flags, Login, Method, ResolveImage, Tool};
 use crate::repository::project::path;
 use crate::repository::project::placeholder::{self, Part};
@@ -11,10 +11,6 @@ use crate::repository::project::script::budget::SEARCH;
 use crate::repository::project::script_facts::Wanted;
 use crate::repository::project::shell::run::Runner;
 use crate::repository::project::shell::state::{Output, Source, State};
-
-/// The file names that Compose looks for by default. It uses the first that exists.
-const DEFAULTS: [&str; 4] =
-    ["compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml"];
 
 impl Runner<'_, '_> {
     /// Interprets a Docker command, even behind a wrapper such as `sudo`. Returns `None` for other
@@ -224,12 +220,11 @@ impl Runner<'_, '_> {
         }
         let is_there =
             |name: &str| state.folders.iter().any(|it| self.world.has_file(&path::join(it, name)));
-        let Some(base) = DEFAULTS.into_iter().find(|it| is_there(it)) else { return Vec::new() };
-        let (stem, ending) = base.rsplit_once('.').unwrap_or((base, "yml"));
-        let other = if ending == "yml" { "yaml" } else { "yml" };
+        let Some(base) = DEFAULT_FILES.into_iter().find(|it| is_there(it)) else {
+            return Vec::new();
+        };
         let mut files = vec![base.to_owned()];
-        let overrides = [ending, other].map(|it| format!("{stem}.override.{it}"));
-        files.extend(overrides.into_iter().find(|it| is_there(it)));
+        files.extend(OVERRIDE_FILES.into_iter().find(|it| is_there(it)).map(str::to_owned));
         files
     }
 

@@ -1,5 +1,6 @@
 //! Variables that a script sets, exports, and reads from files.
 
+use crate::deployers::env_file::{self, Dialect};
 use crate::repository::project::placeholder;
 use crate::repository::project::script::budget::{Budget, SEARCH};
 use crate::repository::project::script::read_script;
@@ -10,6 +11,9 @@ use crate::repository::project::world::{Among, Match, World};
 
 /// The longest path that is looked up, in bytes.
 pub(super) const MAX_PATH: usize = 1024;
+
+/// The most env files of one kind that a state remembers.
+const MAX_NOTED: usize = 16;
 
 impl Runner<'_, '_> {
     /// Runs `NAME=value`, `NAME+=value` or `NAME=(a b)`. Returns the name, or `None` for any other word.
@@ -157,6 +161,15 @@ impl Runner<'_, '_> {
         let found = self.find(&state, path);
         if found.is_empty() {
             state.others |= exports;
+            if exports
+                && placeholder::is_known(path)
+                && path.len() <= MAX_PATH
+                && state.absent_env_files.len() < MAX_NOTED
+            {
+                let folder = state.folders.first().map_or("", |it| it);
+                let file = crate::repository::project::path::join(folder, path);
+                state.absent_env_files.push(file);
+            }
             state.forget_literals();
             return vec![state];
         }
@@ -178,12 +191,16 @@ impl Runner<'_, '_> {
     }
 
     /// Interprets `source FILE`, where the file is an env file or another script.
-    pub(super) fn source(&mut self, state: State, path: &str) -> Vec<State> {
+    pub(super) fn source(&mut self, mut state: State, path: &str) -> Vec<State> {
         let exports = state.exports_all;
         let found = self.find(&state, path);
         let script = found.first().filter(|it| it.values.is_empty() && is_script(&it.path));
         let text = script.and_then(|it| read_script(self.world.tree, &it.path));
-        let Some(text) = text else { return self.env_file(state, path, exports) };
+        let Some(text) = text else {
+            let room = MAX_NOTED.saturating_sub(state.shell_env_files.len());
+            state.shell_env_files.extend(found.into_iter().take(room).map(|it| it.path));
+            return self.env_file(state, path, exports);
+        };
         let mut states = self.nested(vec![state], &text);
         for it in &mut states {
             it.flow = Flow::On;
@@ -206,15 +223,14 @@ impl State {
             return;
         }
         let is_encrypted = text.contains("ENC[AES256") || text.is_empty();
-        for line in text.lines().map(str::trim) {
-            let is_exported = line.starts_with("export ");
-            let line = line.trim_start_matches("export ").trim_start();
-            let Some((name, value)) = line.split_once('=').filter(|it| is_name(it.0)) else {
+        let file = env_file::parse(&text, Dialect::Shell);
+        for (assignment, value) in file.values(|_, earlier| earlier.cloned()) {
+            let (name, is_exported) = (assignment.name.as_str(), assignment.is_exported);
+            if !is_name(name) {
                 continue;
-            };
-            let value = value.trim().trim_matches(['"', '\'']);
+            }
             let is_known = !is_encrypted && !value.contains(['$', '`']);
-            let value = if is_known { value.to_owned() } else { placeholder::variable(name, None) };
+            let value = if is_known { value } else { placeholder::variable(name, None) };
             self.variables.insert(name, &value);
             // The exact value is read from the file, together with the stack.
             self.set_literal(name, None);

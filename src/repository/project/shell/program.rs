@@ -196,6 +196,7 @@ impl Runner<'_, '_> {
             remote.given = Names::default();
             remote.unexported = Names::default();
             remote.env_files.clear();
+            remote.absent_env_files.clear();
             remote.others = false;
             remote.trail.host = Some(host);
             remote.trail.context = None;

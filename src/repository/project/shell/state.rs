@@ -34,6 +34,10 @@ pub(in crate::repository::project) struct State {
     pub(in crate::repository::project) others: bool,
     /// Files that were read into the environment.
     pub(in crate::repository::project) env_files: Shared<Vec<String>>,
+    /// The env files that the shell has run with `source`.
+    pub(in crate::repository::project) shell_env_files: Shared<Vec<String>>,
+    /// The env files that were to be read into the environment, but that the repository lacks.
+    pub(in crate::repository::project) absent_env_files: Shared<Vec<String>>,
     /// The possible working directories, the most likely first.
     pub(in crate::repository::project) folders: Shared<Vec<String>>,
     /// Whether `set -a` is in effect, which exports every assignment.

@@ -4,40 +4,40 @@ use std::collections::BTreeMap;
 
 use crate::deployers::compose::variables::{MAX_DEPTH, closing_brace};
 
-pub(super) type Variables = BTreeMap<String, String>;
+pub(in crate::deployers) type Variables = BTreeMap<String, String>;
 
 /// The variable that only Compose sets.
-pub(super) const PROJECT: &str = "COMPOSE_PROJECT_NAME";
+pub(in crate::deployers) const PROJECT: &str = "COMPOSE_PROJECT_NAME";
 
-pub(super) enum Part<'t> {
+pub(in crate::deployers) enum Part<'t> {
     /// Characters that stand for themselves. A dollar sign is not doubled.
     Text(&'t str),
     Variable(Variable<'t>),
 }
 
 /// `$NAME`, or `${NAME}` with an optional operator and its argument.
-pub(super) struct Variable<'t> {
-    pub(super) name: &'t str,
-    pub(super) is_braced: bool,
+pub(in crate::deployers) struct Variable<'t> {
+    pub(in crate::deployers) name: &'t str,
+    pub(in crate::deployers) is_braced: bool,
     /// One of `-`, `+` and `?`, with or without a leading colon, or empty.
-    pub(super) operator: &'t str,
-    pub(super) argument: Vec<Part<'t>>,
+    pub(in crate::deployers) operator: &'t str,
+    pub(in crate::deployers) argument: Vec<Part<'t>>,
 }
 
 impl Variable<'_> {
     /// Returns whether the operator regards this value as set.
-    pub(super) fn accepts(&self, value: Option<&String>) -> bool {
+    pub(in crate::deployers) fn accepts(&self, value: Option<&String>) -> bool {
         value.is_some_and(|it| !it.is_empty() || !self.operator.starts_with(':'))
     }
 
     /// Returns whether the argument takes the place of this value.
-    pub(super) fn uses_argument(&self, value: Option<&String>) -> bool {
+    pub(in crate::deployers) fn uses_argument(&self, value: Option<&String>) -> bool {
         self.operator.ends_with(if self.accepts(value) { '+' } else { '-' })
     }
 }
 
 /// Splits a text into its parts. Returns `None` if Compose refuses an expression.
-pub(super) fn parse(text: &str) -> Option<Vec<Part<'_>>> {
+pub(in crate::deployers) fn parse(text: &str) -> Option<Vec<Part<'_>>> {
     parse_nested(text, 0)
 }
 
@@ -81,12 +81,15 @@ fn split_name(text: &str) -> (&str, &str) {
 }
 
 /// Returns whether a shell can export a variable of this name.
-pub(super) fn is_name(text: &str) -> bool {
+pub(in crate::deployers) fn is_name(text: &str) -> bool {
     !text.is_empty() && split_name(text).1.is_empty()
 }
 
 /// Returns the value of the parts, or the name of a required variable that has none.
-pub(super) fn evaluate<'t>(parts: &[Part<'t>], variables: &Variables) -> Result<String, &'t str> {
+pub(in crate::deployers) fn evaluate<'t>(
+    parts: &[Part<'t>],
+    variables: &Variables,
+) -> Result<String, &'t str> {
     let mut result = String::new();
     for part in parts {
         match part {
@@ -102,12 +105,12 @@ pub(super) fn evaluate<'t>(parts: &[Part<'t>], variables: &Variables) -> Result<
 }
 
 /// Returns the present value of a text. It is empty if Compose refuses the text.
-pub(super) fn value(text: &str, variables: &Variables) -> String {
+pub(in crate::deployers) fn value(text: &str, variables: &Variables) -> String {
     parse(text).and_then(|it| evaluate(&it, variables).ok()).unwrap_or_default()
 }
 
 /// Returns the names of all variables, including nested ones.
-pub(super) fn names<'t>(parts: &[Part<'t>]) -> Vec<&'t str> {
+pub(in crate::deployers) fn names<'t>(parts: &[Part<'t>]) -> Vec<&'t str> {
     let mut found = Vec::new();
     for part in parts {
         if let Part::Variable(variable) = part {
@@ -119,17 +122,21 @@ pub(super) fn names<'t>(parts: &[Part<'t>]) -> Vec<&'t str> {
 }
 
 /// Like [`names`], for a text.
-pub(super) fn names_in(text: &str) -> Vec<&str> {
+pub(in crate::deployers) fn names_in(text: &str) -> Vec<&str> {
     parse(text).map(|it| names(&it)).unwrap_or_default()
 }
 
 /// Returns a text whose value is `value`.
-pub(super) fn escape(value: &str) -> String {
+pub(in crate::deployers) fn escape(value: &str) -> String {
     value.replace('$', "$$")
 }
 
 /// Writes the parts as a text again, with the texts in `known` in place of their variables.
-pub(super) fn inline(parts: &[Part], known: &Variables, variables: &Variables) -> String {
+pub(in crate::deployers) fn inline(
+    parts: &[Part],
+    known: &Variables,
+    variables: &Variables,
+) -> String {
     let part = |part: &Part| match part {
         Part::Text(text) => escape(text),
         Part::Variable(it) => {
