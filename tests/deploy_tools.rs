@@ -322,6 +322,50 @@ fn the_pipeline_agrees_with_real_compose() {
     }
 }
 
+/// Returns an override that removes what Docker refuses from a project that Compose has printed as JSON.
+fn without_refused_keys(project: &Value) -> String {
+    let names = |section: &str| project[section].as_object().into_iter().flat_map(|it| it.keys());
+    let keys = ["cpu_quota", "cpus", "depends_on", "links", "mem_limit", "scale"];
+    let resets = keys.map(|it| format!("{it}: !reset null")).join(", ");
+    let services = names("services").map(|it| {
+        let has_names = project["services"][it]["ports"][0].get("name").is_some();
+        format!("{it}: {{{resets}{}}}", if has_names { ", ports: !reset []" } else { "" })
+    });
+    let configs = names("configs").map(|it| format!("{it}: !override {{file: compose.yaml}}"));
+    let [services, configs] =
+        [services.collect::<Vec<_>>(), configs.collect()].map(|it| it.join(", "));
+    format!("services: {{{services}}}\nconfigs: {{{configs}}}\n")
+}
+
+#[test]
+#[ignore = "needs docker-compose and docker"]
+fn the_projects_for_convert_agree_with_real_compose() {
+    let filter = format!(r#"{FILTER} -e '/host_ip:/d' -e '/mode:/s/"//g'"#);
+    let projects = root().join("fixtures/convert");
+    for project in std::fs::read_dir(projects).unwrap().map(|it| it.unwrap().path()) {
+        let folder = Repository::with(&[]);
+        let run = |script: &str| {
+            let mut command = Command::new("sh");
+            command.args(["-c", script]).env("PROJECT", &project).current_dir(folder.path());
+            let output = command.output().unwrap();
+            assert!(output.status.success(), "{}: {script}: {output:?}", project.display());
+            String::from_utf8(output.stdout).unwrap()
+        };
+        run(r#"cp -R "$PROJECT"/. ."#);
+        let whole = serde_json::from_str(&run("docker-compose config --format json")).unwrap();
+        folder.write("last.yaml", without_refused_keys(&whole));
+        let files = ["compose.yaml", "compose.override.yaml", "last.yaml"].into_iter();
+        let files: Vec<_> = files.filter(|it| folder.file(it).exists()).collect();
+        let config = format!("compose -f {} config | {filter}", files.join(" -f "));
+        folder.write("deploy.sh", format!("docker {config} | docker stack deploy -c - shop\n"));
+        let ours = folder.run("specs");
+        run(&format!("docker-{config} > real.txt && docker stack config -c real.txt"));
+        let real = folder.run("specs -c real.txt -s shop");
+        assert_eq!((ours.code, real.code), (0, 0), "{}: {ours:?} {real:?}", project.display());
+        assert_eq!(ours.out, real.out, "{}", project.display());
+    }
+}
+
 #[test]
 fn a_raw_env_file_keeps_its_quotes() {
     let folder = pipeline(FILTER, "env_file: [{path: ./raw.env, format: raw}, web.env]", "");

@@ -57,8 +57,10 @@ fn merged(
     given_up: &mut Vec<GivenUp>,
 ) -> Result<Environment, Error> {
     // A running swarm was deployed with the files that Git ignores, which may be here.
-    let absent = deploy.method.absent_env_files.iter().filter(|_| deploy.live.is_some());
-    let ignored: Vec<PathBuf> = absent
+    let of_compose = deploy.method.pipeline.iter().flat_map(|it| &it.absent_env_files);
+    let ignored: Vec<PathBuf> = of_compose
+        .chain(&deploy.method.absent_env_files)
+        .filter(|_| deploy.live.is_some())
         .map(|it| deploy.root.join(it))
         .filter(|it| workspace.files.is_ignored(it) && text(it, &*workspace.files).is_ok())
         .collect();

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use crate::deployers::compose::template::{self, Part};
+use crate::deployers::compose::template::{self, Part, Variable};
 
 /// The maximum size in bytes of a value after interpolation. Linux passes no longer one to a program.
 pub(crate) const MAX_VALUE: usize = 1 << 17;
@@ -87,13 +87,22 @@ impl EnvFile {
         &self,
         lookup: impl Fn(&str, Option<&String>) -> Option<String>,
     ) -> Vec<(&Assignment, String)> {
+        self.values_with_unset(lookup, |_| false)
+    }
+
+    /// Like [`Self::values`]. A variable that `lookup` does not know has no value if it `is_unset`.
+    pub(super) fn values_with_unset(
+        &self,
+        lookup: impl Fn(&str, Option<&String>) -> Option<String>,
+        is_unset: impl Fn(&Variable) -> bool,
+    ) -> Vec<(&Assignment, String)> {
         let (mut earlier, mut found) = (BTreeMap::new(), Vec::new());
         let mut budget = MAX_INSERTED;
         for assignment in &self.assignments {
             let Some(text) = &assignment.text else { continue };
             let known = |name: &str| lookup(name, earlier.get(name));
             let value = template::parse(text)
-                .map_or_else(|| text.clone(), |it| expand(&it, &known, &mut budget));
+                .map_or_else(|| text.clone(), |it| expand(&it, &known, &is_unset, &mut budget));
             earlier.insert(assignment.name.as_str(), value.clone());
             found.push((assignment, value));
         }
@@ -102,7 +111,12 @@ impl EnvFile {
 }
 
 /// Replaces the variables that are known, as long as their bytes fit into `budget`.
-fn expand(parts: &[Part], known: &dyn Fn(&str) -> Option<String>, budget: &mut usize) -> String {
+fn expand(
+    parts: &[Part],
+    known: &dyn Fn(&str) -> Option<String>,
+    is_unset: &dyn Fn(&Variable) -> bool,
+    budget: &mut usize,
+) -> String {
     let mut result = String::new();
     for part in parts {
         let variable = match part {
@@ -112,12 +126,16 @@ fn expand(parts: &[Part], known: &dyn Fn(&str) -> Option<String>, budget: &mut u
             }
             Part::Variable(it) => it,
         };
-        let value = (*budget > 0).then(|| known(variable.name)).flatten();
+        let value = (*budget > 0).then(|| known(variable.name));
+        let is_absent = value == Some(None) && is_unset(variable);
+        let value = value.flatten();
         *budget = budget.saturating_sub(value.as_ref().map_or(0, String::len));
-        let argument = expand(&variable.argument, known, budget);
+        let argument = expand(&variable.argument, known, is_unset, budget);
         match value.filter(|it| result.len() + it.len() <= MAX_VALUE) {
             Some(value) if variable.uses_argument(Some(&value)) => result.push_str(&argument),
             Some(value) => result.push_str(&value),
+            None if is_absent && variable.uses_argument(None) => result.push_str(&argument),
+            None if is_absent => {}
             None if variable.is_braced => {
                 result.extend(["${", variable.name, variable.operator, &argument, "}"]);
             }

@@ -8,6 +8,7 @@ use std::path::{Path, PathBuf};
 use swarm_plan_core::source::{Files, clean};
 use swarm_plan_core::stack::environment::Environment;
 
+use crate::deployers::compose::template::Variable;
 use crate::deployers::env_file::{self, Dialect};
 
 /// Files, and an env file that the tool writes before it deploys.
@@ -82,7 +83,13 @@ fn translate(text: &str, environment: &Environment) -> String {
     for it in file.assignments.iter().filter(|it| it.text.is_none()) {
         lines[it.line - 1].clone_from(&it.name);
     }
-    for (it, value) in file.values(|name, earlier| environment.get(name).or(earlier).cloned()) {
+    let is_closed = !environment.unknown().variables && !environment.given().others;
+    // As in a stack file, a default is the likeliest value of a variable that may be set.
+    let is_unset = |it: &Variable| {
+        !environment.given().names.contains(it.name) && (is_closed || it.operator.ends_with('-'))
+    };
+    let lookup = |name: &str, earlier: Option<&String>| environment.get(name).or(earlier).cloned();
+    for (it, value) in file.values_with_unset(lookup, is_unset) {
         lines[it.line - 1] = format!("{}={}", it.name, value.replace('\n', "\\n"));
     }
     lines.join("\n")

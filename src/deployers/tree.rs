@@ -23,6 +23,12 @@ pub(super) fn get_mut<'n>(node: &'n mut Node, path: &[&str]) -> Option<&'n mut N
     })
 }
 
+/// Returns the items of a list, or a single value as the only item.
+pub(super) fn items(node: Option<&Node>) -> &[Node] {
+    let node = node.filter(|it| !it.is_null());
+    node.map_or(&[], |it| it.as_list().unwrap_or(std::slice::from_ref(it)))
+}
+
 /// Returns the items of the list under a key, or none if there is no such list.
 pub(super) fn items_mut<'n>(node: &'n mut Node, key: &str) -> &'n mut [Node] {
     match get_mut(node, &[key]).map(|it| &mut it.value) {

@@ -96,7 +96,7 @@ impl ConversionReport<'_> {
             range: range(self.sources, note.span),
             service: note.service(),
             key: note.path.join("."),
-            help: Some(note.choices).filter(|it| !it.is_empty()),
+            help: Some(note.choices.as_str()).filter(|it| !it.is_empty()),
         }
     }
 
@@ -137,7 +137,7 @@ impl ConversionReport<'_> {
         {
             let mut groups: IndexMap<_, Vec<&Note>> = IndexMap::new();
             for note in self.of_kind(kind) {
-                groups.entry((&note.message, note.choices)).or_default().push(note);
+                groups.entry((&note.message, &note.choices)).or_default().push(note);
             }
             for ((message, choices), notes) in groups {
                 writeln!(out)?;
@@ -146,7 +146,7 @@ impl ConversionReport<'_> {
                 out.reset()?;
                 writeln!(out, ": {}", wrap_to(&escaped(message), label.len() + 2, 2, width))?;
                 self.write_places(out, &notes)?;
-                writeln!(out, "  help: {}", wrap_to(choices, 8, 8, width))?;
+                writeln!(out, "  help: {}", wrap_to(&escaped(choices), 8, 8, width))?;
             }
         }
         writeln!(out, "\nNext:")?;

@@ -18,6 +18,7 @@ mod live;
 mod loss;
 mod maintenance;
 mod marked;
+mod moved;
 mod mutants;
 mod names;
 mod outcome;

@@ -1,34 +1,38 @@
 //! A model of `docker compose config | docker stack deploy`.
 //!
 //! ```text
-//! files ─ files, variables ─▶ documents ─ merge ─▶ one tree ─ output ─▶ the tree that Docker reads
+//! files ─ project, variables ─▶ documents ─ project ─▶ one tree ─ output ─▶ the tree that Docker reads
 //! ```
 //!
 //! It covers the differences between Compose and Docker that are known to change the verdict or the specs.
 //! Piping the real output to `swarm-plan check -` gives an exact answer.
 
+mod command;
 pub(crate) mod convert;
-mod files;
 mod merge;
 mod output;
 mod pipeline;
+mod project;
 mod scalars;
 pub(super) mod template;
 mod variables;
 
 use std::cell::RefCell;
 use std::path::Path;
+use std::sync::Arc;
 
 pub(crate) use pipeline::Pipeline;
 
-use swarm_plan_core::source::{Named, Sources, Spanned};
+use swarm_plan_core::source::{Named, Sources, Spanned, clean};
+use swarm_plan_core::stack::environment::{Environment, Given};
 use swarm_plan_core::stack::model::{Text, is_true, text};
-use swarm_plan_core::stack::{self, File, Input, Network, Stack};
+use swarm_plan_core::stack::{self, Fact, File, Input, Network, Problem, Stack, Step};
 
-use crate::deployers::compose::files::Project;
 use crate::deployers::compose::output::Printer;
+use crate::deployers::compose::project::{GivenUp, Paths, Project};
 use crate::deployers::tool_files::ComposeEnvFiles;
 use crate::deployers::{ToolLoader, tree};
+use crate::secrecy::redact;
 
 /// The files that Compose looks for if none is named, in its order.
 pub(crate) const DEFAULT_FILES: [&str; 4] =
@@ -44,50 +48,100 @@ pub(crate) const OVERRIDE_FILES: [&str; 4] = [
 
 pub(super) fn load(loader: &ToolLoader, sources: &mut Sources, input: &Input) -> Stack {
     let pipeline = loader.method.pipeline.clone().unwrap_or_else(Pipeline::unknown);
-    let (project, mut documents) = Project::read(sources, input, &loader.root);
-    let mut is_rewritten = false;
+    let mut project = read_project(&pipeline, &loader.root, sources, input);
+    let mut documents = std::mem::take(&mut project.documents);
+    let given_name = pipeline.project_name.as_ref().or(input.environment.get(template::PROJECT));
+    let is_unknown = |name: &str| name.is_empty() || name.contains('$');
+    let mut is_name_unknown =
+        given_name.is_some_and(|it| is_unknown(it)) || project.name.is_empty();
+    let environment = with_variables(input.environment, &project, is_name_unknown);
+    let mut is_rewritten = !project.renamed.is_empty();
     for (_, document) in &mut documents {
-        is_rewritten |= variables::simplify(&mut document.root, input.environment);
+        is_rewritten |= variables::simplify(&mut document.root, &environment);
     }
     let raw = RefCell::default();
     let mut printer = Printer::new(&pipeline, input, &raw);
-    let mut written_name = None;
     let mut combine = |files: &[File], sources: &Sources| {
-        let mut root = project.merge(files, sources, input.working_dir);
-        written_name = root.get("name").and_then(tree::scalar_text);
+        let roots: Vec<_> = files.iter().map(File::tree).collect();
+        let paths = Paths { base: input.working_dir, variables: None };
+        let mut root = project.merge(&roots, &paths, sources);
+        let written = root.get("name").and_then(tree::scalar_text).filter(|_| given_name.is_none());
+        is_name_unknown |= written.is_some_and(|it| is_unknown(&it));
         printer.print(&mut root);
         root
     };
     let disk = ComposeEnvFiles { disk: input.disk, environment: input.environment, raw: &raw };
-    let docker_input = Input { disk: &disk, ..*input };
+    let docker_input = Input { disk: &disk, environment: &environment, ..*input };
     let mut stack = stack::load_documents(sources, &docker_input, documents, Some(&mut combine));
     stack.tool.is_rewritten = is_rewritten;
     stack.tool.is_merged = true;
-    project.report_unread(&mut stack);
+    report_given_up(&project.given_up, &mut stack);
     printer.report(&mut stack);
+    // Compose prints the short form of a bind mount with a mapping of options.
+    for mount in stack.services.iter_mut().flat_map(|it| &mut it.value.volumes) {
+        if mount.short && text(mount.kind.as_ref()) == "bind" {
+            mount.bind.get_or_insert_default();
+        }
+    }
     if pipeline.names_objects() {
-        let from_variable = input.environment.get("COMPOSE_PROJECT_NAME").cloned();
-        let name = pipeline.project_name.clone().or(from_variable).or(written_name);
-        let name = name.unwrap_or_else(|| directory_name(&pipeline, &loader.root, input));
         // A name that only the deploy knows is most likely that of the stack.
-        let name = if name.is_empty() || name.contains('$') { &loader.stack_name } else { &name };
-        name_objects(&mut stack, name);
+        name_objects(&mut stack, if is_name_unknown { &loader.stack_name } else { &project.name });
     }
     stack
 }
 
-/// Returns the project name that Compose derives from the project directory.
-fn directory_name(pipeline: &Pipeline, root: &Path, input: &Input) -> String {
+/// Reads the files of the project that are in the repository at `root`.
+fn read_project(pipeline: &Pipeline, root: &Path, sources: &mut Sources, input: &Input) -> Project {
+    let first = input.files.first().map(|it| sources.get(*it).name.clone()).unwrap_or_default();
+    let start = Path::new(&first).parent().unwrap_or(Path::new(""));
+    let shown = |path: &Path| {
+        let path = start.join(project::relative(path, input.working_dir));
+        clean(&path).to_string_lossy().into_owned()
+    };
     let directory = pipeline.project_directory.as_ref().map(|it| root.join(it));
-    let directory = directory.as_deref().unwrap_or(input.working_dir);
-    project_name(&directory.file_name().unwrap_or_default().to_string_lossy())
+    let request = project::Request {
+        files: input.files,
+        directory: input.working_dir,
+        environment: input.environment,
+        name: pipeline.project_name.as_deref(),
+        named_after: directory.as_deref().unwrap_or(input.working_dir),
+        root: Some(root),
+        shown: &shown,
+        disk: input.disk,
+    };
+    project::load(sources, &request)
 }
 
-/// Returns a text without the characters that Compose does not allow in the name of a project.
-fn project_name(text: &str) -> String {
-    let mut name = text.to_lowercase();
-    name.retain(|it| it.is_ascii_alphanumeric() || matches!(it, '_' | '-'));
-    name.trim_start_matches(['_', '-']).to_owned()
+/// Returns the environment with the variables of included projects, and the name of the project.
+fn with_variables(outer: &Environment, project: &Project, is_name_unknown: bool) -> Environment {
+    let mut added = project.variables.clone();
+    redact::add_stack("", &Environment::from(added.clone()), &Sources::default());
+    let mut given = Given::clone(outer.given());
+    given.others |= project.lacks_variables && !outer.unknown().is_strict;
+    if is_name_unknown {
+        given.names.insert(template::PROJECT.to_owned());
+    } else {
+        added.insert(template::PROJECT.to_owned(), project.name.clone());
+    }
+    outer.clone().with_defaults(&added).with(given)
+}
+
+/// Makes the stack partial if a part of the project is not known, or else reports what Compose refuses.
+fn report_given_up(given_up: &[GivenUp], stack: &mut Stack) {
+    if let Some(partial) = given_up.iter().find_map(|it| it.partial.clone()) {
+        Arc::make_mut(&mut stack.unknown).partial.get_or_insert(partial);
+    } else if let Some(GivenUp { reason, .. }) = given_up.first() {
+        let fact = Fact::Syntax {
+            message: reason.message.clone().into(),
+            repeats_value: false,
+            help: Some("correct it; Compose refuses the project, and prints nothing".into()),
+            related: None,
+            docker: "top-level object must be a mapping".into(),
+            repair: None,
+        };
+        let problem = Problem::at(fact, reason.span.unwrap_or_default());
+        stack.problems.push(problem.refused(stack.release, Step::Read));
+    }
 }
 
 /// Names objects after the Compose project and spells out the targets of secrets, as Compose does.

@@ -17,6 +17,7 @@ use swarm_plan_core::value::cast::{Cast, Scalar};
 use swarm_plan_core::yaml::{Entry, Node, Value};
 
 use crate::deployers::compose::Pipeline;
+use crate::deployers::compose::command::as_compose_splits;
 use crate::deployers::compose::scalars::{self, to_string};
 use crate::deployers::tree;
 
@@ -116,6 +117,14 @@ impl<'a> Printer<'a> {
         let links = links.filter(|it| self.pipeline.normalizes && !is_empty(&it.node));
         if let Some(span) = depends_on.as_ref().or(links).map(|it| it.key.span) {
             self.refuse(ComposeForm::DependsOn, span, format!("{path}.depends_on"));
+        }
+        for key in ["entrypoint", "command"] {
+            if let Some(line) = tree::get_mut(service, &[key])
+                && let Some((words, _)) = line.as_text().map(as_compose_splits)
+                && line.as_text() != Some(words.as_str())
+            {
+                tree::set_text(line, words);
+            }
         }
         for kind in ["limits", "reservations"] {
             if let Some(cpus) = tree::get_mut(service, &["deploy", "resources", kind, "cpus"]) {

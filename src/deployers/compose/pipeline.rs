@@ -72,6 +72,8 @@ pub(crate) struct Pipeline {
     pub(crate) project_directory: Option<String>,
     /// The values of `--profile`.
     pub(crate) profiles: Vec<String>,
+    /// The env files that Compose would read, but that the repository lacks, relative to its root.
+    pub(crate) absent_env_files: Vec<String>,
     /// False with `--no-normalize`, which leaves objects without names.
     pub(crate) normalizes: bool,
     /// Whether the output can have other forms than those of Compose 2 and later, as with `docker-compose`,
@@ -91,6 +93,7 @@ impl Default for Pipeline {
             project_name: None,
             project_directory: None,
             profiles: Vec::new(),
+            absent_env_files: Vec::new(),
             normalizes: true,
             has_unknown_format: false,
             is_saved: false,

@@ -4,7 +4,7 @@
 //!
 //! The program gets the quotes, the text `${NAME}` and a comment at the end of the line as a part of the
 //! value. `docker compose` removes quotes and comments and replaces variables in an `env_file`, but
-//! `docker stack deploy` does not.
+//! `docker stack deploy` does not. A shell that sources a file with CR LF line ends keeps the CR in each value.
 //!
 //! ## Example
 //!
@@ -35,7 +35,7 @@
 
 use std::collections::BTreeSet;
 
-use swarm_plan_core::source::Named;
+use swarm_plan_core::source::{Named, Written};
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::compose::quotes_in_value::{inside, is_for_shell};
@@ -54,6 +54,17 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+    for variable in &service.environment {
+        let Some(value) = &variable.value else { continue };
+        let is_filled_in =
+            variable.from_shell || matches!(value.place.written, Written::Interpolated { .. });
+        if is_filled_in && value.value.contains('\r') && !value.value.contains('\n') {
+            let name = code(&variable.name.value);
+            found
+                .report(value, format!("a carriage return is a part of the value of {name}"))
+                .help("save the env file that the deploy sources with LF line ends");
+        }
+    }
     let names: BTreeSet<_> = service.environment.iter().map(|it| it.name.value.as_str()).collect();
     for variable in service.environment.iter().filter(|it| it.env_file.is_some()) {
         let (name, Some(value)) = (variable.name.value.as_str(), &variable.value) else { continue };

@@ -15,4 +15,4 @@ converts 0
 sends mail "env == {'RELAY': 'none'} and len(box['Configs']) == 1"
 mkdir deploy; run convert -o deploy/stack.yml; exits 0; has ../mail/rules.txt deploy/stack.yml
 echo LEVEL=3 | put mail/.env
-converts 1 --force; says 'own variables.*mail/\.env'
+converts 0 --force

@@ -2,9 +2,9 @@
 
 use swarm_plan_core::yaml::Node;
 
+use crate::deployers::compose::command::as_compose_splits;
 use crate::deployers::compose::convert::converter::{Converter, Topic};
 use crate::deployers::compose::convert::nodes;
-use crate::deployers::compose::variables::closing_brace;
 use crate::deployers::tree;
 
 const NO_SHELL: Topic = (
@@ -15,11 +15,6 @@ const NO_SHELL: Topic = (
 const NOT_EMPTIED: Topic = (
     "Docker cannot empty this key, so the one of the image applies",
     "write the whole command line in `entrypoint`",
-);
-
-const OWN_NAME: Topic = (
-    "the health check calls the name of its service, which has no address until the check passes",
-    "call `localhost`",
 );
 
 impl Converter<'_, '_> {
@@ -69,48 +64,5 @@ impl Converter<'_, '_> {
                 "the test of a disabled check is removed",
             );
         }
-        let name = self.owner();
-        let calls = [format!("//{name}:"), format!("//{name}/"), format!("-h {name} ")];
-        let words: Vec<_> =
-            nodes::items(check.get("test")).iter().map(|it| self.value(Some(it))).collect();
-        let line = words.join(" ") + " ";
-        if let Some(test) = check.get("test").filter(|_| calls.iter().any(|it| line.contains(it))) {
-            self.decide("healthcheck", test.span(), "", OWN_NAME);
-        }
     }
-}
-
-/// Returns a line that Docker splits into the same words as Compose splits `line`, and whether its end is cut.
-fn as_compose_splits(line: &str) -> (String, bool) {
-    let (mut kept, mut quote, mut rest) = (String::new(), None, line);
-    while let Some(character) = rest.chars().next() {
-        let mut length = character.len_utf8();
-        match (character, quote) {
-            ('$', _) if rest.starts_with("$$") => length = 2,
-            ('$', _) if rest.starts_with("${") => {
-                length += closing_brace(&rest[1..]).map_or(0, |it| it + 1);
-            }
-            ('\\', None | Some('"')) => {
-                length +=
-                    rest[1..].chars().next().filter(|it| *it != '$').map_or(0, char::len_utf8);
-            }
-            ('"' | '\'', None) => quote = Some(character),
-            (_, Some(open)) if character == open => quote = None,
-            // Docker would take the rest of the line for a comment.
-            ('#', None) if kept.is_empty() || kept.ends_with(char::is_whitespace) => {
-                kept.push('\\');
-            }
-            ('&' | '|' | ';' | '<' | '>', None) => {
-                let word = kept.rsplit(char::is_whitespace).next().unwrap_or_default();
-                if character == '>' && word.starts_with(|it: char| it.is_ascii_digit()) {
-                    kept.truncate(kept.len() - word.len());
-                }
-                return (kept.trim_end().to_owned(), true);
-            }
-            _ => {}
-        }
-        kept.push_str(&rest[..length]);
-        rest = &rest[length..];
-    }
-    (kept, false)
 }

@@ -1,15 +1,16 @@
 //! The state of a conversion, and what all translations need.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
-use swarm_plan_core::source::{self, SourceId, Sources, Span, clean, go_error};
+use swarm_plan_core::source::{SourceId, Sources, Span, clean};
 use swarm_plan_core::yaml::Node;
 
 use crate::deployers::compose::convert::steps::Step;
 use crate::deployers::compose::convert::{
     Conversion, Invalid, Kind, NewFile, Note, Request, nodes,
 };
+use crate::deployers::compose::project::{read_source, relative};
 use crate::deployers::compose::template;
 use crate::deployers::tree;
 
@@ -28,7 +29,12 @@ pub(super) struct Converter<'a, 'r> {
     pub(super) name: String,
     /// The directory of the first Compose file.
     pub(super) project_directory: PathBuf,
+    /// The Compose files whose text the stack file has. It is written as an edit of the first.
     pub(super) compose_files: Vec<SourceId>,
+    /// The files of the command after the first.
+    pub(super) overrides: Vec<SourceId>,
+    /// Whether Git ignores one of the Compose files.
+    pub(super) has_ignored_text: bool,
     /// The files whose variables fill in the Compose files, such as `.env`.
     pub(super) dotenv: Vec<PathBuf>,
     /// The variables that these files set, and the process does not.
@@ -43,6 +49,12 @@ pub(super) struct Converter<'a, 'r> {
     pub(super) steps: BTreeSet<Step>,
     /// Whether a password of an env file has moved into the stack file.
     pub(super) has_password: bool,
+    /// The services whose command ends, according to the rules.
+    pub(super) jobs: BTreeSet<String>,
+    /// The places of the bind mounts that have become configs or secrets.
+    pub(super) replaced_mounts: BTreeSet<Span>,
+    /// The places of those that must stay, each with the rule that the new object would break.
+    pub(super) kept_mounts: BTreeMap<Span, &'static str>,
     /// The path of the object that is being translated.
     owner: Vec<String>,
 }
@@ -55,6 +67,8 @@ impl<'a, 'r> Converter<'a, 'r> {
             name: String::new(),
             project_directory: PathBuf::new(),
             compose_files: Vec::new(),
+            overrides: Vec::new(),
+            has_ignored_text: false,
             dotenv: Vec::new(),
             from_files: Vec::new(),
             ignored: BTreeSet::new(),
@@ -64,8 +78,22 @@ impl<'a, 'r> Converter<'a, 'r> {
             notes: Vec::new(),
             steps: BTreeSet::new(),
             has_password: false,
+            jobs: BTreeSet::new(),
+            replaced_mounts: BTreeSet::new(),
+            kept_mounts: BTreeMap::new(),
             owner: Vec::new(),
         }
+    }
+
+    /// Returns to the state before the translations, in which there were this many notes.
+    pub(super) fn forget_translations(&mut self, notes: usize) {
+        self.notes.truncate(notes);
+        self.ignored.clear();
+        self.used.clear();
+        self.files.clear();
+        self.steps.clear();
+        self.replaced_mounts.clear();
+        self.has_password = false;
     }
 
     /// Makes the following notes belong to the object at `path`.
@@ -83,11 +111,11 @@ impl<'a, 'r> Converter<'a, 'r> {
         &mut self,
         kind: Kind,
         (key, span, item): (&str, Span, &str),
-        (message, choices): (&str, &'static str),
+        (message, choices): (&str, &str),
     ) {
         let mut path = self.owner.clone();
         path.extend((!key.is_empty()).then(|| key.to_owned()));
-        let (message, item) = (message.to_owned(), item.to_owned());
+        let [message, item, choices] = [message, item, choices].map(str::to_owned);
         self.notes.push(Note { kind, path, span, message, item, choices });
     }
 
@@ -145,22 +173,16 @@ impl<'a, 'r> Converter<'a, 'r> {
         self.request.disk.size(path).is_ok()
     }
 
-    /// Reads a file, once. `named_at` is the place that names it.
+    /// Reads a file. `named_at` is the place that names it.
     pub(super) fn read(
         &mut self,
         path: &Path,
         named_at: Option<Span>,
     ) -> Result<SourceId, Invalid> {
         let name = self.shown(path);
-        if let Some((id, _)) = self.sources.all().find(|it| it.1.name == name) {
-            return Ok(id);
-        }
-        let unread =
-            |why: String| Invalid { span: named_at, message: format!("cannot read {name}: {why}") };
-        let bytes = self.request.disk.read(path).map_err(|it| unread(go_error(&it)))?;
-        let text = source::decode(bytes).map_err(|at| unread(format!("byte {at} is not UTF-8")))?;
+        let source = read_source(self.sources, self.request.disk, (path, name), named_at)?;
         self.inputs.push(path.to_owned());
-        Ok(self.sources.add(name, text))
+        Ok(source)
     }
 
     /// Adds a file to the directory next to the stack file. Returns its path for the stack file.
@@ -177,6 +199,7 @@ impl<'a, 'r> Converter<'a, 'r> {
         if known(&name).is_none() {
             self.files.push(NewFile { shown: self.shown(&path), path, text, is_private });
         }
+        self.ignored.extend(self.has_ignored_text.then_some(name));
         written
     }
 
@@ -193,12 +216,4 @@ impl<'a, 'r> Converter<'a, 'r> {
         let Self { name, files, inputs, notes, compose_files, .. } = self;
         Conversion { name, files, inputs, notes, compose_files, steps }
     }
-}
-
-/// Returns the way from the directory `from` to `path`, with `/` between its parts. Both are absolute.
-pub(super) fn relative(path: &Path, from: &Path) -> String {
-    let shared = path.components().zip(from.components()).take_while(|it| it.0 == it.1).count();
-    let up = from.components().skip(shared).map(|_| "..".into());
-    let down = path.components().skip(shared).map(|it| it.as_os_str().to_string_lossy());
-    up.chain(down).collect::<Vec<_>>().join("/")
 }

@@ -10,8 +10,9 @@ use swarm_plan_core::yaml::Node;
 use crate::deployers::compose::convert::converter::{Converter, Topic};
 use crate::deployers::compose::convert::variables::without_templates;
 use crate::deployers::compose::convert::{Invalid, nodes};
+use crate::deployers::compose::project::assignments;
 use crate::deployers::compose::template::{self, Variables};
-use crate::deployers::env_file::{Dialect, MAX_VALUE, parse};
+use crate::deployers::env_file::MAX_VALUE;
 use crate::deployers::tree;
 
 const ABSENT: Topic = (
@@ -29,28 +30,19 @@ const NOT_MOVED: Topic = (
     "pass it as a secret, or set it from a variable of `.env`",
 );
 
-const PROXY: Topic = (
-    "a proxy in a swarm reads the labels of the service, and these stay on the container",
-    "move them to `deploy.labels`, name the port, and switch the proxy to its provider for Swarm",
-);
-
 /// One variable of an env file.
-pub(super) struct Line {
-    pub(super) name: String,
+struct Line {
+    name: String,
     /// The span of the name.
-    pub(super) span: Span,
+    span: Span,
     /// The value in the syntax of a Compose file, or `None` if the line has only a name.
-    pub(super) text: Option<String>,
+    text: Option<String>,
 }
 
 impl Converter<'_, '_> {
     /// Returns the variables of an env file. Fails at the first line that Compose refuses.
-    pub(super) fn lines(&self, source: SourceId) -> Result<Vec<Line>, Invalid> {
-        let file = parse(&self.sources.get(source).text, Dialect::Compose);
-        if let Some(it) = file.given_up.first() {
-            return Err(Invalid::at(Span::new(source, it.range.start, it.range.start), it.reason));
-        }
-        let lines = file.assignments.into_iter().map(|it| Line {
+    fn lines(&self, source: SourceId) -> Result<Vec<Line>, Invalid> {
+        let lines = assignments(self.sources, source)?.into_iter().map(|it| Line {
             name: it.name,
             span: Span::new(source, it.range.start, it.range.end),
             text: it.text,
@@ -62,7 +54,7 @@ impl Converter<'_, '_> {
         let mut kept = Vec::new();
         // The values so far, for which later lines can ask, and those that no env file can hold.
         let (mut known, mut moved) = (Variables::new(), Vec::<Line>::new());
-        for item in nodes::items(service.get("env_file")) {
+        for item in tree::items(service.get("env_file")) {
             let mut written = item.get("path").unwrap_or(item).clone();
             let path = self.resolve(&self.value(Some(&written)));
             if item.get("required").is_some_and(|it| self.value(Some(it)) == "false")
@@ -82,7 +74,10 @@ impl Converter<'_, '_> {
             } else {
                 let lines = self.read_lines(source, &mut known)?;
                 moved.retain(|it| lines.iter().all(|line| line.name != it.name));
-                if !self.reads_the_same(source, &lines) {
+                if self.reads_the_same(source, &lines) {
+                    self.used
+                        .extend(lines.into_iter().filter(|it| it.text.is_none()).map(|it| it.name));
+                } else {
                     let copy = self.copy(&path, item, lines, &mut moved);
                     tree::set_text(&mut written, copy);
                 }
@@ -184,7 +179,7 @@ impl Converter<'_, '_> {
     pub(super) fn labels(&mut self, service: &mut Node) -> Result<(), Invalid> {
         let files = tree::remove(service, "label_file").map(|it| it.node);
         let (mut known, mut lines) = (Variables::new(), Vec::new());
-        for item in nodes::items(files.as_ref()) {
+        for item in tree::items(files.as_ref()) {
             let path = self.resolve(&self.value(Some(item)));
             if self.request.disk.is_ignored(&path) {
                 self.decide("label_file", item.span(), "", NOT_MOVED);
@@ -199,11 +194,6 @@ impl Converter<'_, '_> {
                 let text = line.text.as_deref().unwrap_or_default();
                 nodes::add_pair(service, "labels", &line.name, text, line.span);
             }
-        }
-        let is_for_proxy = |name: &str| name.starts_with("traefik.") || name.starts_with("caddy");
-        let labels = nodes::names(service.get("labels"));
-        if let Some((_, span)) = labels.into_iter().find(|it| is_for_proxy(it.0)) {
-            self.decide("labels", span, "", PROXY);
         }
         for key in ["labels", "environment"] {
             if let Some(pairs) = tree::get_mut(service, &[key]) {

@@ -1,21 +1,22 @@
 //! Converts a Compose project into a stack file.
 //!
 //! ```text
-//! files ─ project ─▶ one tree ─ translations ─▶ the tree of the stack ─ text ─▶ the first file, edited
+//! files ─ inputs ─▶ one tree ─ translations ─▶ the tree of the stack ─ text ─▶ the first file, edited
 //! ```
 //!
+//! The rules of `check` judge the text. If a translation avoids one of their findings, it is made again.
 //! The trees are never interpolated. The present value of a variable only decides which translation applies.
 
 mod commands;
 mod converter;
 mod env_files;
+mod inputs;
 mod keys;
 mod mounts;
 mod networks;
 mod nodes;
 mod objects;
 mod ports;
-mod project;
 mod services;
 mod steps;
 mod text;
@@ -26,11 +27,13 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 pub(crate) use services::{CPU_PERIOD, MOVED_KEYS};
+pub(crate) use verify::{Concern, Draft, Finding};
 
 use swarm_plan_core::source::{Files, SourceId, Sources, Span};
 use swarm_plan_core::yaml::Node;
 
 use crate::deployers::compose::convert::converter::Converter;
+pub(crate) use crate::deployers::compose::project::Invalid;
 use crate::deployers::tree;
 
 /// A project to convert. All paths are absolute.
@@ -48,6 +51,8 @@ pub(crate) struct Request<'a> {
     pub(crate) variables: BTreeMap<String, String>,
     pub(crate) disk: &'a dyn Files,
     pub(crate) is_executable: fn(&Path) -> bool,
+    /// Returns what the rules of `check` find.
+    pub(crate) check: fn(&Draft) -> Vec<Finding>,
 }
 
 /// The files to write, and what a person must know about them.
@@ -87,7 +92,7 @@ pub(crate) struct Note {
     /// The item that it is about, such as a port. It may be empty, and never has the value of a variable.
     pub(crate) item: String,
     /// What a person can do. Empty for a translation.
-    pub(crate) choices: &'static str,
+    pub(crate) choices: String,
 }
 
 /// What a [`Note`] asks of a person.
@@ -108,19 +113,6 @@ impl Note {
     }
 }
 
-/// The reason why a project cannot be converted.
-#[derive(Debug)]
-pub(crate) struct Invalid {
-    pub(crate) span: Option<Span>,
-    pub(crate) message: String,
-}
-
-impl Invalid {
-    fn at(span: Span, message: impl Into<String>) -> Self {
-        Self { span: Some(span), message: message.into() }
-    }
-}
-
 /// Converts a project. Adds the files that it reads to `sources`, and the variables of `.env` to the request.
 ///
 /// # Errors
@@ -128,14 +120,27 @@ impl Invalid {
 /// Fails if a file cannot be read, if Compose would refuse the project, or if Docker would refuse the result.
 pub(crate) fn convert(request: &mut Request, sources: &mut Sources) -> Result<Conversion, Invalid> {
     let mut converter = Converter::new(request, sources);
-    let (first, mut root) = converter.read_project()?;
-    converter.require_variables(&root)?;
-    let left_out = converter.choose_services(&mut root)?;
-    converter.translate(&mut root)?;
-    converter.verify(first.source, &root)?;
-    let names: Vec<_> = left_out.iter().map(String::as_str).collect();
-    let text = text::write(&converter, &first, root, &names);
-    Ok(converter.finish(text))
+    let project = converter.read_project()?;
+    let mut merged = converter.merge_project(&project)?;
+    converter.require_variables(&merged)?;
+    let left_out = converter.choose_services(&mut merged)?;
+    let left_out: Vec<_> = left_out.iter().map(String::as_str).collect();
+    let notes = converter.notes.len();
+    let mut is_last = false;
+    loop {
+        let mut root = merged.clone();
+        converter.translate(&mut root)?;
+        converter.verify(project.documents[0].0, &root)?;
+        let text = text::write(&converter, &project.documents, root.clone(), &left_out);
+        let findings = converter.check(&text, &root);
+        if is_last || !converter.learn(&findings) {
+            converter.report(findings);
+            let text = text::finish(&converter, &text);
+            return Ok(converter.finish(text));
+        }
+        converter.forget_translations(notes);
+        is_last = true;
+    }
 }
 
 /// Adds the variables of the project's env files to the request, with the values that Compose gives them.

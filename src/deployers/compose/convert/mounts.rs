@@ -34,6 +34,11 @@ const STORAGE: Topic = (
      node, and a file that is only read can be a config",
 );
 
+const KEPT: Topic = (
+    "a file stays a bind mount, because `check` reports an error for it as a config or secret",
+    "run `swarm-plan explain` with the rule, remove the cause, and convert again",
+);
+
 const ANONYMOUS: Topic = (
     "Compose keeps a volume without a name for the next container, but each task gets an empty one",
     "if its data matters, copy it to a named volume before you stop the project",
@@ -182,6 +187,10 @@ impl Converter<'_, '_> {
         if !(mount.is_read_only && is_of_project && is_small) {
             return false;
         }
+        if let Some(rule) = self.kept_mounts.get(&span).copied() {
+            self.note(Kind::Remark, ("volumes", span, rule), KEPT);
+            return false;
+        }
         let Ok(content) = self.request.disk.read(&file) else { return false };
         let leaks = exposure::in_file(
             SourceId::default(),
@@ -209,6 +218,7 @@ impl Converter<'_, '_> {
             nodes::set(&mut reference, &["mode"], nodes::new(Value::Int(0o555), span));
         }
         nodes::push(service, &[section], reference);
+        self.replaced_mounts.insert(span);
         self.translated("volumes", span, &format!("a file that is only read becomes a {word}"));
         true
     }
@@ -262,7 +272,7 @@ impl Converter<'_, '_> {
     ) -> Result<(), Invalid> {
         let mut wanted = Vec::new();
         let tmpfs = tree::remove(service, "tmpfs").map(|it| it.node);
-        for item in nodes::items(tmpfs.as_ref()) {
+        for item in tree::items(tmpfs.as_ref()) {
             let text =
                 item.as_text().ok_or_else(|| Invalid::at(item.span(), "this must be a path"))?;
             let (target, mut size) = (fields(text)[0], None);

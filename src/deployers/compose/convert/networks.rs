@@ -31,11 +31,6 @@ const EXTERNAL: Topic = (
     "remove the local one, and create it with `docker network create --driver overlay --attachable NAME`",
 );
 
-const LOCAL_DRIVER: Topic = (
-    "this driver makes networks for one node only",
-    "use `overlay`, or create the network with `--scope swarm` and declare it as `external`",
-);
-
 const ADDRESS_FAMILY: Topic = (
     "a stack file cannot choose the IP version, so the network has only IPv4",
     "do without, or create the network yourself and declare it as `external`",
@@ -54,7 +49,7 @@ impl Converter<'_, '_> {
             if service.key.text.contains('.') {
                 aliases.push((service.key.span, nodes::text(&service.key.text, service.key.span)));
             }
-            for link in nodes::items(service.node.get("links")) {
+            for link in tree::items(service.node.get("links")) {
                 if let [name, alias] = fields(link.as_text().unwrap_or_default())[..]
                     && let Some(linked) =
                         services.as_map().and_then(|it| it.entry(&self.expand(name)))
@@ -146,7 +141,7 @@ impl Converter<'_, '_> {
         }
         if service.get("networks").is_none_or(|it| tree::entries(it).is_empty()) {
             let listed =
-                nodes::items(service.get("networks")).iter().filter(|it| it.as_text().is_some());
+                tree::items(service.get("networks")).iter().filter(|it| it.as_text().is_some());
             let mut names: Vec<_> = listed.map(|it| self.fixed("networks", it)).collect();
             if names.is_empty() {
                 names.push("default".to_owned());
@@ -162,7 +157,7 @@ impl Converter<'_, '_> {
         for network in tree::get_mut(service, &["networks"]).into_iter().flat_map(tree::entries_mut)
         {
             for alias in &aliases {
-                if !nodes::items(network.node.get("aliases")).contains(alias) {
+                if !tree::items(network.node.get("aliases")).contains(alias) {
                     nodes::push(&mut network.node, &["aliases"], alias.clone());
                 }
             }
@@ -254,22 +249,12 @@ impl Converter<'_, '_> {
                     self.steps.insert(Step::Network(name.to_owned()));
                 }
             }
-            if let Some(driver) = tree::get_mut(network, &["driver"]) {
-                match self.value(Some(driver)).as_str() {
-                    "bridge" => {
-                        self.fixed("driver", driver);
-                        tree::set_text(driver, "overlay".to_owned());
-                        self.translated(
-                            "driver",
-                            driver.span(),
-                            "the driver `bridge` becomes `overlay`",
-                        );
-                    }
-                    "macvlan" | "ipvlan" | "host" => {
-                        self.decide("driver", driver.span(), "", LOCAL_DRIVER);
-                    }
-                    _ => {}
-                }
+            if let Some(driver) = tree::get_mut(network, &["driver"])
+                && self.value(Some(driver)) == "bridge"
+            {
+                self.fixed("driver", driver);
+                tree::set_text(driver, "overlay".to_owned());
+                self.translated("driver", driver.span(), "the driver `bridge` becomes `overlay`");
             }
             if let Some(options) = tree::get_mut(network, &["driver_opts"]) {
                 tree::retain(options, |option| {
@@ -305,7 +290,7 @@ impl Converter<'_, '_> {
             }
         }
         let Some(ipam) = tree::get_mut(network, &["ipam"]) else { return };
-        let pools = nodes::items(ipam.get("config")).iter().cloned();
+        let pools = tree::items(ipam.get("config")).iter().cloned();
         let (dropped, kept): (Vec<_>, Vec<_>) =
             pools.partition(|it| self.value(it.get("subnet")).contains(':'));
         for pool in dropped {

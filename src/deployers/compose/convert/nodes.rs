@@ -54,15 +54,9 @@ pub(super) fn push(node: &mut Node, path: &[&str], item: Node) {
     }
 }
 
-/// Returns the items of a list, or a single value as the only item.
-pub(super) fn items(node: Option<&Node>) -> &[Node] {
-    let node = node.filter(|it| !it.is_null());
-    node.map_or(&[], |it| it.as_list().unwrap_or(std::slice::from_ref(it)))
-}
-
 /// Replaces the items under a key. Removes the key if none is left, and keeps a single value single.
 pub(super) fn set_items(node: &mut Node, key: &str, mut new: Vec<Node>) {
-    if items(node.get(key)) == new {
+    if tree::items(node.get(key)) == new {
         return;
     }
     if new.is_empty() {
@@ -81,7 +75,7 @@ pub(super) fn names(node: Option<&Node>) -> Vec<(&str, Span)> {
     if let Some(map) = node.and_then(Node::as_map) {
         return map.entries.iter().map(|it| (it.key.text.as_str(), it.key.span)).collect();
     }
-    let names = items(node).iter().filter_map(|it| Some((it.as_text()?, it.span())));
+    let names = tree::items(node).iter().filter_map(|it| Some((it.as_text()?, it.span())));
     names.map(|(text, span)| (text.split('=').next().unwrap_or(text), span)).collect()
 }
 

@@ -35,8 +35,7 @@ fn references<'n>(service: &'n Node, section: &str) -> Vec<(&'n str, Span)> {
     if section == "networks" {
         return nodes::names(service.get(section));
     }
-    let sources =
-        nodes::items(service.get(section)).iter().map(|it| it.get("source").unwrap_or(it));
+    let sources = tree::items(service.get(section)).iter().map(|it| it.get("source").unwrap_or(it));
     sources.filter_map(|it| Some((it.as_text()?, it.span()))).collect()
 }
 

@@ -56,7 +56,7 @@ impl Converter<'_, '_> {
             self.enter(&["services", &service.key.text]);
             let Some(entry) = tree::remove(&mut service.node, "profiles") else { return true };
             let own: Vec<_> =
-                nodes::items(Some(&entry.node)).iter().map(|it| self.value(Some(it))).collect();
+                tree::items(Some(&entry.node)).iter().map(|it| self.value(Some(it))).collect();
             let is_active = own.is_empty() || active.iter().any(|it| it == "*" || own.contains(it));
             if is_active {
                 self.translated("profiles", entry.key.span, "the profile is active");
@@ -207,6 +207,7 @@ impl Converter<'_, '_> {
             Some("on-failure") if nodes::get(service, &path[..2]).is_none() => return,
             Some("on-failure") => "on-failure",
             _ if is_awaited => "on-failure",
+            Some("") if self.jobs.contains(self.owner()) => "on-failure",
             _ => return,
         };
         let mut span = service.span().part(0, 0);

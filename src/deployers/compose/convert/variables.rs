@@ -5,8 +5,8 @@ use swarm_plan_core::yaml::{Node, Value};
 
 use crate::deployers::compose::convert::Invalid;
 use crate::deployers::compose::convert::converter::{Converter, Topic};
+use crate::deployers::compose::project;
 use crate::deployers::compose::template::{self, PROJECT, Part, Variable, Variables};
-use crate::deployers::env_file::MAX_VALUE;
 use crate::deployers::tree;
 
 const NO_EFFECT: Topic = (
@@ -25,20 +25,7 @@ pub(super) fn without_templates(text: &str) -> String {
 impl Converter<'_, '_> {
     /// Returns the present value of a text, or the reason why Compose refuses it.
     pub(super) fn checked_value(&self, text: &str, span: Span) -> Result<String, Invalid> {
-        let parts = template::parse(text).ok_or_else(|| {
-            Invalid::at(span, "this value has an invalid `${…}`; write `$$` for a dollar sign")
-        })?;
-        let variables = &self.request.variables;
-        let sizes = template::names(&parts).into_iter().filter_map(|it| variables.get(it));
-        if sizes.map(String::len).sum::<usize>() > MAX_VALUE {
-            return Err(Invalid::at(span, "the variables make this value too long"));
-        }
-        template::evaluate(&parts, variables).map_err(|name| {
-            Invalid::at(
-                span,
-                format!("the required variable `{name}` has no value; set it in `.env`"),
-            )
-        })
+        project::checked_value(text, span, &self.request.variables)
     }
 
     /// Fails at the first value that Compose cannot interpolate.
@@ -54,6 +41,7 @@ impl Converter<'_, '_> {
 
     /// Translates the variables of the whole tree.
     pub(super) fn variables(&mut self, root: &mut Node) {
+        self.used.extend(project::passed_names(root).into_iter().map(|it| it.0));
         for section in tree::entries_mut(root) {
             if section.key.text.starts_with("x-") {
                 // What a service takes from here is reported for that service.

@@ -1,18 +1,60 @@
-//! Loads the result as Docker would, so that no file is written that it cannot read.
+//! Judges the result before it is written: Docker must load it, and `check` must not find a new error.
 
 use std::io;
+use std::ops::Range;
 use std::path::Path;
 
-use swarm_plan_core::source::{Files, SourceId, clean};
+use swarm_plan_core::source::{Files, SourceId, Span, clean};
 use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::stack::{self, Input, config_verdict};
-use swarm_plan_core::yaml::{Document, Node};
+use swarm_plan_core::yaml::{self, Document, Node};
 
-use crate::deployers::compose::convert::converter::{Converter, Topic};
-use crate::deployers::compose::convert::{Invalid, NewFile};
+use crate::deployers::compose::convert::converter::Converter;
+use crate::deployers::compose::convert::{Invalid, Kind, NewFile};
+use crate::deployers::tree;
 
-const REFUSED: Topic =
-    ("Docker would refuse to deploy this as it is", "run `swarm-plan check`, which says why");
+/// A stack file that is not written yet.
+pub(crate) struct Draft<'a> {
+    pub(crate) text: &'a str,
+    /// The name of the stack.
+    pub(crate) name: &'a str,
+    /// The absolute path of its directory.
+    pub(crate) directory: &'a Path,
+    pub(crate) environment: &'a Environment,
+    /// It also has the other files of the conversion.
+    pub(crate) disk: &'a dyn Files,
+}
+
+/// What `check` says about a [`Draft`].
+pub(crate) struct Finding {
+    pub(crate) concern: Concern,
+    pub(crate) is_error: bool,
+    pub(crate) rule: &'static str,
+    /// The summary of the rule. The message of a finding could have the value of a variable.
+    pub(crate) summary: &'static str,
+    pub(crate) help: Option<String>,
+    /// The byte range in the draft, or `None` in another file.
+    pub(crate) range: Option<Range<usize>>,
+    pub(crate) service: Option<String>,
+}
+
+/// What a [`Finding`] means for a conversion.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Concern {
+    /// Swarm restarts a command that Compose runs once.
+    RepeatedJob,
+    /// The project works under Compose, and may not in a swarm.
+    Difference,
+    /// It is just as true under Compose.
+    Unrelated,
+}
+
+/// A finding, with the keys that lead to it and its place in the Compose files.
+pub(super) struct Located {
+    finding: Finding,
+    path: Vec<String>,
+    span: Span,
+}
 
 /// The disk, with the files that are about to be written.
 struct Planned<'a> {
@@ -34,10 +76,14 @@ impl Files for Planned<'_> {
     fn size(&self, path: &Path) -> io::Result<u64> {
         self.text(path).map_or_else(|| self.disk.size(path), |it| Ok(it.len() as u64))
     }
+
+    fn is_tracked(&self, path: &Path) -> bool {
+        self.text(path).is_none() && self.disk.is_tracked(path)
+    }
 }
 
 impl Converter<'_, '_> {
-    /// Fails if Docker cannot load the tree. What only a deploy refuses becomes a decision.
+    /// Fails if Docker cannot load the tree.
     pub(super) fn verify(&mut self, first: SourceId, root: &Node) -> Result<(), Invalid> {
         let working_dir = self.base().to_owned();
         let input = Input {
@@ -49,17 +95,89 @@ impl Converter<'_, '_> {
         };
         let document = Document { root: root.clone(), ..Document::default() };
         let stack = stack::load_documents(self.sources, &input, vec![(first, document)], None);
-        if let Some(verdict) = config_verdict(&stack.problems) {
+        config_verdict(&stack.problems).map_or(Ok(()), |verdict| {
             let message = format!("Docker would refuse the result: {}", verdict.text);
-            return Err(Invalid { span: verdict.at, message });
-        }
-        for problem in stack.problems.iter().filter(|it| it.refusal.is_some()) {
-            match &problem.service {
-                Some(service) => self.enter(&["services", service]),
-                None => self.enter(&[]),
-            }
-            self.decide("", problem.span, "", REFUSED);
-        }
-        Ok(())
+            Err(Invalid { span: verdict.at, message })
+        })
     }
+
+    /// Returns the findings of `check` for a text that has the value `root`.
+    pub(super) fn check(&self, text: &str, root: &Node) -> Vec<Located> {
+        let findings = (self.request.check)(&Draft {
+            text,
+            name: &self.name,
+            directory: self.base(),
+            environment: &Environment::from(self.request.variables.clone()),
+            disk: &Planned { disk: self.request.disk, files: &self.files },
+        });
+        let written = yaml::parse(SourceId::default(), text).root;
+        let located = |finding: Finding| {
+            let mut path: Vec<String> =
+                finding.service.iter().flat_map(|it| ["services".to_owned(), it.clone()]).collect();
+            let service = path.get(1).and_then(|name| {
+                let old = root.get("services")?.as_map()?.entry(name)?;
+                Some((written.get("services")?.get(name)?, old))
+            });
+            // Services can share the text of an anchor, so the search starts at the right one.
+            let span = finding.range.as_ref().and_then(|range| {
+                let inside = service.and_then(|it| find(it.0, &it.1.node, range.start, &mut path));
+                inside.or_else(|| {
+                    let mut anywhere = Vec::new();
+                    let span = find(&written, root, range.start, &mut anywhere)?;
+                    path = anywhere;
+                    Some(span)
+                })
+            });
+            let span = span.or(service.map(|it| it.1.key.span));
+            Located { finding, path, span: span.unwrap_or(root.span().part(0, 0)) }
+        };
+        findings.into_iter().map(located).collect()
+    }
+
+    /// Records the findings that another translation avoids. Returns whether there is a new one.
+    pub(super) fn learn(&mut self, findings: &[Located]) -> bool {
+        let known = self.jobs.len() + self.kept_mounts.len();
+        for Located { finding, span, .. } in findings {
+            if finding.concern == Concern::RepeatedJob {
+                self.jobs.extend(finding.service.clone());
+            } else if finding.is_error && self.replaced_mounts.contains(span) {
+                self.kept_mounts.insert(*span, finding.rule);
+            }
+        }
+        self.jobs.len() + self.kept_mounts.len() > known
+    }
+
+    /// Makes a decision of each difference that the rules have found.
+    pub(super) fn report(&mut self, findings: Vec<Located>) {
+        for Located { finding, path, span } in findings {
+            let path: Vec<&str> = path.iter().map(String::as_str).collect();
+            if finding.concern == Concern::Difference {
+                self.enter(&path[..path.len().min(2)]);
+                let message = format!("`check` reports `{}`: {}", finding.rule, finding.summary);
+                let help = finding.help.as_deref().unwrap_or("run `swarm-plan check` for details");
+                let key = path.get(2).copied().unwrap_or_default();
+                self.note(Kind::Decision, (key, span, ""), (&message, help));
+            }
+        }
+    }
+}
+
+/// Returns the place in `original` of what is at the offset `at` of `written`, which has the same value.
+/// Adds the keys that lead to it to `path`.
+fn find(written: &Node, original: &Node, at: usize, path: &mut Vec<String>) -> Option<Span> {
+    for entry in tree::entries(written) {
+        let Some(same) = original.as_map().and_then(|it| it.entry(&entry.key.text)) else {
+            continue;
+        };
+        path.push(entry.key.text.clone());
+        let key = entry.key.span.range().contains(&at).then_some(same.key.span);
+        if let Some(span) = key.or_else(|| find(&entry.node, &same.node, at, path)) {
+            return Some(span);
+        }
+        path.pop();
+    }
+    let items = written.as_list().unwrap_or_default().iter();
+    let mut items = items.zip(original.as_list().unwrap_or_default());
+    let item = items.find_map(|it| find(it.0, it.1, at, path));
+    item.or_else(|| written.span().range().contains(&at).then(|| original.span()))
 }

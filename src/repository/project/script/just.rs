@@ -190,7 +190,7 @@ impl Scope<'_> {
             let mut candidates = state.folders.iter().map(|it| path::join(it, &name));
             match candidates.find(|it| world.has_file(it)) {
                 Some(file) => state.read_env_file(world, &file, true, self.budget),
-                None => state.others = true,
+                None => state.miss_env_file(&name),
             }
         }
         for (name, (expression, is_exported)) in &self.justfile.variables {

@@ -96,7 +96,7 @@ impl Scope {
             let mut candidates = self.state.folders.iter().map(|it| path::join(it, &file));
             match candidates.find(|it| world.has_file(it)) {
                 Some(file) => self.state.read_env_file(world, &file, true, budget),
-                None => self.state.others = true,
+                None => self.state.miss_env_file(&file),
             }
         }
     }

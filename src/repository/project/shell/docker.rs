@@ -159,7 +159,7 @@ impl Runner<'_, '_> {
             return state;
         }
         let mut printed = Output { sources, ..Output::default() };
-        printed.processing.compose = Some(Box::new(self.pipeline(&state, words, is_standalone)));
+        let mut pipeline = self.pipeline(&state, words, is_standalone);
         let named = options(before, &["--env-file"]);
         let folder = options(before, &["--project-directory"]).pop();
         let folder = folder.unwrap_or_else(|| {
@@ -175,9 +175,13 @@ impl Runner<'_, '_> {
             };
             match found.into_iter().find(|it| is_near(&it.path)) {
                 Some(it) => printed.env_files.push(it.path),
-                None => printed.others |= !named.is_empty() || self.has_example(&state, &it),
+                None => {
+                    printed.others |= !named.is_empty() || self.has_example(&state, &it);
+                    pipeline.absent_env_files.extend(state.absent_env_file(&it));
+                }
             }
         }
+        printed.processing.compose = Some(Box::new(pipeline));
         state.output = printed;
         if let Some(target) = options(words, &["-o", "--output"]).pop() {
             let printed = std::mem::take(&mut state.output);

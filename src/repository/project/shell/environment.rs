@@ -160,15 +160,8 @@ impl Runner<'_, '_> {
     pub(super) fn env_file(&mut self, mut state: State, path: &str, exports: bool) -> Vec<State> {
         let found = self.find(&state, path);
         if found.is_empty() {
-            state.others |= exports;
-            if exports
-                && placeholder::is_known(path)
-                && path.len() <= MAX_PATH
-                && state.absent_env_files.len() < MAX_NOTED
-            {
-                let folder = state.folders.first().map_or("", |it| it);
-                let file = crate::repository::project::path::join(folder, path);
-                state.absent_env_files.push(file);
+            if exports {
+                state.miss_env_file(path);
             }
             state.forget_literals();
             return vec![state];
@@ -210,6 +203,23 @@ impl Runner<'_, '_> {
 }
 
 impl State {
+    /// Returns the path from the root for an env file that the tree lacks, if the path is known.
+    pub(super) fn absent_env_file(&self, path: &str) -> Option<String> {
+        let folder = self.folders.first().map_or("", |it| it);
+        let is_known = placeholder::is_known(path) && (1..=MAX_PATH).contains(&path.len());
+        is_known.then(|| crate::repository::project::path::join(folder, path))
+    }
+
+    /// Records that the deploy exports the variables of a file that the tree lacks.
+    pub(in crate::repository::project) fn miss_env_file(&mut self, path: &str) {
+        self.others = true;
+        if let Some(file) = self.absent_env_file(path)
+            && self.absent_env_files.len() < MAX_NOTED
+        {
+            self.absent_env_files.push(file);
+        }
+    }
+
     /// Sets the variables of an env file of the tree.
     pub(in crate::repository::project) fn read_env_file(
         &mut self,

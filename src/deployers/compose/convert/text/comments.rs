@@ -33,24 +33,31 @@ pub(super) fn add_decisions(text: &str, converter: &Converter) -> String {
             None => here.push((&note.message, quoted)),
         }
     }
+    let lines = |messages: Vec<(&str, Vec<String>)>| {
+        let lines = messages.into_iter().flat_map(|(message, quoted)| {
+            let quoted = quoted.into_iter().map(|it| format!("  {it}"));
+            wrapped(&format!("DECIDE: {message}")).into_iter().chain(quoted)
+        });
+        lines.map(|it| format!("# {}", escaped(it.trim_end()))).collect()
+    };
+    insert(text, comments.into_iter().map(|(start, messages)| (start, lines(messages))).collect())
+}
+
+/// Inserts comments above the lines that start at the given offsets, with the indentation of those.
+pub(super) fn insert(text: &str, comments: BTreeMap<usize, Vec<String>>) -> String {
     let (mut marked, mut done) = (String::new(), 0);
-    for (start, messages) in comments {
+    for (start, lines) in comments {
         let rest = &text[start..];
         let indent = &rest[..rest.len() - rest.trim_start_matches(' ').len()];
         marked.push_str(&text[done..start]);
-        for (message, quoted) in messages {
-            let quoted = quoted.into_iter().map(|it| format!("  {it}"));
-            for line in wrapped(&format!("DECIDE: {message}")).into_iter().chain(quoted) {
-                marked.extend([indent, "# ", &escaped(line.trim_end()), "\n"]);
-            }
-        }
+        marked.extend(lines.iter().flat_map(|it| [indent, it, "\n"]));
         done = start;
     }
     marked + &text[done..]
 }
 
 /// Returns the start of the line of the key at `path`. If it is gone, the first key of its mapping stands in.
-fn line_for(text: &str, root: &Node, path: &[String]) -> Option<usize> {
+pub(super) fn line_for(text: &str, root: &Node, path: &[String]) -> Option<usize> {
     let (mut node, mut found) = (root, None);
     for name in path.iter().map(String::as_str).chain(path.is_empty().then_some("")) {
         let own = || {

@@ -4,12 +4,12 @@ mod anchors;
 mod comments;
 mod edit;
 mod emit;
+mod merged;
 
-use swarm_plan_core::source::{SourceId, Sources};
-use swarm_plan_core::yaml::{self, Node};
+use swarm_plan_core::source::SourceId;
+use swarm_plan_core::yaml::{self, Document, Node};
 
 use crate::deployers::compose::convert::converter::Converter;
-use crate::deployers::compose::convert::project::File;
 use crate::deployers::compose::convert::text::edit::Editor;
 use crate::deployers::compose::convert::text::emit::Emitter;
 use crate::deployers::tree;
@@ -20,13 +20,14 @@ const BUDGET: usize = 64 << 20;
 /// Returns a text that has the value `root`. The comments in the services of `left_out` go with them.
 pub(super) fn write(
     converter: &Converter,
-    first: &File,
+    documents: &[(SourceId, Document)],
     mut root: Node,
     left_out: &[&str],
 ) -> String {
     let sources = &*converter.sources;
+    let (source, first) = &documents[0];
     anchors::translate_extensions(&first.root, &mut root);
-    let original = without_tags(sources, first);
+    let original = without_tags(&sources.get(*source).text, &first.root);
     let mut text = original.trim_start_matches('\u{feff}').replace("\r\n", "\n");
     if !text.ends_with('\n') {
         text.push('\n');
@@ -34,7 +35,15 @@ pub(super) fn write(
     let emitter = Emitter { sources };
     let edited = edited(text.clone(), &root, &emitter, left_out);
     let text = edited.unwrap_or_else(|| rewritten(&text, &root, &emitter));
-    let text = comments::add_decisions(&text, converter);
+    let others = converter.compose_files[1..].iter();
+    let others: Vec<_> = others.filter_map(|id| documents.iter().find(|it| it.0 == *id)).collect();
+    merged::add_comments(&text, &root, &others, sources)
+}
+
+/// Marks the decisions in the result of [`write()`], and gives it the line breaks of the first file.
+pub(super) fn finish(converter: &Converter, text: &str) -> String {
+    let text = comments::add_decisions(text, converter);
+    let original = &converter.sources.get(converter.compose_files[0]).text;
     if original.contains("\r\n") { text.replace('\n', "\r\n") } else { text }
 }
 
@@ -73,9 +82,9 @@ fn rewritten(text: &str, root: &Node, emitter: &Emitter) -> String {
 }
 
 /// Returns the text of a file without `!reset` and `!override`, which the merge has applied.
-fn without_tags(sources: &Sources, file: &File) -> String {
-    let mut text = sources.get(file.source).text.clone();
-    let (mut ranges, mut open) = (Vec::new(), vec![&file.root]);
+fn without_tags(text: &str, root: &Node) -> String {
+    let mut text = text.to_owned();
+    let (mut ranges, mut open) = (Vec::new(), vec![root]);
     while let Some(node) = open.pop() {
         for entry in tree::entries(node).iter().filter(|it| it.key.via.is_none()) {
             let rest = entry.key.tag(&text);

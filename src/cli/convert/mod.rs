@@ -1,5 +1,7 @@
 //! `swarm-plan convert`: writes a stack file for a Compose project.
 
+mod rules;
+
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -68,6 +70,7 @@ pub(super) fn run(
         variables: variables.collect(),
         disk: &Disk,
         is_executable,
+        check: rules::check,
     };
     let mut sources = Sources::default();
     if let Some((program, arguments)) = args.command.split_first() {

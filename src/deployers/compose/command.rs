@@ -1,0 +1,38 @@
+//! How Compose splits a command that is one string into words.
+
+use crate::deployers::compose::variables::closing_brace;
+
+/// Returns a line that Docker splits into the same words as Compose splits `line`, and whether its end is cut.
+pub(super) fn as_compose_splits(line: &str) -> (String, bool) {
+    let (mut kept, mut quote, mut rest) = (String::new(), None, line);
+    while let Some(character) = rest.chars().next() {
+        let mut length = character.len_utf8();
+        match (character, quote) {
+            ('$', _) if rest.starts_with("$$") => length = 2,
+            ('$', _) if rest.starts_with("${") => {
+                length += closing_brace(&rest[1..]).map_or(0, |it| it + 1);
+            }
+            ('\\', None | Some('"')) => {
+                length +=
+                    rest[1..].chars().next().filter(|it| *it != '$').map_or(0, char::len_utf8);
+            }
+            ('"' | '\'', None) => quote = Some(character),
+            (_, Some(open)) if character == open => quote = None,
+            // Docker would take the rest of the line for a comment.
+            ('#', None) if kept.is_empty() || kept.ends_with(char::is_whitespace) => {
+                kept.push('\\');
+            }
+            ('&' | '|' | ';' | '<' | '>', None) => {
+                let word = kept.rsplit(char::is_whitespace).next().unwrap_or_default();
+                if character == '>' && word.starts_with(|it: char| it.is_ascii_digit()) {
+                    kept.truncate(kept.len() - word.len());
+                }
+                return (kept.trim_end().to_owned(), true);
+            }
+            _ => {}
+        }
+        kept.push_str(&rest[..length]);
+        rest = &rest[length..];
+    }
+    (kept, false)
+}

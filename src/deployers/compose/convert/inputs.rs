@@ -1,0 +1,197 @@
+//! Finds the files and variables that the command line of Compose would, and refuses what it refuses.
+
+use std::path::{Path, PathBuf};
+
+use swarm_plan_core::source::{SourceId, Span, clean};
+use swarm_plan_core::stack::environment::Environment;
+use swarm_plan_core::yaml::{Document, Node};
+
+use crate::deployers::compose::convert::converter::{Converter, Topic};
+use crate::deployers::compose::convert::{Invalid, nodes};
+use crate::deployers::compose::project::{self, Merge, Paths, Project, Renamed};
+use crate::deployers::compose::template::{PROJECT, Variables};
+use crate::deployers::compose::{DEFAULT_FILES, OVERRIDE_FILES};
+use crate::deployers::tree;
+
+const SECTIONS: [&str; 5] = ["services", "networks", "volumes", "configs", "secrets"];
+
+const OWN_VARIABLES: Topic = (
+    "an included file has its own variables, but a stack has only one set, so one is renamed",
+    "keep it and deploy with the commands below, or rename the variable in the included project",
+);
+
+const IGNORED_OVERRIDE: Topic = (
+    "Git ignores this override but not the stack file, so it is left out",
+    "do without it, or add the stack file to `.gitignore` and convert again",
+);
+
+impl Converter<'_, '_> {
+    /// Loads the project, and adds its variables to the request.
+    pub(super) fn read_project(&mut self) -> Result<Project, Invalid> {
+        let exported = self.request.variables.clone();
+        let paths = self.find_files(&exported)?;
+        self.project_directory = paths[0].parent().unwrap_or(&paths[0]).to_owned();
+        self.read_dotenv(&self.project_directory.clone())?;
+        let files = paths.iter().map(|it| self.read(it, None)).collect::<Result<Vec<_>, _>>()?;
+        let request = project::Request {
+            files: &files,
+            directory: &self.project_directory,
+            environment: &Environment::from(self.request.variables.clone()),
+            name: None,
+            named_after: &self.project_directory,
+            root: None,
+            shown: &|path| project::relative(path, &self.request.directory),
+            disk: self.request.disk,
+        };
+        let mut project = project::load(self.sources, &request);
+        project.documents.iter().try_for_each(|it| check_document(it.0, &it.1))?;
+        if let Some(first) = project.given_up.drain(..).next() {
+            return Err(first.reason);
+        }
+        self.overrides = files[1..].to_vec();
+        self.inputs.append(&mut project.inputs);
+        self.name = if project.name.is_empty() { "stack".to_owned() } else { project.name.clone() };
+        self.request.variables.append(&mut project.variables);
+        let added = self.request.variables.keys().filter(|it| !exported.contains_key(*it));
+        self.from_files = added.cloned().collect();
+        self.request.variables.insert(PROJECT.to_owned(), self.name.clone());
+        Ok(project)
+    }
+
+    /// Returns the tree of the whole project, with paths that start at the stack file.
+    pub(super) fn merge_project(&mut self, project: &Project) -> Result<Node, Invalid> {
+        self.enter(&[]);
+        let (mut roots, nothing) = (Vec::new(), nodes::mapping([], Span::default()));
+        for (source, document) in &project.documents {
+            let is_kept = self.may_copy(*source)?;
+            roots.push(if is_kept { &document.root } else { &nothing });
+            if is_kept && !self.compose_files.contains(source) {
+                self.compose_files.push(*source);
+            }
+        }
+        let paths = Paths { base: self.base(), variables: Some(&self.request.variables) };
+        let mut root = project.merge(&roots, &paths, self.sources);
+        for (key, why) in [
+            ("name", "`name` becomes the name of the stack"),
+            ("version", "`version` is removed, because it limits the keys that Docker accepts"),
+        ] {
+            if let Some(entry) = tree::remove(&mut root, key) {
+                self.translated(key, entry.key.span, why);
+            }
+        }
+        for Renamed { span, old, new } in &project.renamed {
+            self.decide("include", *span, &format!("{old} becomes {new}"), OWN_VARIABLES);
+        }
+        for merge in &project.merges {
+            let (owner, key, span, message) = match merge {
+                Merge::File(it) => (vec![], "", Span::new(*it, 0, 0), "this file is merged in"),
+                Merge::Include(it) => {
+                    (vec![], "include", *it, "the included objects are copied in")
+                }
+                Merge::Extends { service, span } => (
+                    vec!["services", service],
+                    "extends",
+                    *span,
+                    "the extended service is merged in",
+                ),
+            };
+            if self.compose_files.contains(&span.source) {
+                self.enter(&owner);
+                self.translated(key, span, message);
+            }
+        }
+        Ok(root)
+    }
+
+    /// Returns whether the text of a Compose file may move into the stack file. Fails if it may not, and
+    /// the project cannot do without it.
+    fn may_copy(&mut self, source: SourceId) -> Result<bool, Invalid> {
+        let (name, disk) = (&self.sources.get(source).name, self.request.disk);
+        if !disk.is_ignored(&clean(&self.request.directory.join(name))) {
+            return Ok(true);
+        }
+        if disk.is_ignored(&self.request.output) {
+            self.has_ignored_text = true;
+            return Ok(true);
+        }
+        if self.overrides.contains(&source) {
+            self.decide("", Span::new(source, 0, 0), "", IGNORED_OVERRIDE);
+            return Ok(false);
+        }
+        let output = self.shown(&self.request.output);
+        let message =
+            format!("Git ignores {name}, whose text would move; add {output} to `.gitignore` too");
+        Err(Invalid { span: None, message })
+    }
+
+    /// Returns the Compose files, at least one. `exported` has the variables of the process.
+    fn find_files(&mut self, exported: &Variables) -> Result<Vec<PathBuf>, Invalid> {
+        let here = self.request.directory.clone();
+        let mut files = self.request.files.clone();
+        for path in self.request.env_files.clone() {
+            self.read_variables(&path, exported)?;
+        }
+        if files.is_empty() {
+            self.read_dotenv(&here)?;
+            let listed = self.expand("${COMPOSE_FILE}");
+            let listed = std::env::split_paths(&listed).filter(|it| !it.as_os_str().is_empty());
+            files = listed.map(|it| clean(&here.join(it))).collect();
+        }
+        if files.is_empty() {
+            let candidates =
+                here.ancestors().flat_map(|it| DEFAULT_FILES.map(|name| it.join(name)));
+            let main =
+                candidates.into_iter().find(|it| self.exists(it)).ok_or_else(|| Invalid {
+                    span: None,
+                    message: "there is no compose.yaml or docker-compose.yml here; name the file"
+                        .into(),
+                })?;
+            let overrides = OVERRIDE_FILES.map(|it| main.with_file_name(it));
+            files.push(main);
+            files.extend(overrides.into_iter().find(|it| self.exists(it)));
+        }
+        Ok(files)
+    }
+
+    fn read_dotenv(&mut self, directory: &Path) -> Result<(), Invalid> {
+        let path = directory.join(".env");
+        if self.request.env_files.is_empty() && self.exists(&path) && !self.dotenv.contains(&path) {
+            self.read_variables(&path, &self.request.variables.clone())?;
+        }
+        Ok(())
+    }
+
+    /// Adds the variables of a file, except those in `kept`.
+    fn read_variables(&mut self, path: &Path, kept: &Variables) -> Result<(), Invalid> {
+        let source = self.read(path, None)?;
+        self.dotenv.push(path.to_owned());
+        let is_set = |name: &str| kept.contains_key(name);
+        project::assign(self.sources, source, &mut self.request.variables, &is_set, false)
+    }
+}
+
+/// Fails unless a file is one valid YAML document with the outline of a Compose file.
+fn check_document(source: SourceId, document: &Document) -> Result<(), Invalid> {
+    if let Some(error) = document.errors.first() {
+        let message = if error.repeats_value { "invalid YAML" } else { &error.message };
+        return Err(Invalid::at(error.span, message));
+    }
+    if let Some(duplicate) = document.duplicates.first() {
+        return Err(Invalid::at(duplicate.again, format!("`{}` is set twice", duplicate.key)));
+    }
+    if let Some(span) = document.second_document {
+        return Err(Invalid::at(span, "move this second document to a file, and name both"));
+    }
+    if document.root.as_map().is_none() {
+        let start = Span::new(source, 0, 0);
+        return Err(Invalid::at(start, "a Compose file must be a mapping with `services`"));
+    }
+    let sections = SECTIONS.iter().filter_map(|it| document.root.get(it));
+    for node in sections.flat_map(|it| tree::entries(it).iter().map(|it| &it.node).chain([it])) {
+        let is_reset = || node.as_text() == Some("null");
+        if !node.is_null() && node.as_map().is_none() && !is_reset() {
+            return Err(Invalid::at(node.span(), "this must be a mapping"));
+        }
+    }
+    Ok(())
+}
