@@ -280,6 +280,7 @@ impl<'a> Projects<'a> {
             },
         }
         deploy.strict |= self.global.strict;
+        deploy.given.others &= !deploy.strict;
         if let Some(docker) = self.global.docker {
             deploy.levels = deploy.levels.with_docker(docker);
         }

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use swarm_plan_core::stack::environment::Given;
 use swarm_plan_core::stack::loader::{Loss, LostVariable};
 
+use crate::deployers::env_file::{self, Dialect};
 use crate::repository::project::facts::Discovered;
 use crate::repository::project::gather::is_always_set;
 use crate::repository::project::world::World;
@@ -109,12 +110,8 @@ pub(super) fn assignments<'a>(
     let mut found = BTreeMap::new();
     for file in files {
         let text = tree.text(file).unwrap_or_default();
-        for (line, number) in text.lines().zip(1..) {
-            let line =
-                line.trim_start_matches(['\u{feff}', ' ', '\t']).trim_start_matches("export ");
-            let name = line.split_once('=').map(|it| it.0.trim()).filter(|it| !it.starts_with('#'));
-            found.extend(name.map(|it| (it.to_owned(), (file.clone(), number))));
-        }
+        let assignments = env_file::parse(&text, Dialect::Shell).assignments;
+        found.extend(assignments.into_iter().map(|it| (it.name, (file.clone(), it.line))));
     }
     found
 }

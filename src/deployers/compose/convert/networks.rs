@@ -4,7 +4,9 @@ use swarm_plan_core::source::Span;
 use swarm_plan_core::yaml::{Node, Value};
 
 use crate::deployers::compose::convert::converter::{Converter, Topic};
+use crate::deployers::compose::convert::steps::Step;
 use crate::deployers::compose::convert::{Invalid, nodes};
+use crate::deployers::compose::merge::hosts_to_list;
 use crate::deployers::compose::variables::fields;
 use crate::deployers::tree;
 
@@ -26,12 +28,7 @@ const SHARED_MODE: Topic = (
 
 const EXTERNAL: Topic = (
     "an external network must exist in the swarm, and one that Compose used is local",
-    "create it with `docker network create --driver overlay --attachable NAME`",
-);
-
-const LOCAL_DRIVER: Topic = (
-    "this driver makes networks for one node only",
-    "use `overlay`, or create the network with `--scope swarm` and declare it as `external`",
+    "remove the local one, and create it with `docker network create --driver overlay --attachable NAME`",
 );
 
 const ADDRESS_FAMILY: Topic = (
@@ -52,7 +49,7 @@ impl Converter<'_, '_> {
             if service.key.text.contains('.') {
                 aliases.push((service.key.span, nodes::text(&service.key.text, service.key.span)));
             }
-            for link in nodes::items(service.node.get("links")) {
+            for link in tree::items(service.node.get("links")) {
                 if let [name, alias] = fields(link.as_text().unwrap_or_default())[..]
                     && let Some(linked) =
                         services.as_map().and_then(|it| it.entry(&self.expand(name)))
@@ -144,7 +141,7 @@ impl Converter<'_, '_> {
         }
         if service.get("networks").is_none_or(|it| tree::entries(it).is_empty()) {
             let listed =
-                nodes::items(service.get("networks")).iter().filter(|it| it.as_text().is_some());
+                tree::items(service.get("networks")).iter().filter(|it| it.as_text().is_some());
             let mut names: Vec<_> = listed.map(|it| self.fixed("networks", it)).collect();
             if names.is_empty() {
                 names.push("default".to_owned());
@@ -160,7 +157,7 @@ impl Converter<'_, '_> {
         for network in tree::get_mut(service, &["networks"]).into_iter().flat_map(tree::entries_mut)
         {
             for alias in &aliases {
-                if !nodes::items(network.node.get("aliases")).contains(alias) {
+                if !tree::items(network.node.get("aliases")).contains(alias) {
                     nodes::push(&mut network.node, &["aliases"], alias.clone());
                 }
             }
@@ -220,17 +217,7 @@ impl Converter<'_, '_> {
     fn extra_hosts(&mut self, service: &mut Node) {
         let Some(hosts) = tree::get_mut(service, &["extra_hosts"]) else { return };
         if tree::entries(hosts).iter().any(|it| it.node.as_list().is_some()) {
-            let mut items = Vec::new();
-            for host in tree::entries(hosts) {
-                let line =
-                    |it: &Node| format!("{}:{}", host.key.text, it.as_text().unwrap_or_default());
-                items.extend(
-                    nodes::items(Some(&host.node))
-                        .iter()
-                        .map(|it| nodes::text(line(it), it.span())),
-                );
-            }
-            hosts.value = Value::List(items);
+            hosts_to_list(hosts);
             self.translated(
                 "extra_hosts",
                 hosts.span(),
@@ -255,23 +242,19 @@ impl Converter<'_, '_> {
             let network = &mut entry.node;
             if self.is_external(network) && self.value(network.get("name")) != "host" {
                 self.decide("external", entry.key.span, "", EXTERNAL);
-            }
-            if let Some(driver) = tree::get_mut(network, &["driver"]) {
-                match self.value(Some(driver)).as_str() {
-                    "bridge" => {
-                        self.fixed("driver", driver);
-                        tree::set_text(driver, "overlay".to_owned());
-                        self.translated(
-                            "driver",
-                            driver.span(),
-                            "the driver `bridge` becomes `overlay`",
-                        );
-                    }
-                    "macvlan" | "ipvlan" | "host" => {
-                        self.decide("driver", driver.span(), "", LOCAL_DRIVER);
-                    }
-                    _ => {}
+                let old = nodes::get(network, &["external", "name"]);
+                let name =
+                    network.get("name").or(old).and_then(Node::as_text).unwrap_or(&entry.key.text);
+                if !name.contains('$') && !matches!(name, "host" | "bridge" | "none") {
+                    self.steps.insert(Step::Network(name.to_owned()));
                 }
+            }
+            if let Some(driver) = tree::get_mut(network, &["driver"])
+                && self.value(Some(driver)) == "bridge"
+            {
+                self.fixed("driver", driver);
+                tree::set_text(driver, "overlay".to_owned());
+                self.translated("driver", driver.span(), "the driver `bridge` becomes `overlay`");
             }
             if let Some(options) = tree::get_mut(network, &["driver_opts"]) {
                 tree::retain(options, |option| {
@@ -307,7 +290,7 @@ impl Converter<'_, '_> {
             }
         }
         let Some(ipam) = tree::get_mut(network, &["ipam"]) else { return };
-        let pools = nodes::items(ipam.get("config")).iter().cloned();
+        let pools = tree::items(ipam.get("config")).iter().cloned();
         let (dropped, kept): (Vec<_>, Vec<_>) =
             pools.partition(|it| self.value(it.get("subnet")).contains(':'));
         for pool in dropped {

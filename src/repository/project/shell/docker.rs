@@ -2,7 +2,7 @@
 
 use swarm_plan_core::stack::loader::{Loss, LostVariable};
 
-use crate::deployers::compose::Pipeline;
+use crate::deployers::compose::{DEFAULT_FILES, OVERRIDE_FILES, Pipeline};
 use crate::deployers::{Flags, Login, Method, ResolveImage, Tool};
 use crate::repository::project::path;
 use crate::repository::project::placeholder::{self, Part};
@@ -10,10 +10,6 @@ use crate::repository::project::script::budget::SEARCH;
 use crate::repository::project::script_facts::Wanted;
 use crate::repository::project::shell::run::Runner;
 use crate::repository::project::shell::state::{Output, Source, State};
-
-/// The file names that Compose looks for by default. It uses the first that exists.
-const DEFAULTS: [&str; 4] =
-    ["compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml"];
 
 impl Runner<'_, '_> {
     /// Interprets a Docker command, even behind a wrapper such as `sudo`. Returns `None` for other
@@ -160,7 +156,7 @@ impl Runner<'_, '_> {
             return state;
         }
         let mut printed = Output { sources, ..Output::default() };
-        printed.processing.compose = Some(Box::new(self.pipeline(&state, words, is_standalone)));
+        let mut pipeline = self.pipeline(&state, words, is_standalone);
         let named = options(before, &["--env-file"]);
         let folder = options(before, &["--project-directory"]).pop();
         let folder = folder.unwrap_or_else(|| {
@@ -176,9 +172,13 @@ impl Runner<'_, '_> {
             };
             match found.into_iter().find(|it| is_near(&it.path)) {
                 Some(it) => printed.env_files.push(it.path),
-                None => printed.others |= !named.is_empty() || self.has_example(&state, &it),
+                None => {
+                    printed.others |= !named.is_empty() || self.has_example(&state, &it);
+                    pipeline.absent_env_files.extend(state.absent_env_file(&it));
+                }
             }
         }
+        printed.processing.compose = Some(Box::new(pipeline));
         state.output = printed;
         if let Some(target) = options(words, &["-o", "--output"]).pop() {
             let printed = std::mem::take(&mut state.output);
@@ -221,12 +221,11 @@ impl Runner<'_, '_> {
         }
         let is_there =
             |name: &str| state.folders.iter().any(|it| self.world.has_file(&path::join(it, name)));
-        let Some(base) = DEFAULTS.into_iter().find(|it| is_there(it)) else { return Vec::new() };
-        let (stem, ending) = base.rsplit_once('.').unwrap_or((base, "yml"));
-        let other = if ending == "yml" { "yaml" } else { "yml" };
+        let Some(base) = DEFAULT_FILES.into_iter().find(|it| is_there(it)) else {
+            return Vec::new();
+        };
         let mut files = vec![base.to_owned()];
-        let overrides = [ending, other].map(|it| format!("{stem}.override.{it}"));
-        files.extend(overrides.into_iter().find(|it| is_there(it)));
+        files.extend(OVERRIDE_FILES.into_iter().find(|it| is_there(it)).map(str::to_owned));
         files
     }
 
