@@ -21,6 +21,7 @@ use crate::cli::snapshot;
 use crate::cli::specs;
 use crate::cli::unused;
 use crate::cli::watch;
+use crate::deployers::command::Invocation;
 
 /// Check Docker Swarm stacks before you deploy them.
 #[derive(Debug, Parser)]
@@ -30,6 +31,30 @@ pub(super) struct Arguments {
     pub command: Command,
     #[command(flatten)]
     pub global: Global,
+}
+
+impl Arguments {
+    /// Returns the arguments that the suggested commands of swarm-plan repeat.
+    pub(super) fn invocation(&self) -> Invocation {
+        let Global { settings, docker, strict, .. } = &self.global;
+        let mut global = Vec::new();
+        global.extend(
+            settings.iter().flat_map(|it| ["--settings".to_owned(), it.display().to_string()]),
+        );
+        global.extend(docker.iter().flat_map(|it| ["--docker".to_owned(), it.to_string()]));
+        global.extend(strict.then(|| "--strict".to_owned()));
+        let (stack_options, stacks) = match &self.command {
+            Command::Plan(args) => (args.stack.options(), &args.words[..]),
+            Command::Ports(args) => (args.stack.options(), &args.words[..]),
+            // Of two files, the second is the new one.
+            Command::Diff(args) => {
+                (args.stack.options(), &args.sides[args.sides.len().saturating_sub(1)..])
+            }
+            _ => (Vec::new(), &[][..]),
+        };
+        let stacks = stacks.iter().map(|it| it.display().to_string()).collect();
+        Invocation { global, stack_options, stacks }
+    }
 }
 
 #[derive(Debug, Subcommand)]

@@ -5,7 +5,7 @@ use swarm_plan_core::swarm::facts::SpecFacts;
 
 use crate::cli::error::Error;
 use crate::cli::swarm_args::Live;
-use crate::output::{MaintenanceReport, PlanExtras, PlanFormat};
+use crate::output::{MaintenanceReport, Managers, PlanExtras, PlanFormat};
 use crate::remote::engine::Session;
 
 /// Describes the maintenance of the swarm of a plan.
@@ -26,12 +26,18 @@ pub(super) fn report<'a>(
     if extras.assumed_nodes.is_some() {
         return Err(Error::usage("`--maintenance` needs your nodes: add `--live` or `-n FILE`"));
     }
-    let leader = if live.live { Session::open(&live.engine.target()?)?.leader()? } else { None };
+    let (leader, has_autolock) = if live.live {
+        let target = live.engine.target()?;
+        let mut session = Session::open(&target)?;
+        (session.leader()?, session.has_autolock()?)
+    } else {
+        (None, false)
+    };
     let leader = leader.and_then(|id| plan.cluster.node(&id)).map(|it| it as u32);
     let maintenance = plan.maintenance(facts, leader).ok_or_else(|| {
         Error::usage(
             "the swarm is too large for `--maintenance`; use `--drain NODE` for single nodes",
         )
     })?;
-    Ok(MaintenanceReport::new(plan, &maintenance, leader, extras))
+    Ok(MaintenanceReport::new(plan, &maintenance, Managers { leader, has_autolock }, extras))
 }

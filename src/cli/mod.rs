@@ -68,6 +68,7 @@ pub fn main() -> ExitCode {
 
 fn run(arguments: Arguments) -> ExitCode {
     let mut terminal = safety::start(&arguments);
+    arguments.invocation().remember();
     let global = &arguments.global;
     let done = match arguments.command {
         Command::Check(args) => check::run(&args, global, &mut terminal),

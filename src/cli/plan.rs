@@ -22,7 +22,7 @@ use crate::cli::swarm_args::Live;
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::{choose, init, maintenance, swarm};
 use crate::deploy::chosen::Deploys;
-use crate::deploy::lookups;
+use crate::deploy::{StackDeploy, lookups};
 use crate::output::views::pages::Pages;
 use crate::output::views::planned::Planned;
 use crate::output::{PlanExtras, PlanFormat, PlanSection, PlanView, few};
@@ -44,10 +44,10 @@ pub(super) struct Arguments {
     pub prune: Option<bool>,
     #[command(flatten)]
     pub live: Live,
-    /// Show what happens if this node fails after the deploy
+    /// Show what happens if this node fails; with `--live` now, otherwise after the deploy
     #[arg(long, value_name = "NODE", value_delimiter = ',')]
     pub down: Vec<String>,
-    /// Show what happens if this node is drained after the deploy
+    /// Show what happens if this node is drained; with `--live` now, otherwise after the deploy
     #[arg(long, value_name = "NODE", value_delimiter = ',')]
     pub drain: Vec<String>,
     /// Show the steps that drain, reboot and restore each node in turn
@@ -115,6 +115,9 @@ pub(super) fn run(
     for deploy in &mut deploys {
         deploy.requested_flags = args.deploy.flags(args.prune);
     }
+    if args.live.live && (args.maintenance || !args.drain.is_empty() || !args.down.is_empty()) {
+        deploys = from_what_runs(deploys, args, &mut projects, global)?;
+    }
     let swarms = swarm::group(deploys, &args.stack, &args.live, &mut projects);
     let format = PlanFormat::from(args.format);
     let joining = match format {
@@ -139,6 +142,29 @@ pub(super) fn run(
         })?
     };
     Ok(if succeeds { Outcome::Clean } else { Outcome::Findings })
+}
+
+/// Replaces the deploys of the files with the stacks as they run, which is what a node takes with it. If none
+/// of them runs, the plan can only be that of their first deploy.
+fn from_what_runs(
+    chosen: Vec<StackDeploy>,
+    args: &Arguments,
+    projects: &mut Projects,
+    global: &Global,
+) -> Result<Vec<StackDeploy>, Error> {
+    let is_whole =
+        args.words.is_empty() && args.stack.files.is_empty() && args.stack.name.is_none();
+    let of_files = |name: &str| chosen.iter().find(|it| it.stack_name() == name);
+    let is_wanted = |name: &str| is_whole || of_files(name).is_some();
+    let mut running = running_stacks::as_they_run(is_wanted, &args.live.engine, projects, global)?;
+    for deploy in &mut running {
+        let Some(files) = of_files(&deploy.stack_name()) else { continue };
+        // The swarm does not know the settings, or which directories the nodes share.
+        deploy.levels = files.levels.clone();
+        deploy.shared_paths.clone_from(&files.shared_paths);
+        deploy.nodes.clone_from(&files.nodes);
+    }
+    Ok(if running.is_empty() { chosen } else { running })
 }
 
 /// Where the plan of one swarm goes.
@@ -280,7 +306,7 @@ fn prepare(
     for deploy in deploys.chosen().filter(|_| source.assumed().is_none()) {
         check_policy(deploy.levels.policy(), &cluster)?;
     }
-    let (planned, refused) = swarm::judge(deploys, cluster, &source, &args.stack)?;
+    let (planned, refused) = swarm::judge(deploys, cluster, &source, &args.stack, |_| {})?;
     Ok(Prepared { planned, refused, source, what_if })
 }
 

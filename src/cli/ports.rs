@@ -4,9 +4,8 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
-use swarm_plan_core::ports::{self, Matrix};
+use swarm_plan_core::ports;
 use swarm_plan_core::swarm::spec::Specs;
-use swarm_plan_core::value::shell;
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::{Kind, NotChecked};
@@ -17,10 +16,13 @@ use crate::cli::project::Projects;
 use crate::cli::swarm::{Joining, NodeSource};
 use crate::cli::swarm_args::Live;
 use crate::cli::terminal::{self, Terminal};
-use crate::cli::{check, choose, swarm};
+use crate::cli::{check, choose, running_stacks, swarm};
+use crate::deploy::StackDeploy;
 use crate::deploy::chosen::Deploys;
+use crate::deploy::exposed::{ExposedPort, exposed_ports};
+use crate::deployers::command::Command;
 use crate::output::views::planned::Planned;
-use crate::output::{self, Clients, Peers, PortsView};
+use crate::output::{self, Clients, Objections, Peers, PortsExtras, PortsView};
 use crate::rules;
 
 #[derive(Debug, Args)]
@@ -116,17 +118,28 @@ pub(super) fn run(
         return Err(choose::none(&args.stack));
     }
     let swarms = swarm::group(deploys, &args.stack, &args.live, &mut projects);
+    let running = exposed_on_swarm(&swarms, args, global, &mut projects)?;
     let succeeds = if let Some(firewall) = args.rules {
-        write_rules(firewall, swarms, args, global, &mut projects, terminal)?
+        write_rules(firewall, swarms, running, args, global, &mut projects, terminal)?
     } else {
         let joining = match args.format {
             PortsFormat::Human => Joining::Text,
             PortsFormat::Markdown => Joining::Markdown,
             PortsFormat::Json => Joining::Json,
         };
-        let width = terminal.room();
+        let view = PortsView {
+            // Rules are for one swarm.
+            next: (inventories(&swarms).len() <= 1).then(|| {
+                let stacks = args.words.iter().map(|it| it.to_string_lossy());
+let ports = Command::swarm_plan("ports").with_same_inputs();
+ports.text("--as nftables").arguments(stacks).into()
+            }),
+            notes: global.verbose || !args.show.is_empty(),
+            width: terminal.room(),
+            ..PortsView::default()
+        };
         swarm::report_each(swarms, joining, terminal, |deploys, out| {
-            list(deploys, args, global, &mut projects, width, out)
+            list(deploys, &running, args, global, &mut projects, &view, out)
         })?
     };
     Ok(if succeeds { Outcome::Clean } else { Outcome::Findings })
@@ -140,6 +153,38 @@ struct Published {
     refused: Vec<String>,
     /// Whether two services certainly publish the same port.
     has_conflict: bool,
+    exposed: Vec<ExposedPort>,
+}
+
+/// Returns the inventories of the chosen stacks.
+fn inventories(swarms: &[Deploys]) -> BTreeSet<&PathBuf> {
+    swarms.iter().flat_map(Deploys::chosen).filter_map(|it| it.nodes.as_ref()).collect()
+}
+
+/// With `--live`, returns the ports that `check` objects to in the running stacks that are not chosen.
+fn exposed_on_swarm(
+    chosen: &[Deploys],
+    args: &Arguments,
+    global: &Global,
+    projects: &mut Projects,
+) -> Result<Vec<ExposedPort>, Error> {
+    let mut exposed = Vec::new();
+    if !args.live.live {
+        return Ok(exposed);
+    }
+    let names: BTreeSet<String> =
+        chosen.iter().flat_map(Deploys::chosen).map(StackDeploy::stack_name).collect();
+    let quiet = Global { quiet: true, ..global.clone() };
+    let others =
+        running_stacks::as_they_run(|it| !names.contains(it), &args.live.engine, projects, global)?;
+    if others.is_empty() {
+        return Ok(exposed);
+    }
+    for mut deploys in swarm::group(others, &args.stack, &args.live, projects) {
+        let (cluster, _) = swarm::nodes(&mut deploys, &args.stack, &args.live, projects, &quiet)?;
+        deploys.judge(cluster, false, |it| exposed.extend(exposed_ports(&it)))?;
+    }
+    Ok(exposed)
 }
 
 fn published(
@@ -153,7 +198,10 @@ fn published(
         terminal::complain("no stack found, so no published port is included; add `-c FILE`");
     }
     deploys.all.retain(|it| it.1);
-    let (planned, refused) = swarm::judge(deploys, cluster, &source, &args.stack)?;
+    let mut exposed = Vec::new();
+    let (planned, refused) = swarm::judge(deploys, cluster, &source, &args.stack, |it| {
+        exposed.extend(exposed_ports(it))
+    })?;
     let concerns = planned.concerns().into_iter();
     let conflicts: Vec<_> = concerns
         .filter(|it| it.breaks && it.rule == rules::id::PORT_HELD_BY_ANOTHER_SERVICE)
@@ -162,19 +210,20 @@ fn published(
         terminal::complain(&output::escaped(&format!("{}:{}: {}", it.path, it.line, it.message)));
     }
     let has_conflict = !conflicts.is_empty();
-    Ok(Published { planned, source, refused, has_conflict })
+    Ok(Published { planned, source, refused, has_conflict, exposed })
 }
 
 /// Writes the ports of one swarm, and returns whether all of them are known to be usable.
 fn list(
     deploys: Deploys,
+    running: &[ExposedPort],
     args: &Arguments,
     global: &Global,
     projects: &mut Projects,
-    width: usize,
+    view: &PortsView,
     out: &mut dyn WriteColor,
 ) -> Result<bool, Error> {
-    let Published { planned, source, refused, has_conflict } =
+    let Published { planned, source, refused, has_conflict, exposed } =
         published(deploys, args, global, projects)?;
     if planned.accepted.is_empty() && !refused.is_empty() {
         return Ok(false);
@@ -184,8 +233,10 @@ fn list(
     let (names, simulation) = (planned.names(), planned.swarm.whole());
     let stack = names.first().copied().filter(|_| names.len() == 1);
     let services: Vec<_> = specs.services.values().collect();
-    let matrix =
+    let mut matrix =
         ports::matrix_of(stack, &specs, simulation.cluster(), &services, &[simulation.schedule()]);
+    let objections = Objections([&exposed[..], running].concat());
+    objections.join_ranges(&mut matrix);
     let format = output::PortsFormat::from(args.format);
     if !(global.quiet && matrix.is_open() && format == output::PortsFormat::Human) {
         let view = PortsView {
@@ -194,9 +245,9 @@ fn list(
             } else {
                 "the swarm".to_owned()
             },
-            next: next(args, &matrix),
-            notes: global.verbose || !args.show.is_empty(),
-            width,
+            // Rules need the address of each node.
+            next: view.next.clone().filter(|_| Peers::of(matrix.cluster).is_ok()),
+            ..*view
         };
         let mut gaps = planned.not_checked();
         gaps.keep(Kind::PartialStack);
@@ -208,29 +259,38 @@ fn list(
         } else {
             (!refused.is_empty()).then_some("the list lacks the stacks that Docker refuses")
         };
-        format.write_with(&matrix, &view, &gaps, source.assumed(), problem, out)?;
+        let extras = PortsExtras { gaps, assumed: source.assumed(), problem, objections };
+        format.write_with(&matrix, &view, &extras, out)?;
     }
     Ok(matrix.is_open() && refused.is_empty() && !has_conflict)
 }
 
 /// Writes the rules of a firewall for all stacks that may run on the nodes, alternatives included.
+/// `exposed` has the ports of other running stacks that `check` objects to.
 fn write_rules(
     firewall: Firewall,
-    swarms: Vec<Deploys>,
+    mut swarms: Vec<Deploys>,
+    mut exposed: Vec<ExposedPort>,
     args: &Arguments,
     global: &Global,
     projects: &mut Projects,
     terminal: &mut Terminal,
 ) -> Result<bool, Error> {
-    let inventories: BTreeSet<_> =
-        swarms.iter().flat_map(Deploys::chosen).filter_map(|it| it.nodes.as_ref()).collect();
+    let inventories = inventories(&swarms);
     if inventories.len() > 1 {
         let names: Vec<_> = inventories.iter().map(|it| error::shown(it)).collect();
         return Err(Error::usage(format!(
-            "the stacks belong to different swarms ({}); pass the directory of one, or `-n FILE`",
+            "the stacks belong to different swarms ({}); name a stack of one of them",
             output::few(&names)
         )));
     }
+    if swarms.iter().flat_map(Deploys::chosen).any(|it| it.is_stray) && !args.live.live {
+        terminal::complain(
+            "the rules cover only these files; without `-c`, they cover all stacks of the swarm",
+        );
+    }
+    // The rules apply to the nodes, so they would cut off any stack that they do not cover.
+    swarms.iter_mut().flat_map(|it| &mut it.all).for_each(|it| it.1 = true);
     let all = swarms.into_iter().map(|it| published(it, args, global, projects));
     let all: Vec<Published> = all.collect::<Result<_, _>>()?;
     if all.iter().any(|it| it.has_conflict || !it.refused.is_empty()) {
@@ -256,7 +316,10 @@ fn write_rules(
     let known = all.iter().filter(|it| it.source.assumed().is_none());
     let schedules: Vec<_> = known.map(|it| it.planned.swarm.whole().schedule()).collect();
     let services: Vec<_> = specs.services.values().collect();
-    let matrix = ports::matrix_of(stack, &specs, cluster, &services, &schedules);
+    let mut matrix = ports::matrix_of(stack, &specs, cluster, &services, &schedules);
+    exposed.extend(all.iter().flat_map(|it| it.exposed.iter().cloned()));
+    let objections = Objections(exposed);
+    objections.join_ranges(&mut matrix);
     let firewall = output::Firewall::from(firewall);
     let clients = Clients::read(&args.clients).map_err(|address| {
         Error::usage(format!(
@@ -273,7 +336,8 @@ fn write_rules(
             )));
         }
     };
-    firewall.write(&matrix, &peers, &clients, terminal.out())?;
+    firewall.write_with(&matrix, &objections, &peers, &clients, terminal.out())?;
+    firewall.remarks(&matrix, &objections).iter().for_each(|it| terminal::complain(it));
     Ok(true)
 }
 
@@ -286,22 +350,4 @@ fn skipped_files(args: &Arguments, projects: &mut Projects) -> Result<NotChecked
     Ok([check::skipped_files(&projects.left_out(&here)?), projects.given_up(&here)?]
         .iter()
         .collect())
-}
-
-/// Returns the command that writes firewall rules for the same ports, or `None` if a node has no
-/// address.
-fn next(args: &Arguments, matrix: &Matrix) -> Option<String> {
-    Peers::of(matrix.cluster).ok()?;
-    let mut words = vec!["swarm-plan ports".to_owned()];
-    words.extend(args.words.iter().map(|it| shell::argument(&it.to_string_lossy())));
-    let mut option = |option: &str, value: &str| {
-        words.push(format!("{option} {}", shell::word(value)));
-    };
-    args.stack.options().iter().for_each(|(name, value)| option(name, value));
-    args.live.engine.host.iter().for_each(|it| option("--host", it));
-    args.live.engine.context.iter().for_each(|it| option("--context", it));
-    if args.live.live {
-        words.push("--live".to_owned());
-    }
-    Some(format!("{} --as nftables", words.join(" ")))
 }

@@ -6,11 +6,11 @@ use std::path::PathBuf;
 use swarm_plan_core::cluster::Kind;
 use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_core::stack;
-use swarm_plan_core::value::shell;
 
 use crate::cli::{args, terminal};
 use crate::deploy::Inputs;
 use crate::deploy::compare::Refused;
+use crate::deployers::command::Command;
 use crate::output::{self, Checked};
 use crate::rules;
 use crate::rules::framework::invisible::Invisible;
@@ -19,15 +19,12 @@ use crate::rules::framework::invisible::Invisible;
 pub(super) fn report(inputs: &Inputs, refused: Refused, args: &args::Stack) {
     terminal::complain(&describe(inputs, refused, args.show_secrets));
     let files = inputs.files.iter().map(|id| PathBuf::from(&inputs.sources.get(*id).name));
-    let mut options = args::Stack { files: files.collect(), nodes: None, ..args.clone() }.options();
+    let mut options = args::Stack { files: files.collect(), ..args.clone() }.options();
     // Standard input cannot be read again.
     options.retain(|it| it.1 != "<stdin>");
-    let options: Vec<_> =
-        options.iter().map(|(name, value)| format!(" {name} {}", shell::word(value))).collect();
-    terminal::tell(&format!(
-        "run `swarm-plan check{}` to see all problems and how to fix them",
-        options.concat()
-    ));
+    let check = Command::swarm_plan("check");
+    let check = options.iter().fold(check, |it, (name, value)| it.option(name, value));
+    terminal::tell(&format!("run `{check}` to see all problems and how to fix them"));
 }
 
 /// Docker's error with its location. The error may quote the stack, so secrets are masked.

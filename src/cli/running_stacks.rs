@@ -1,4 +1,5 @@
-//! Deploys for the stacks that run, which `check --live` and `plan --live` use if there are no files.
+//! Deploys for the stacks that run, which `check --live` and `plan --live` use if there are no files, and
+//! with which plans for nodes start.
 
 use std::path::PathBuf;
 
@@ -9,6 +10,7 @@ use crate::cli::swarm_args::Engine;
 use crate::cli::{live, terminal};
 use crate::deploy::StackDeploy;
 use crate::deploy::export::Exporter;
+use crate::deployers::ResolveImage;
 use crate::output::few;
 
 /// Returns a deploy of the exported file of each running stack, or only of the stack `name`.
@@ -25,15 +27,7 @@ pub(super) fn deploys(
     // The command reports forbidden lists when it reads the nodes.
     let snapshot = live::snapshot(engine, &Global { quiet: true, ..global.clone() })?;
     let exporter = Exporter::new(&snapshot);
-    let mut deploys = Vec::new();
-    for stack in exporter.stacks().into_iter().filter(|it| name.is_none_or(|name| name == *it)) {
-        let file = PathBuf::from(format!("{} (running)", stack.replace(['/', '\\'], "_")));
-        let mut deploy = projects.loose_deploy(vec![file])?;
-        deploy.name = Some(stack.to_owned());
-        // The rules must see the passwords. Reports mask them as in any other file.
-        deploy.exported = Some(exporter.export(stack, true).into());
-        deploys.push(deploy);
-    }
+    let deploys = exported(&exporter, |it| name.is_none_or(|name| name == it), projects)?;
     if deploys.is_empty() {
         let name = name.map(|it| format!(" `{it}`")).unwrap_or_default();
         let source = &snapshot.source;
@@ -52,6 +46,44 @@ pub(super) fn deploys(
                 few(&standalone)
             ));
         }
+    }
+    Ok(deploys)
+}
+
+/// Returns a deploy that changes nothing for each running stack that `is_wanted` by its name.
+///
+/// # Errors
+///
+/// If the swarm cannot be read.
+pub(super) fn as_they_run(
+    is_wanted: impl Fn(&str) -> bool,
+    engine: &Engine,
+    projects: &mut Projects,
+    global: &Global,
+) -> Result<Vec<StackDeploy>, Error> {
+    let snapshot = live::snapshot(engine, &Global { quiet: true, ..global.clone() })?;
+    let mut deploys = exported(&Exporter::new(&snapshot), is_wanted, projects)?;
+    for deploy in &mut deploys {
+        deploy.requested_flags.prune = Some(false);
+        deploy.requested_flags.resolve_image = Some(ResolveImage::Changed);
+        deploy.images = Some(false);
+    }
+    Ok(deploys)
+}
+
+fn exported(
+    exporter: &Exporter,
+    is_wanted: impl Fn(&str) -> bool,
+    projects: &mut Projects,
+) -> Result<Vec<StackDeploy>, Error> {
+    let mut deploys = Vec::new();
+    for stack in exporter.stacks().into_iter().filter(|it| is_wanted(it)) {
+        let file = PathBuf::from(format!("{} (running)", stack.replace(['/', '\\'], "_")));
+        let mut deploy = projects.loose_deploy(vec![file])?;
+        deploy.name = Some(stack.to_owned());
+        // The rules must see the passwords. Reports mask them as in any other file.
+        deploy.exported = Some(exporter.export(stack, true).into());
+        deploys.push(deploy);
     }
     Ok(deploys)
 }

@@ -15,7 +15,7 @@ use crate::cli::project::Projects;
 use crate::cli::swarm_args::Live;
 use crate::cli::terminal::Terminal;
 use crate::cli::{live, refusal};
-use crate::deploy::chosen::{Deploys, Rejected};
+use crate::deploy::chosen::{Deploys, JudgedStack, Rejected};
 use crate::deploy::{Memory, StackDeploy, Workspace, neighbors, together};
 use crate::output::escaped;
 use crate::output::views::planned::Planned;
@@ -110,7 +110,8 @@ pub(super) fn nodes(
     Ok((cluster, path.map_or(NodeSource::Live, NodeSource::File)))
 }
 
-/// Judges the deploys, and reports those that Docker refuses. Returns their names too.
+/// Judges the deploys, and reports those that Docker refuses. Returns their names too. `inspect` gets each
+/// of the others.
 ///
 /// # Errors
 ///
@@ -120,9 +121,10 @@ pub(super) fn judge(
     cluster: Cluster,
     source: &NodeSource,
     args: &Stack,
+    inspect: impl FnMut(&JudgedStack),
 ) -> Result<(Planned, Vec<String>), Error> {
     let mut planned =
-        Planned::new(deploys, cluster, source.assumed().is_some(), args.show_secrets)?;
+        Planned::new(deploys, cluster, source.assumed().is_some(), args.show_secrets, inspect)?;
     let mut names = Vec::new();
     for Rejected { inputs, refused } in std::mem::take(&mut planned.rejected) {
         refusal::report(&inputs, refused, args);

@@ -4,6 +4,7 @@ use std::path::PathBuf;
 
 use clap::Args;
 
+use crate::deployers::command::SwarmSelection;
 use crate::remote::engine::{self, ClientOptions, Target};
 
 /// The options that select the Docker Engine.
@@ -22,8 +23,18 @@ pub(super) struct Engine {
 
 impl Engine {
     /// Resolves the address like the Docker CLI. Fails if the address or the context is invalid.
+    ///
+    /// The commands that are printed from now on reach the same swarm.
     pub(super) fn target(&self) -> Result<Target, engine::Error> {
-        self.client.target(self.host.as_deref(), self.context.as_deref())
+        let target = self.client.target(self.host.as_deref(), self.context.as_deref())?;
+        let selection = SwarmSelection {
+            host: self.host.is_some().then(|| target.to_string()),
+            context: self.context.clone(),
+            config: self.client.config.as_ref().map(|it| it.to_string_lossy().into_owned()),
+            tls: self.client.tls.clone(),
+        };
+        selection.remember();
+        Ok(target)
     }
 }
 

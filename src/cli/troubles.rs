@@ -1,9 +1,11 @@
-//! Finds two problems that comparing specs cannot show: services that are down, and services
-//! outside any stack.
+//! Finds the problems that comparing specs cannot show: services that are down, updates that have not
+//! finished, and services outside any stack.
 
-use swarm_plan_core::cluster::running::Running;
+use swarm_plan_core::cluster::running::{Running, RunningService};
+use swarm_plan_core::plural::count;
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 
+use crate::deployers::command::Command;
 use crate::output::{masked_task_error, missing_tasks};
 
 /// Returns the name of each such service, and what is wrong with it.
@@ -13,11 +15,35 @@ pub(super) fn troubles(running: &Running) -> Vec<(String, String)> {
         if !service.spec.labels.contains_key(NAMESPACE_LABEL) {
             found.push((name.clone(), "was created by hand, and no file has it".to_owned()));
         }
-        if let Some(shortfall) = service.shortfall(None) {
+        if let Some(shortfall) = service.shortfall_among(None, Some(running)) {
             let error = shortfall.error.as_deref().map(masked_task_error);
-            let text = missing_tasks(shortfall.running, shortfall.desired, error.as_deref());
+            let mut text = missing_tasks(shortfall.running, shortfall.desired, error.as_deref());
+            if shortfall.has_ended {
+                text = format!(
+                    "{text}; run `{}`, and use `condition: any`",
+                    Command::restart_service(name)
+                );
+            }
             found.push((name.clone(), text));
         }
+        found.extend(unfinished_update(service).map(|it| (name.clone(), it)));
     }
     found
+}
+
+/// Describes an update after which tasks may run another version than the spec of their service.
+fn unfinished_update(service: &RunningService) -> Option<String> {
+    let state = match service.update.as_str() {
+        "updating" => "its update has not finished",
+        "paused" => "its update is paused",
+        "rollback_started" => "its rollback has not finished",
+        "rollback_paused" => "its rollback is paused",
+        _ => return None,
+    };
+    let tasks = || service.tasks.iter().flat_map(|it| &it.all);
+    let old = tasks().filter(|it| it.is_up() && it.template.is_some()).count();
+    let versions = (old > 0).then(|| format!(", with {} of another version", count(old, "task")));
+    let waiting = tasks().find(|it| it.is_wanted() && !it.error.is_empty());
+    let reason = waiting.map(|it| format!(": {}", masked_task_error(&it.error)));
+    Some(format!("{state}{}{}", versions.unwrap_or_default(), reason.unwrap_or_default()))
 }

@@ -15,6 +15,7 @@ pub(crate) mod drift;
 pub(crate) mod earlier;
 mod error;
 pub(crate) mod export;
+pub(crate) mod exposed;
 pub(crate) mod footprint;
 mod inputs;
 pub(crate) mod lookups;

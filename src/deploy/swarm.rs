@@ -19,6 +19,8 @@ pub(crate) struct LiveSwarm {
     text: String,
     /// The complete services, which an inventory only summarizes.
     services: Vec<Named<Service>>,
+    /// The ids of the managers that have no vote, which an inventory does not say.
+    unreachable: Vec<String>,
     /// The state that a deploy is compared with, unless the text has it.
     running: Option<Box<Running>>,
     parsed: Memory,
@@ -27,9 +29,11 @@ pub(crate) struct LiveSwarm {
 impl LiveSwarm {
     /// A swarm whose findings quote the inventory that `nodes export` would write.
     pub(crate) fn as_inventory(cluster: Cluster, source: &str) -> Self {
+        let unreachable = cluster.nodes.iter().filter(|it| it.is_unreachable());
         Self {
             name: source.to_owned(),
             text: export::inventory(&cluster, source),
+            unreachable: unreachable.map(|it| it.id.value.clone()).collect(),
             services: cluster.services.unwrap_or_default(),
             running: cluster.running,
             parsed: Memory::default(),
@@ -44,6 +48,7 @@ impl LiveSwarm {
             name: snapshot.source.clone(),
             text,
             services: Vec::new(),
+            unreachable: Vec::new(),
             running: None,
             parsed: Memory::default(),
         }
@@ -67,6 +72,9 @@ impl LiveSwarm {
             if let Some(found) = found {
                 service.value = found.value.clone();
             }
+        }
+        for node in cluster.nodes.iter_mut().filter(|it| self.unreachable.contains(&it.id.value)) {
+            node.value.set_unreachable();
         }
         if self.running.is_some() {
             cluster.running.clone_from(&self.running);

@@ -5,6 +5,7 @@
 
 mod additions;
 mod ansible;
+pub(crate) mod command;
 pub(crate) mod compose;
 mod dokploy;
 mod env_files;
@@ -135,6 +136,8 @@ pub(crate) struct Method {
     pub(crate) pipeline: Option<compose::Pipeline>,
     /// Whether the output of `docker stack config` is deployed, so that variables are replaced twice.
     pub(crate) interpolates_twice: bool,
+    /// Whether the deploy has `--detach=false`.
+    pub(crate) waits_for_tasks: bool,
     /// The values with which the stack file is rendered as a Go template.
     pub(crate) values_file: Option<String>,
     /// The parts of the stack that are written in a playbook.
@@ -202,6 +205,7 @@ impl Method {
             with_registry_auth: either(own.with_registry_auth, others.with_registry_auth),
             resolve_image: own.resolve_image.or(others.resolve_image),
         };
+        self.waits_for_tasks |= other.waits_for_tasks;
         self.lost_variables.retain(|own| other.lost_variables.iter().any(|it| it.name == own.name));
         self.variables.retain(|name, value| other.variables.get(name) == Some(value));
     }
@@ -221,6 +225,7 @@ impl Method {
         }
         let is_plain = self.lost_variables.is_empty()
             && !self.interpolates_twice
+            && !self.waits_for_tasks
             && self.compose_use == ComposeUse::No;
         if self.tool() == Tool::Docker && self.removal.is_none() && is_plain {
             return environment;
@@ -265,6 +270,7 @@ impl Loader for ToolLoader {
         stack.tool.removed_just_before = hasty.map(|it| (it.path.clone(), it.line));
         stack.tool.lost_variables.clone_from(&self.method.lost_variables);
         stack.tool.interpolates_twice = self.method.interpolates_twice;
+        stack.tool.waits_for_tasks = self.method.waits_for_tasks;
         stack.tool.compose_use = self.method.compose_use;
         stack
     }

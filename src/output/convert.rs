@@ -7,9 +7,9 @@ use indexmap::IndexMap;
 use serde::Serialize;
 use swarm_plan_core::plural::count;
 use swarm_plan_core::source::Sources;
-use swarm_plan_core::value::shell;
 use termcolor::{Color, ColorSpec, WriteColor};
 
+use crate::deployers::command::Command;
 use crate::deployers::convert::{Conversion, Kind, Note};
 use crate::output::json::{Range, range};
 use crate::output::{escaped, place, wrap_to};
@@ -180,8 +180,8 @@ impl ConversionReport<'_> {
     }
 
     fn next(&self) -> Vec<String> {
-        let stack = format!("-c {} {}", shell::word(self.stack_file()), self.conversion.name);
-        let last = [format!("swarm-plan check {stack}"), format!("docker stack deploy {stack}")];
+        let last = [Command::swarm_plan("check"), Command::docker("stack deploy")]
+            .map(|it| it.option("-c", self.stack_file()).argument(&self.conversion.name).into());
         self.conversion.preparations.iter().cloned().chain(last).collect()
     }
 }

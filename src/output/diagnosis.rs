@@ -4,8 +4,9 @@ use std::collections::BTreeMap;
 use std::io;
 
 use serde::Serialize;
-use swarm_plan_core::watch::{Cause, Details, HealthFailure, Progress};
+use swarm_plan_core::watch::{Cause, Details, EndedServer, HealthFailure, Progress};
 
+use crate::deployers::command::Command;
 use crate::output::explain::{explain, matches};
 use crate::output::plan::{NodeRefusal, Page, time};
 use crate::output::text::column;
@@ -32,7 +33,7 @@ pub(crate) struct Evidence {
     pub(crate) refusals: BTreeMap<String, Vec<NodeRefusal>>,
     pub(crate) release: Release,
     pub(crate) logs: Vec<TaskLog>,
-    /// The options with which `diff` finds the stack files, quoted for a shell.
+    /// The options with which another command finds the stack files, and their values.
     pub(crate) file_options: Vec<String>,
 }
 
@@ -78,9 +79,13 @@ pub(super) fn diagnoses<'a>(failed: &[&'a Progress], evidence: &Evidence) -> Vec
     let mut explained = BTreeMap::new();
     for progress in failed {
         let Some(cause) = &progress.cause else { continue };
-        let texts = match evidence.details.get(&progress.service).and_then(|it| it.health) {
-            Some(health) => vec![unhealthy(health)],
-            None => explained.entry(&cause.error).or_insert_with(|| known_texts(cause)).clone(),
+        let details = evidence.details.get(&progress.service);
+        let texts = match details.map_or((None, None), |it| (it.ended, it.health)) {
+            (Some(reason), _) => vec![ended(reason, &progress.service)],
+            (None, Some(health)) => vec![unhealthy(health)],
+            (None, None) => {
+                explained.entry(&cause.error).or_insert_with(|| known_texts(cause)).clone()
+            }
         };
         for [means, why, remedy] in texts {
             match all.iter_mut().find(|it| it.means == means && it.remedy == remedy) {
@@ -103,6 +108,31 @@ fn points_to_log(progress: &Progress) -> bool {
 fn known_texts(cause: &Cause) -> Vec<[String; 3]> {
     let explanations = explain(&without_secrets(&cause.error));
     explanations.into_iter().map(|it| [it.means, it.why, it.todo]).collect()
+}
+
+/// Returns the meaning, the cause and the remedy of a server that has exited with 0.
+fn ended(reason: EndedServer, service: &str) -> [String; 3] {
+    let (why, first) = match reason {
+        EndedServer::Unhealthy => (
+            "It has probably failed its health check, after which Swarm stops a task. A restart of \
+             Docker has the same effect.",
+            "Make sure that the health check can pass. ",
+        ),
+        EndedServer::Stopped => (
+            "It was stopped, as after a failed health check or a restart of Docker, or its program \
+             has ended.",
+            "",
+        ),
+    };
+    [
+        "The server exited with 0. That is no failure, so its restart policy starts no other task."
+            .to_owned(),
+        why.to_owned(),
+        format!(
+            "{first}Set `deploy.restart_policy.condition` to `any`. Until then, `{}` starts the tasks again.",
+            Command::restart_service(service)
+        ),
+    ]
 }
 
 /// Returns the meaning, the cause and the remedy of a failed health check.
@@ -158,7 +188,8 @@ pub(super) fn write(failed: &[&Progress], evidence: &Evidence, page: &mut Page) 
         }
     }
     if !evidence.refusals.is_empty() {
-        page.line(0, "`swarm-plan plan --live` suggests fixes.")?;
+        let plan = Command::reading_swarm("plan --live").words(&evidence.file_options);
+        page.line(0, &format!("`{plan}` suggests fixes."))?;
     }
     // The reasons of the nodes replace the list of all possible causes.
     let unexplained = failed.iter().copied().filter(|it| {

@@ -4,11 +4,11 @@
 use std::io;
 
 use swarm_plan_core::plural::count;
-use swarm_plan_core::value::shell;
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::outcome;
+use crate::deployers::command::Command;
 use crate::output::not_checked;
 use crate::output::plan::Page;
 use crate::output::signs::Sign;
@@ -73,6 +73,8 @@ pub(crate) struct DriftExtras {
     pub sign: outcome::DeploySign,
     /// The services and stacks that need attention although they match their files, each with the reason.
     pub troubles: Vec<(String, String)>,
+    /// The secrets and configs whose content the swarm does not show.
+    pub unread: Vec<String>,
     pub not_checked: NotChecked,
 }
 
@@ -104,7 +106,7 @@ impl Drift {
                 Sign::Works,
                 &format!("{all}: the swarm runs what the files say{clause}"),
             )?;
-            return self.without_networks(page);
+            return self.limits(extras, page);
         }
         let verb = if differs.len() == 1 { "differs" } else { "differ" };
         let verdict = match differs.len() {
@@ -112,7 +114,7 @@ impl Drift {
             number => format!("{number} of {all} {verb} from the files"),
         };
         page.verdict(extras.sign.max(outcome::DeploySign::Risk).into(), &(verdict + &clause))?;
-        self.without_networks(page)?;
+        self.limits(extras, page)?;
         page.blank()?;
         let lines: Vec<(String, String)> =
             differs.iter().flat_map(|it| lines(it)).chain(troubles.iter().cloned()).collect();
@@ -120,10 +122,22 @@ impl Drift {
         let is_compared = |it: &&&StackDrift| matches!(it.state, Drifted::Services(_));
         let Some(first) = differs.iter().find(is_compared) else { return Ok(()) };
         page.blank()?;
-        page.command(0, &format!("Next: swarm-plan diff --live -s {}", shell::word(&first.name)))
+        let next =
+            Command::reading_swarm("diff --live").with_same_inputs().option("-s", &first.name);
+        page.command(0, &format!("Next: {next}"))
     }
 
-    fn without_networks(&self, page: &mut Page) -> io::Result<()> {
+    /// Writes what could not be compared.
+    fn limits(&self, extras: &DriftExtras, page: &mut Page) -> io::Result<()> {
+        if !extras.unread.is_empty() {
+            let names = few(&extras.unread);
+            page.line(
+                0,
+                &format!(
+                    "The content of {names} cannot be compared: Swarm does not show a secret."
+                ),
+            )?;
+        }
         if self.with_networks { Ok(()) } else { page.line(0, NO_NETWORKS) }
     }
 }
@@ -131,7 +145,10 @@ impl Drift {
 fn lines(stack: &StackDrift) -> Vec<(String, String)> {
     let text = match &stack.state {
         Drifted::No => return Vec::new(),
-        Drifted::Refused => "Docker refuses the files; see `swarm-plan check`".to_owned(),
+        Drifted::Refused => format!(
+            "Docker refuses the files; see `{}`",
+            Command::swarm_plan("check").with_same_inputs()
+        ),
         Drifted::NotDeployed(files) => format!("is not deployed ({})", few(files)),
         Drifted::NoFile(services) => format!("runs, but no file has it ({})", few(services)),
         Drifted::Services(them) => {

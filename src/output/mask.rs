@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 use std::ops::Range;
+use std::sync::LazyLock;
 
 use aho_corasick::{AhoCorasick, MatchKind};
 use rustc_hash::FxHashSet;
@@ -166,7 +167,7 @@ impl Mask {
             let range = found.range();
             if range.start < done
                 || is_plain_word(text, &range)
-                || is_own_word(text, range.start..self.end(text, &range))
+                || is_own_word(text, &(range.start..self.end(text, &range)))
                 || is_in_secrets_directory(text, &range)
             {
                 continue;
@@ -206,11 +207,40 @@ fn is_plain_word(text: &str, range: &Range<usize>) -> bool {
         && text[range.end..].starts_with(' ')
 }
 
-/// Returns whether a secret is a plain word that the summaries of the rules use too. Stars in our own
-/// sentence would give it away.
-fn is_own_word(text: &str, range: Range<usize>) -> bool {
-    let has_word = |summary: &str| summary.split(' ').any(|it| it == &text[range.clone()]);
-    is_plain_word(text, &range) && rules::ALL.iter().any(|it| has_word(it.rule.summary))
+/// The pages of all rules, and their words in lowercase.
+static VOCABULARY: LazyLock<(String, FxHashSet<String>)> = LazyLock::new(|| {
+    let pages: String = rules::ALL.iter().map(|it| it.documentation() + "\n").collect();
+    let words = pages.split(|c: char| !c.is_ascii_alphabetic()).map(str::to_ascii_lowercase);
+    let words = words.collect();
+    (pages, words)
+});
+
+/// Returns whether a secret is also one of our words, in a place where we use it ourselves: in a sentence,
+/// in the name of a command, or in a key. Stars there would give it away.
+fn is_own_word(text: &str, range: &Range<usize>) -> bool {
+    let is_letter = |c: char| c.is_ascii_alphabetic();
+    if !text[range.clone()].chars().all(is_letter) {
+        return false;
+    }
+    let before = text[..range.start].trim_end_matches(is_letter);
+    let after = text[range.end..].trim_start_matches(is_letter);
+    let (pages, words) = &*VOCABULARY;
+    if !words.contains(&text[before.len()..text.len() - after.len()].to_ascii_lowercase()) {
+        return false;
+    }
+    let is_inside = |quote: char| before.matches(quote).count() % 2 == 1;
+    if !is_inside('`') {
+        let rest = after.trim_start_matches(['.', ',', ';', ':', ')']);
+        return !is_inside('"')
+            && (before.is_empty() || before.ends_with([' ', '(']))
+            && (rest.is_empty() || rest.starts_with(' '));
+    }
+    let head = before.rsplit('`').next().unwrap_or_default();
+    let code = text[before.len() - head.len()..].split('`').next().unwrap_or_default();
+    let is_command_name = (code.starts_with("docker ") || code.starts_with("swarm-plan "))
+        && head.matches(' ').count() < 3;
+    // A user's value has the backticks to itself.
+    is_command_name || !code.chars().all(is_letter) && pages.contains(&format!("`{code}`"))
 }
 
 /// Returns whether a match is inside `/run/secrets/`, which the help for secrets mentions.

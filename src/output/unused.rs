@@ -6,13 +6,13 @@ use std::io;
 use serde::Serialize;
 use termcolor::WriteColor;
 
+use crate::deployers::command::Command;
 use crate::output::plan::Page;
 #[cfg(test)]
 use crate::output::schema;
 use swarm_plan_core::plural::count;
 use swarm_plan_core::stack::Object;
 use swarm_plan_core::unused::Unused;
-use swarm_plan_core::value::shell;
 
 use crate::output::signs::Sign;
 use crate::output::text::{either, few, listed};
@@ -140,12 +140,10 @@ impl UnusedReport<'_> {
     /// Returns an `rm` command for each kind. The objects do not depend on each other, so any order
     /// works.
     fn commands(&self) -> Vec<String> {
-        let name = |it: &Unused| shell::word(if it.is_ambiguous { &it.id } else { &it.name });
         let command = |kind: &Object| {
-            let names: Vec<String> = self.of(*kind).map(name).collect();
-            let end = if names.iter().any(|it| it.starts_with('-')) { "-- " } else { "" };
-            let names = Some(names.join(" ")).filter(|it| !it.is_empty())?;
-            Some(format!("docker {} rm {end}{names}", kind.word()))
+            self.of(*kind).next()?;
+            let names = self.of(*kind).map(|it| if it.is_ambiguous { &it.id } else { &it.name });
+            Some(Command::docker(kind.word()).text("rm").arguments(names).into())
         };
         KINDS.iter().filter_map(command).collect()
     }

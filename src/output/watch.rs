@@ -9,13 +9,13 @@ use serde_json::json;
 use swarm_plan_core::cluster::hide;
 use termcolor::WriteColor;
 
+use crate::deployers::command::Command;
 use crate::output::diagnosis::{self, Diagnosis, Evidence, TaskLog, has_log, long_error};
 use crate::output::escaped;
 use crate::output::plan::{NodeRefusal, Page, time};
 #[cfg(test)]
 use crate::output::schema;
 use swarm_plan_core::plural::count;
-use swarm_plan_core::value::shell;
 use swarm_plan_core::watch::{Cause, Details, Progress, Stall, State};
 
 use crate::output::signs::Sign;
@@ -456,15 +456,12 @@ impl WatchView {
                 };
                 page.items(0, &them.iter().map(line).collect::<Vec<_>>(), usize::MAX)?;
                 page.blank()?;
-                let mut words = evidence.file_options.clone();
+                let mut diff = Command::reading_swarm("diff --live").words(&evidence.file_options);
                 // Without a name, `diff` compares all stacks of the repository.
                 if !name.contains(", ") {
-                    words.push(format!("-s {}", shell::word(name)));
+                    diff = diff.option("-s", name);
                 }
-                page.command(
-                    0,
-                    format!("Next: swarm-plan diff --live {}", words.join(" ")).trim_end(),
-                )
+                page.command(0, &format!("Next: {diff}"))
             }
             WatchEnd::Failed(_) | WatchEnd::TimedOut(_) => {
                 let unconverged = end.unconverged();
@@ -535,13 +532,10 @@ fn all(end: &WatchEnd) -> usize {
 }
 
 /// Returns the Docker command that shows details of a failure.
-fn next(it: &Progress) -> String {
-    let name = shell::argument(&it.service);
-    if it.cause.as_ref().is_some_and(has_log) {
-        format!("docker service logs --tail 20 {name}")
-    } else {
-        format!("docker service ps --no-trunc {name}")
-    }
+fn next(it: &Progress) -> Command {
+    let has_log = it.cause.as_ref().is_some_and(has_log);
+    let words = if has_log { "service logs --tail 20" } else { "service ps --no-trunc" };
+    Command::docker(words).argument(&it.service)
 }
 
 /// Masks secrets in an error from Swarm, which can quote a command line.

@@ -4,10 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 
 use serde::Serialize;
+use swarm_plan_core::image::{self, Known};
 use swarm_plan_core::plural::count;
-use swarm_plan_core::value::shell;
 use swarm_plan_core::watch::{Details, Earlier, Progress, State};
 
+use crate::deployers::command::Command;
 use crate::output::diagnosis::Evidence;
 use crate::output::plan::Page;
 use crate::output::text::listed;
@@ -18,8 +19,8 @@ pub(crate) struct Release {
     /// The services that it created, and those that it did not update. Both are empty if it ran earlier.
     pub(crate) created: BTreeSet<String>,
     pub(crate) untouched: BTreeSet<String>,
-    /// `docker` with the options that select the Engine.
-    pub(crate) docker: String,
+    /// Whether `watch` ran the command, so that each change is a part of this deploy.
+    pub(crate) was_run: bool,
     /// The command that repeats the deploy.
     pub(crate) again: Option<String>,
 }
@@ -38,6 +39,14 @@ pub(super) struct LastState<'a> {
     undo: Option<String>,
 }
 
+/// The way back for one service.
+enum Undo {
+    /// A command, and its effect.
+    Run(Command, String),
+    /// A rollback would do harm. Holds the reason as a sentence.
+    Withheld(String),
+}
+
 impl Evidence {
     /// Returns the services that converged after a change.
     pub(super) fn done(&self) -> Vec<&Progress> {
@@ -54,49 +63,100 @@ impl Evidence {
     }
 
     pub(super) fn last_states(&self) -> Vec<LastState<'_>> {
+        let has_failed = self.has_failed_update();
         let shown =
             self.progress.iter().filter(|it| it.state != State::Converged || self.is_changed(it));
         let states = shown.map(|it| LastState {
             service: &it.service,
             state: it.state,
             images: self.details.get(&it.service).map(|it| it.images.clone()).unwrap_or_default(),
-            undo: self.undo(it).map(|(command, _)| command),
+            undo: match self.undo(it).filter(|_| has_failed) {
+                Some(Undo::Run(command, _)) => Some(command.into()),
+                _ => None,
+            },
         });
         states.collect()
     }
 
-    /// Returns the command that undoes the deploy of a service, and its effect.
-    fn undo(&self, progress: &Progress) -> Option<(String, String)> {
+    /// Whether the deploy of a service has failed. A service that is only slow, or that fails long after its
+    /// last update, is no reason to undo anything.
+    fn has_failed_update(&self) -> bool {
+        self.progress.iter().any(|progress| {
+            let Some(details) = self.details.get(&progress.service) else { return false };
+            let has_failed = progress.state.is_bad()
+                || matches!(progress.state, State::RollingBack | State::Restarting)
+                || details.stall.as_ref().is_some_and(|it| it.is_hopeless);
+            // Swarm records no update for a job.
+            let is_deployed = if self.release.was_run {
+                !self.release.untouched.contains(&progress.service)
+            } else {
+                details.has_recent_update || details.is_one_shot && self.is_changed(progress)
+            };
+            has_failed && is_deployed
+        })
+    }
+
+    /// Returns how to undo the deploy of a service, or `None` if there is nothing to undo.
+    fn undo(&self, progress: &Progress) -> Option<Undo> {
         let details = self.details.get(&progress.service).filter(|_| self.is_changed(progress))?;
-        let (verb, effect) = match (progress.state, &details.earlier) {
+        let name = &progress.service;
+        let is_new = self.release.created.contains(name);
+        let (words, effect) = match (progress.state, &details.earlier) {
             // After a rollback, another one would restore the failed version.
             (State::RollingBack | State::RolledBack | State::Removed, _) => return None,
-            (State::RollbackPaused, _) => ("update --detach", "resumes the rollback".to_owned()),
+            (_, Earlier::Other(_)) if details.is_one_shot => {
+                return Some(Undo::Withheld(format!(
+                    "{name} cannot be undone: going back would run its old version again."
+                )));
+            }
+            _ if details.is_one_shot => return None,
+            (State::RollbackPaused, _) => {
+                ("service update --detach", "resumes the rollback".to_owned())
+            }
             _ if details.is_rolling_back => return None,
-            _ if self.release.created.contains(&progress.service) => ("rm", "it is new".to_owned()),
+            _ if is_new => ("service rm", "it is new".to_owned()),
             (_, Earlier::Other(image)) => {
-                ("rollback --detach", format!("to {}", without_digest(image)))
+                if let Some((old, new)) = major_versions(image, &details.image) {
+                    return Some(Undo::Withheld(format!(
+                        "{name} went from version {old} to {new}, which may have converted its data. \
+                         Check that before you go back, or restore a backup."
+                    )));
+                }
+                ("service rollback --detach", format!("to {}", without_digest(image)))
             }
             _ => return None,
         };
-        let name = shell::argument(&progress.service);
-        Some((format!("{} service {verb} {name}", self.release.docker), effect))
+        Some(Undo::Run(Command::docker(words).argument(name), effect))
     }
 
     /// Writes the commands that finish or undo a failed deploy, unless it has left nothing to undo.
     pub(super) fn write_ways_out(&self, page: &mut Page) -> io::Result<()> {
-        let undo: Vec<_> = self.progress.iter().filter_map(|it| self.undo(it)).collect();
-        if undo.is_empty() {
+        let (mut commands, mut reasons) = (Vec::new(), Vec::new());
+        for undo in self.progress.iter().filter_map(|it| self.undo(it)) {
+            match undo {
+                Undo::Run(command, effect) => commands.push(format!("{command}  # {effect}")),
+                Undo::Withheld(reason) => reasons.push(reason),
+            }
+        }
+        if commands.is_empty() && reasons.is_empty() || !self.has_failed_update() {
             return Ok(());
         }
         page.blank()?;
         let end = if self.release.again.is_some() { ":" } else { "." };
         page.line(0, &format!("To finish the release, fix the cause and deploy again{end}"))?;
         self.release.again.iter().try_for_each(|it| page.command(2, it))?;
-        page.line(0, "To undo it:")?;
-        undo.iter()
-            .try_for_each(|(command, effect)| page.command(2, &format!("{command}  # {effect}")))
+        if !commands.is_empty() {
+            page.line(0, "To undo it:")?;
+        }
+        commands.iter().try_for_each(|it| page.command(2, it))?;
+        reasons.iter().try_for_each(|it| page.line(0, it))
     }
+}
+
+/// Returns the major versions of two images of one data store, if they differ.
+fn major_versions(old: &str, new: &str) -> Option<(u32, u32)> {
+    let major = |it: &str| image::known(it).filter(Known::is_stateful)?.major();
+    major(old).zip(major(new)).filter(|(old, new)| old != new)
 }
 
 /// Names the images that run: `runs api:2`, or `runs api:1 (2 tasks) and api:2 (1 task)`.

@@ -60,6 +60,7 @@ mod fixes;
 mod former;
 mod health;
 mod inventory_facts;
+mod lifetime;
 mod list;
 mod mounts;
 mod node_agent;
@@ -89,10 +90,11 @@ pub(crate) use placement::unknown::disturbs_others;
 pub(crate) use refusals::is_compose_key;
 pub(crate) use refusals::is_compose_only;
 pub use refusals::is_refusal;
+pub(crate) use security::insecure_admin_interface::admin_ports;
 
 /// The IDs of the rules that code outside of the rules treats in a special way.
 pub(crate) mod id {
-    use crate::rules::{compose, refusals, suppressions, swarm, variables};
+    use crate::rules::{compose, refusals, security, suppressions, swarm, variables};
 
     pub(crate) const COMPOSE_ONLY_KEY: &str = refusals::COMPOSE_ONLY_KEY.rule.id;
     pub(crate) const COMPOSE_OUTPUT_REFUSED: &str = compose::compose_output_refused::RULE.id;
@@ -100,6 +102,7 @@ pub(crate) mod id {
     pub(crate) const ENV_FILE_LONG_FORM: &str = refusals::ENV_FILE_LONG_FORM.rule.id;
     pub(crate) const ENV_FILE_MISSING: &str = refusals::ENV_FILE_MISSING.rule.id;
     pub(crate) const FORBIDDEN_KEY: &str = refusals::FORBIDDEN_KEY.rule.id;
+    pub(crate) const INSECURE_ADMIN_INTERFACE: &str = security::insecure_admin_interface::RULE.id;
     pub(crate) const MERGE_LOSES_ENTRY: &str = compose::merge_loses_entry::RULE.id;
     pub(crate) const MISSING_FILE: &str = refusals::MISSING_FILE.rule.id;
     pub(crate) const PORT_HELD_BY_ANOTHER_SERVICE: &str =

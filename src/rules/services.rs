@@ -5,6 +5,7 @@ pub(super) use crate::rules::calls::networks::{DEFAULT_NETWORK, networks};
 use std::collections::BTreeMap;
 
 use swarm_plan_core::image::{self, Known};
+use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::source::{Named, Place, Span};
 use swarm_plan_core::stack::field::{
     Field, could_start_with, has_unknown, known_items, known_start,
@@ -46,6 +47,11 @@ pub(super) fn head(service: &Named<Service>) -> Place {
 pub(super) fn services_key(stack: &Stack) -> Option<Span> {
     let root = &stack.files.first()?.document.root;
     Some(root.as_map().and_then(|it| it.entry("services")).map_or(root.span(), |it| it.key.span))
+}
+
+/// Returns the name of the stack if it is a guess that no swarm confirms.
+pub(super) fn guessed_stack<'a>(diff: &Diff<'a>, stack: &Stack) -> Option<&'a str> {
+    (stack.unknown.name && !diff.running.is_whole).then_some(diff.name)
 }
 
 /// Returns the service's name in backticks.

@@ -10,7 +10,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::calls::routes::PREFIX;
 use crate::rules::reach::{Peer, Proxy};
-use crate::rules::services::{command_line, image};
+use crate::rules::services::{command_line, image, program};
 
 /// Whether a label in `deploy.labels` has an unknown name that could start with `prefix`.
 pub(super) fn could_have_label(service: &Service, prefix: &str) -> bool {
@@ -156,6 +156,20 @@ pub(super) fn could_read_containers(service: &Service) -> bool {
     is_unknown && reads.containers.is_some()
         || is_traefik(service)
             && (could_choose || !reads.services && could_have_option(service, "providers.docker"))
+}
+
+/// Whether the options of a service enable Traefik's provider for containers, whatever its image is called.
+pub(super) fn reads_containers(service: &Service) -> bool {
+    reads(service).containers.is_some()
+}
+
+/// Whether a service may be a Traefik, and nothing shows that it reads only the labels of services.
+pub(super) fn may_read_containers(service: &Service) -> bool {
+    let reads = reads(service);
+    let may_be_traefik = program(service) == Some("traefik")
+        || has_settings_elsewhere(service)
+        || variables(service).any(|it| is_of(&it.0, "providers"));
+    reads.containers.is_some() || may_be_traefik && !reads.services
 }
 
 /// The options in the command of a service, without dashes, in lower case.

@@ -3,6 +3,7 @@
 //! To debug one case, run `lab.sh up` and then
 //! `SWARM_LAB_ONLY=cpus cargo test swarm:: -- --ignored --nocapture --test-threads=1`.
 
+mod advice;
 mod case;
 mod converted;
 mod difference;

@@ -15,6 +15,7 @@ use crate::cli::check::arguments::Arguments;
 use crate::cli::check::checked_stack::CheckedStack;
 use crate::cli::check::patch::{self, Patch, Version};
 use crate::cli::error::Error;
+use crate::deployers::command::Command;
 
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::write;
@@ -228,8 +229,9 @@ impl Fixer {
         }
         let verb = if self.diff { "would be" } else { "was" };
         for secret in &self.secrets {
+            let create = Command::docker("secret create").argument(secret).text("-");
             terminal::tell(&format!(
-                "before the deploy, run `docker secret create {secret} -` with the value that {verb} \
+                "before the deploy, run `{create}` with the value that {verb} \
                  removed from the file"
             ));
         }

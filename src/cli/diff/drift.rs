@@ -166,6 +166,7 @@ fn differences(outcome: &Reviewed, extras: &mut DriftExtras) -> Differences {
         extras.troubles.push((diff.name.to_owned(), format!("next deploy: {}", outcome.verdict())));
     }
     extras.sign = extras.sign.max(sign);
+    extras.unread.extend(diff.changes().filter(|it| it.is_unread()).map(|it| it.name.clone()));
     extras.not_checked.extend(&review.not_checked);
     extras.not_checked.add(Kind::Variables, diff.changes().flat_map(|it| &it.depends_on));
     differences

@@ -52,7 +52,7 @@ pub(super) fn run(
         let is_new = matches!(pair.old, Old::Revision { deploy: None, .. });
         if let (Old::Revision { deploy: Some(deploy), files, .. }, None) = (&pair.old, &pair.new) {
             let services = services(deploy, files)?;
-            let is_named = deploy.name.is_some();
+            let is_named = deploy.name.is_some() && !deploy.unknown.name;
             let gone = if is_named { StackChange::gone } else { StackChange::gone_without_name };
             stacks.push(gone(about, services));
             continue;

@@ -1,41 +1,25 @@
-//! Writes the commands that the verdict suggests, so that they reach the swarm that was watched.
+//! Writes the command that repeats a watched deploy.
 
 use swarm_plan_core::secret;
-use swarm_plan_core::value::shell;
 
-use crate::cli::swarm_args::Engine;
 use crate::deploy::StackDeploy;
-
-/// Returns `docker` with the options that select the Engine.
-pub(super) fn docker(engine: &Engine) -> String {
-    let mut words = vec!["docker".to_owned()];
-    let config = engine.client.config.as_ref().map(|it| it.to_string_lossy().into_owned());
-    for (option, value) in
-        [("--config", &config), ("-H", &engine.host), ("--context", &engine.context)]
-    {
-        words.extend(value.iter().map(|it| format!("{option} {}", shell::word(it))));
-    }
-    words.extend(engine.client.tls.iter().map(|it| shell::word(it)));
-    words.join(" ")
-}
+use crate::deployers::command::Command;
 
 /// Returns the command that repeats a deploy: the one that was run, or else one for the stack files.
 /// Returns `None` if it would show a secret, or if only a script or a tool can repeat the deploy.
 pub(super) fn command(
     words: &[String],
     deploy: Option<&StackDeploy>,
-    engine: &Engine,
     stack: &str,
 ) -> Option<String> {
     if !words.is_empty() {
-        let quoted: Vec<String> = words.iter().map(|it| shell::word(it)).collect();
-        return (!has_secret(words)).then(|| quoted.join(" "));
+        return (!has_secret(words)).then(|| Command::local("").words(words).into());
     }
     let deploy =
         deploy.filter(|it| it.script().is_none() && it.all_env_files().next().is_none())?;
-    let files = deploy.files.iter().map(|it| format!("-c {}", shell::word(&it.to_string_lossy())));
-    let files = files.collect::<Vec<_>>().join(" ");
-    Some(format!("{} stack deploy {files} {}", docker(engine), shell::word(stack)))
+    let files = deploy.files.iter().map(|it| it.to_string_lossy());
+    let command = files.fold(Command::docker("stack deploy"), |it, file| it.option("-c", &file));
+    Some(command.argument(stack).into())
 }
 
 fn has_secret(words: &[String]) -> bool {

@@ -10,7 +10,7 @@ use rustc_hash::FxHashMap;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::time::Duration;
-use swarm_plan_core::value::{duration, shell};
+use swarm_plan_core::value::duration;
 use swarm_plan_core::watch::{Service, State};
 
 use clap::Args;
@@ -120,7 +120,7 @@ pub(super) fn run(
     let (mut end, elapsed) = follow(&services, &mut manager, args.timeout, &mut printer, terminal)?;
     let rolled_back = rolled_back(&end);
     let mut notes = Vec::new();
-    let again = again::command(&args.command, deployed.as_ref(), &engine, &name);
+    let again = again::command(&args.command, deployed.as_ref(), &name);
     let mut deploys: Vec<_> = deployed.filter(|_| is_named).into_iter().collect();
     // A script does not name its stacks, so they are known only now.
     for stack in stacks.iter().filter(|_| !is_named && args.files.is_empty()) {
@@ -157,7 +157,7 @@ pub(super) fn run(
     printer.evidence.release = Release {
         created: names(&|it| !before.contains_key(&it.id)),
         untouched: names(&|it| before.get(&it.id) == Some(&it.version)),
-        docker: again::docker(&engine),
+        was_run: !args.command.is_empty(),
         again,
     };
     printer.end(elapsed, &end, &notes, terminal)?;
@@ -219,7 +219,8 @@ fn file_options(args: &Arguments, deploy: &DeployCommand) -> Vec<String> {
     let files = if args.files.is_empty() { &deploy.files } else { &args.files };
     let files = files.iter().map(|it| ("-c", it));
     let all = files.chain(args.env_files.iter().map(|it| ("--env-file", it)));
-    all.map(|(option, path)| format!("{option} {}", shell::word(&path.to_string_lossy()))).collect()
+    all.flat_map(|(option, path)| [option.to_owned(), path.to_string_lossy().into_owned()])
+        .collect()
 }
 
 /// Finds the stack files to compare with. Returns `None` if they are unknown or came from standard

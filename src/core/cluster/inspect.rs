@@ -58,7 +58,10 @@ pub(super) fn nodes(root: &yaml::Node) -> (Cluster, Vec<Problem>) {
 }
 
 fn named(item: &yaml::Node) -> Named<Node> {
-    let node = node(item);
+    let mut node = node(item);
+    if text(item, "ManagerStatus.Reachability").value == "unreachable" {
+        node.set_unreachable();
+    }
     let name = if node.hostname.value.is_empty() { &node.id } else { &node.hostname };
     Named { name: name.clone(), value: node }
 }

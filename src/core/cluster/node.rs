@@ -5,6 +5,10 @@ use crate::source::{Named, Spanned};
 use crate::value::constraint::{NodeFacts, Role};
 use std::collections::BTreeMap;
 
+/// The entry of [`Node::label_places`] that marks an unreachable manager, because the released struct cannot
+/// gain a field. The name of a label has no `=`.
+const UNREACHABLE: &str = "Reachability=unreachable";
+
 /// One machine of the swarm.
 #[derive(Clone, Debug, Default)]
 pub struct Node {
@@ -56,6 +60,19 @@ impl Node {
     /// Whether Swarm moves tasks off the node, because it is down or drained.
     pub fn is_lost(&self) -> bool {
         self.state.value == NodeStatus::Down || self.availability.value == Availability::Drain
+    }
+
+    /// Whether the other managers cannot reach this one, so that it has no vote. The node can still be ready.
+    #[doc(hidden)]
+    pub fn is_unreachable(&self) -> bool {
+        self.label_places.iter().any(|it| it.name.value == UNREACHABLE)
+    }
+
+    /// Records what [`Self::is_unreachable`] returns.
+    #[doc(hidden)]
+    pub fn set_unreachable(&mut self) {
+        let name = Spanned::new(UNREACHABLE.to_owned(), self.role.place);
+        self.label_places.push(Named { name, value: Spanned::default() });
     }
 
     /// Returns the properties that constraints can test.

@@ -2,15 +2,16 @@
 //!
 //! Tasks do not move back when a node returns, so each step starts from the result of the last.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use crate::cluster::{Cluster, NodeStatus};
+use crate::cluster::{Availability, Cluster, NodeStatus};
 use crate::plan::assumptions::Conditions;
 use crate::plan::failure::FailureSimulator;
 use crate::plan::local_data::left_behind;
 use crate::plan::{Failure, Lost, Move, Outcome, Plan, Service, budget, is_running, place};
 use crate::scheduler::{self, Fate, Options};
 use crate::swarm::facts::SpecFacts;
+use crate::swarm::lifetime::Lifetime;
 use crate::swarm::spec::{Mode, ServiceSpec, Specs};
 use crate::value::constraint::Role;
 
@@ -23,23 +24,31 @@ pub type Placement = BTreeMap<u32, usize>;
 /// The maintenance of all nodes. Services are indices into those of the plan.
 #[derive(Clone, Debug)]
 pub struct Maintenance {
-    /// One step for each node that is ready: the workers, the managers, and the leader.
+    /// One step for each node that is ready: those that are drained and needed, the workers, the managers,
+    /// and the leader.
     pub steps: Vec<Step>,
     /// The placement of each service before the first step, and after the last.
     pub before: Vec<Placement>,
     pub after: Vec<Placement>,
     /// The services that end on fewer nodes, and that a forced update spreads without leaving data behind.
     pub uneven: Vec<usize>,
+    /// The services that move, and use one of their `max_attempts` each time.
+    pub limited: BTreeSet<usize>,
+    /// Whether a task has no node after the last step.
+    pub has_pending: bool,
 }
 
 /// The maintenance of one node.
 #[derive(Clone, Debug)]
 pub struct Step {
     pub node: u32,
-    /// The effect of draining it on all services but jobs, which run to completion.
+    /// The effect of draining it on all services but one-shots, which run to completion.
     pub drain: Failure,
     /// The number of running tasks after the node is active again, for each of the drain's hits.
     pub restored: Vec<usize>,
+    /// If the node is drained already, the services that wait for it, each with its number of running tasks
+    /// after the node is active again.
+    pub awaited_by: Vec<(usize, usize)>,
 }
 
 impl Plan<'_> {
@@ -55,20 +64,30 @@ impl Plan<'_> {
             services: self.services.clone(),
             settled: place::settled_cluster(&self.services, self.cluster, &BTreeMap::new()),
             options: Options::of(&Specs::default(), self.cluster),
+            restarts: BTreeMap::new(),
+            given_up: BTreeSet::new(),
         };
         let conditions = Conditions { assumptions: self.assumptions, facts };
         let mut steps = Vec::new();
-        for node in order(self.cluster, leader) {
-            let Swarm { services, settled, options } = &swarm;
+        let mut nodes = order(self.cluster, leader);
+        // An interrupted maintenance continues with the node that it has drained.
+        nodes.sort_by_cached_key(|node| swarm.activated(*node).is_none());
+        let mut limited = BTreeSet::new();
+        for node in nodes {
+            let Swarm { services, settled, options, .. } = &swarm;
             let mut drain =
                 FailureSimulator::new(settled, services, options, &self.quorum, conditions)
                     .lose(Lost::Asked { down: Vec::new(), drain: vec![node] });
-            drain.moves.retain(|it| !services[it.service].spec.mode.is_job());
-            drain.hits.retain(|it| !services[it.service].spec.mode.is_job());
+            let stays = |at: usize| Lifetime::of_spec(services[at].spec, []) != Lifetime::OneShot;
+            drain.moves.retain(|it| stays(it.service));
+            drain.hits.retain(|it| stays(it.service));
+            limited.extend(swarm.count_restarts(&mut drain));
             swarm.drain_and_restore(&drain.moves);
+            let (active, awaited_by) = swarm.activated(node).unzip();
+            swarm = active.unwrap_or(swarm);
             let restored =
                 drain.hits.iter().map(|it| swarm.services[it.service].running()).collect();
-            steps.push(Step { node, drain, restored });
+            steps.push(Step { node, drain, restored, awaited_by: awaited_by.unwrap_or_default() });
         }
         let [before, after]: [Vec<Placement>; 2] =
             [&self.services, &swarm.services].map(|all| all.iter().map(placement).collect());
@@ -79,7 +98,8 @@ impl Plan<'_> {
                 && left_behind(spec, &facts.shared_paths).is_empty()
         };
         let uneven = (0..self.services.len()).filter(is_uneven).collect();
-        Some(Maintenance { steps, before, after, uneven })
+        let has_pending = swarm.services.iter().any(|it| it.waiting() > 0);
+        Some(Maintenance { steps, before, after, uneven, limited, has_pending })
     }
 }
 
@@ -105,14 +125,67 @@ fn crowding(placement: &Placement) -> usize {
 }
 
 /// The swarm between two steps.
+#[derive(Clone)]
 struct Swarm<'a> {
     services: Vec<Service<'a>>,
     /// The nodes with the tasks of `services`.
     settled: Cluster,
     options: Options,
+    /// The number of restarts in each slot whose restarts are limited.
+    restarts: BTreeMap<Slot, u64>,
+    /// The slots that have used all their attempts.
+    given_up: BTreeSet<Slot>,
 }
 
+/// The index of a service, and the slot of one of its tasks.
+type Slot = (usize, Option<u64>);
+
 impl Swarm<'_> {
+    /// Returns the swarm after a drained node is made active, and the services that wait for that, each with its
+    /// new number of running tasks. Returns `None` if the node is not drained, or no service waits for it.
+    fn activated(&self, node: u32) -> Option<(Self, Vec<(usize, usize)>)> {
+        if self.settled.nodes[node as usize].availability.value != Availability::Drain {
+            return None;
+        }
+        let mut active = self.clone();
+        active.settled.nodes[node as usize].value.availability.value = Availability::Active;
+        active.drain_and_restore(&[]);
+        // A global service gains a task on any node, but waits only if it has none.
+        let waits = |it: &Service| it.waiting() > 0 || it.running() == 0;
+        let pairs = self.services.iter().zip(&active.services).enumerate();
+        let gaining = pairs.filter(|(_, (now, then))| waits(now) && then.running() > now.running());
+        let gaining: Vec<_> = gaining.map(|(at, (_, then))| (at, then.running())).collect();
+        (!gaining.is_empty()).then_some((active, gaining))
+    }
+
+    /// Counts each move of a drain as a restart, as Swarm does, and cancels those beyond `max_attempts`. Returns
+    /// the services that have such a limit. Whether moves fall into one `window` is not known.
+    fn count_restarts(&mut self, drain: &mut Failure) -> Vec<usize> {
+        let mut limited = Vec::new();
+        let is_restart =
+            |it: &&mut Move| matches!(it.outcome, Outcome::To(_) | Outcome::Pending(..));
+        for task in drain.moves.iter_mut().filter(is_restart) {
+            let policy = self.services[task.service].spec.task_template.restart_policy.as_ref();
+            let Some(most) = policy.and_then(|it| it.max_attempts).filter(|it| *it > 0) else {
+                continue;
+            };
+            limited.push(task.service);
+            let restarts = self.restarts.entry((task.service, task.slot)).or_default();
+            *restarts += 1;
+            if *restarts <= most || policy.and_then(|it| it.window).is_some_and(|it| it > 0) {
+                continue;
+            }
+            let hit = drain.hits.iter_mut().find(|it| it.service == task.service);
+            if let Some(hit) = hit.filter(|_| matches!(task.outcome, Outcome::To(_))) {
+                hit.after -= 1;
+                hit.back_after = hit.back_after.filter(|_| hit.after > hit.at_once);
+            }
+            task.outcome = Outcome::NotRestarted;
+            self.given_up.insert((task.service, task.slot));
+        }
+        limited
+    }
+
     /// Applies the moves of a drain, and then schedules the tasks that waited for the node.
     fn drain_and_restore(&mut self, moves: &[Move]) {
         for moves in moves.chunk_by(|a, b| a.service == b.service) {
@@ -133,8 +206,11 @@ impl Swarm<'_> {
         let drained = place::settled_cluster(&self.services, &self.settled, &BTreeMap::new());
         let specs: Vec<&ServiceSpec> = self.services.iter().map(|it| it.spec).collect();
         let schedule = scheduler::schedule(&specs, &drained, &self.options);
-        for (service, scheduled) in self.services.iter_mut().zip(schedule.services) {
+        for (at, (service, scheduled)) in
+            self.services.iter_mut().zip(schedule.services).enumerate()
+        {
             service.tasks = scheduled.tasks;
+            service.tasks.retain(|it| !self.given_up.contains(&(at, it.slot)));
         }
         self.settled = place::settled_cluster(&self.services, &drained, &BTreeMap::new());
     }

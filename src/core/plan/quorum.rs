@@ -26,7 +26,7 @@ impl Quorum {
                 continue;
             }
             quorum.managers.push(index);
-            if node.state.value == NodeStatus::Ready {
+            if node.state.value == NodeStatus::Ready && !node.is_unreachable() {
                 quorum.reachable.push(index);
                 for (name, all) in
                     [(&node.zone, &mut quorum.zones), (&node.host, &mut quorum.hosts)]

@@ -65,7 +65,8 @@ impl Purpose<'_> {
 }
 
 /// The range from which Swarm assigns published ports.
-const DYNAMIC_PORTS: std::ops::RangeInclusive<u16> = 30_000..=32_767;
+#[doc(hidden)]
+pub const DYNAMIC_PORTS: std::ops::RangeInclusive<u16> = 30_000..=32_767;
 
 /// The maximum number of node pairs that are checked against firewalls. In a larger swarm, each
 /// node is checked against only some of the others.
@@ -228,6 +229,28 @@ pub fn lets_in(firewall: &Firewall, from: &Named<Node>, ports: &Ports) -> bool {
 }
 
 impl Matrix<'_> {
+    /// Joins the rows of consecutive published ports that are alike in everything else, and have the same `key`.
+    #[doc(hidden)]
+    pub fn join_ranges<K: PartialEq>(&mut self, key: impl Fn(&Row) -> K) {
+        self.rows.dedup_by(|next, last| {
+            let is_alike = !last.purpose.is_inner()
+                && (&last.purpose, &last.to, &last.closed)
+                    == (&next.purpose, &next.to, &next.closed)
+                && key(last) == key(next);
+            let (Ports::Of(transport, range), Ports::Of(other, more)) =
+                (&mut last.ports, &next.ports)
+            else {
+                return false;
+            };
+            let follows = transport == other && range.end().checked_add(1) == Some(*more.start());
+            let joins = is_alike && follows && *range != DYNAMIC_PORTS && *more != DYNAMIC_PORTS;
+            if joins {
+                *range = *range.start()..=*more.end();
+            }
+            joins
+        });
+    }
+
     /// Whether the inventory's firewalls allow all required traffic between nodes.
     pub fn is_open(&self) -> bool {
         self.rows.iter().all(|it| it.closed.is_empty() || !it.purpose.is_inner())

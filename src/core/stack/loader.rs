@@ -30,6 +30,8 @@ pub struct ToolEffects {
     pub compose_output: Vec<ComposeOutput>,
     /// The script and the one-based line of a `docker stack rm` that the deploy follows without a pause.
     pub removed_just_before: Option<(String, usize)>,
+    /// Whether the deploy has `--detach=false`.
+    pub waits_for_tasks: bool,
     /// The variables that the deploy sets without passing them to Docker.
     pub lost_variables: Vec<LostVariable>,
     /// Whether Compose runs the same files.

@@ -6,6 +6,8 @@ pub mod facts;
 pub(crate) mod gosort;
 #[doc(hidden)]
 pub mod images;
+#[doc(hidden)]
+pub mod lifetime;
 pub mod manager;
 pub mod newer;
 pub mod node;

@@ -4,7 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
-use crate::cluster::running::{Activity, activity};
+use crate::cluster::running::{Activity, activity, without_nulls};
+use crate::swarm::lifetime::{Lifetime, has_health_check};
+use crate::swarm::spec::ServiceSpec;
 use crate::watch::answer::between;
 use crate::watch::{Earlier, Service, Task};
 
@@ -32,6 +34,19 @@ pub struct Context {
     earlier: BTreeMap<String, Earlier>,
     /// The image of each task, by its id.
     images: BTreeMap<String, String>,
+    /// The program of each service, by its id.
+    programs: BTreeMap<String, Program>,
+    /// When the last update of each service was completed, by its id.
+    completed_at: BTreeMap<String, Option<String>>,
+    /// When a task last changed its state.
+    last_change: String,
+}
+
+/// What is known about the program of a service.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Program {
+    pub(super) lifetime: Lifetime,
+    pub(super) has_health_check: bool,
 }
 
 /// The waiting times that a service's spec allows, in milliseconds.
@@ -53,6 +68,9 @@ impl Context {
     /// Reads the items of `GET /services`.
     pub fn set_services(&mut self, services: &[Value]) {
         self.delays = by_id(services, Delays::read);
+        self.programs = programs(services);
+        self.completed_at =
+            by_id(services, |it| it["UpdateStatus"]["CompletedAt"].as_str().map(str::to_owned));
         let newest =
             services.iter().filter_map(|it| it["UpdateStatus"]["StartedAt"].as_str()).max();
         let is_old = |it: &Value| {
@@ -70,6 +88,19 @@ impl Context {
     /// Reads the items of `GET /tasks`.
     pub fn set_tasks(&mut self, tasks: &[Value]) {
         self.images = by_id(tasks, |it| image(&it["Spec"]));
+        let times = tasks.iter().filter_map(|it| it["Status"]["Timestamp"].as_str());
+        times.max().unwrap_or_default().clone_into(&mut self.last_change);
+    }
+
+    pub(super) fn program(&self, service: &Service) -> Program {
+        self.programs.get(&service.id).copied().unwrap_or_default()
+    }
+
+    /// Whether an update is under way or has stopped, or was completed shortly before the tasks last changed.
+    pub(super) fn has_recent_update(&self, service: &Service) -> bool {
+        let end = self.completed_at.get(&service.id).and_then(Option::as_deref);
+        let age = end.and_then(|it| between(it, &self.last_change));
+        !service.update.is_empty() && age.is_none_or(|it| it <= SAME_DEPLOY)
     }
 
     pub(super) fn earlier(&self, service: &Service) -> Earlier {
@@ -96,6 +127,20 @@ impl Context {
 
 fn by_id<T>(items: &[Value], read: impl Fn(&Value) -> T) -> BTreeMap<String, T> {
     items.iter().filter_map(|it| Some((it.get("ID")?.as_str()?.to_owned(), read(it)))).collect()
+}
+
+fn programs(services: &[Value]) -> BTreeMap<String, Program> {
+    let specs: BTreeMap<String, ServiceSpec> = by_id(services, |it| {
+        serde_json::from_value(without_nulls(&it["Spec"])).unwrap_or_default()
+    });
+    let program = |spec: &ServiceSpec| {
+        // Callers matter only if Swarm lets a task end, and finding them takes long in a large stack.
+        let policy = spec.task_template.restart_policy.as_ref();
+        let may_end = policy.is_some_and(|it| !matches!(it.condition.as_str(), "" | "any"));
+        let lifetime = Lifetime::of_spec(spec, specs.values().take_while(|_| may_end));
+        Program { lifetime, has_health_check: has_health_check(spec) }
+    };
+    specs.iter().map(|(id, spec)| (id.clone(), program(spec))).collect()
 }
 
 fn image(template: &Value) -> String {

@@ -47,6 +47,11 @@ impl Lives {
         }
     }
 
+    /// Whether a task was seen to run, which it does only after it has passed its health check.
+    pub(super) fn has_run(&self, task: &Task) -> bool {
+        self.0.get(&task.id).is_some_and(|it| it.has_run)
+    }
+
     /// Returns `None` unless the task failed its health check. `delays` are the current ones of its service.
     pub(super) fn failure(&self, task: &Task, delays: Delays) -> Option<HealthFailure> {
         if !task.error.contains("unhealthy container") {

@@ -8,10 +8,11 @@ use rustc_hash::{FxHashMap, FxHasher};
 use crate::cluster::TaskState;
 use crate::cluster::running::Activity;
 use crate::cluster::running::activity::{NO_NODE, NODE_DOWN};
+use crate::swarm::lifetime::Lifetime;
 use crate::watch::failure::{FailureCount, is_failure, lacks_image, max_tasks, name, slot};
 use crate::watch::{
-    Answers, AwaitedTask, Cause, Context, Details, History, Kind, Progress, Restart, Service, Slot,
-    Stall, State, Task, Watch,
+    Answers, AwaitedTask, Cause, Context, Details, EndedServer, History, Kind, Progress, Restart,
+    Service, Slot, Stall, State, Task, Watch,
 };
 
 /// The minimum time for which new tasks are monitored.
@@ -129,6 +130,8 @@ struct ServiceView<'a> {
     old: Vec<&'a Task>,
     /// The slots whose task has completed and needs no successor.
     completed: BTreeSet<Slot>,
+    /// The tasks of a server that have completed, and get no successor although they need one.
+    ended: Vec<&'a Task>,
     /// The slots with a task of the current version that runs or has completed.
     filled: BTreeSet<Slot>,
     /// The slots with a task that Swarm has not replaced or given up on.
@@ -145,12 +148,20 @@ impl<'a> ServiceView<'a> {
         let active = tasks.iter().copied().filter(|it| context.activity(it).is_active());
         let (fresh, old): (Vec<&Task>, Vec<&Task>) =
             active.partition(|it| answers.is_up_to_date(service, it));
-        let completed = completed_slots(service, &tasks);
+        let mut ended = completed_tasks(service, &tasks);
+        let mut completed = BTreeSet::new();
+        if context.program(service).lifetime == Lifetime::Server {
+            let is_missing =
+                |it: &&Task| it.desired != TaskState::Remove && !context.is_lost(&it.node);
+            ended.retain(|it| is_missing(it) && answers.is_up_to_date(service, it));
+        } else {
+            completed.extend(ended.drain(..).map(|it| slot(service, it)));
+        }
         let running = fresh.iter().filter(|it| it.state == TaskState::Running);
         let filled = running.map(|it| slot(service, it)).chain(completed.iter().cloned()).collect();
         let is_claim = |task: &&&Task| task.is_wanted() && answers.is_up_to_date(service, task);
         let claimed = tasks.iter().filter(is_claim).map(|it| slot(service, it)).collect();
-        Self { service, context, tasks, fresh, old, completed, filled, claimed }
+        Self { service, context, tasks, fresh, old, completed, ended, filled, claimed }
     }
 
     fn is_global(&self) -> bool {
@@ -167,7 +178,8 @@ impl<'a> ServiceView<'a> {
         if let Kind::Replicated(count) | Kind::Job(count) = self.service.kind {
             return count;
         }
-        let old: Vec<Slot> = self.old.iter().map(|it| slot(self.service, it)).collect();
+        let old: Vec<Slot> =
+            self.old.iter().chain(&self.ended).map(|it| slot(self.service, it)).collect();
         let failing = self.failing_slots(history).into_iter().map(|(slot, _)| slot);
         let slots = self.claimed.iter().chain(&self.completed).chain(&old).chain(failing);
         slots.filter(|(_, node)| !self.context.is_lost(node)).collect::<BTreeSet<_>>().len() as u64
@@ -186,6 +198,11 @@ impl<'a> ServiceView<'a> {
         };
         let counts = history.failure_counts().into_iter();
         counts.filter(|(slot, _)| !self.filled.contains(slot) && !is_gone(slot)).collect()
+    }
+
+    /// A task of a server that has ended for good, if the service lacks tasks.
+    fn ended_task(&self, history: &History) -> Option<&'a Task> {
+        self.ended.first().copied().filter(|_| self.done() < self.desired(history))
     }
 
     /// The tasks that hold their ports and reservations until they stop, even if they never ran.
@@ -253,13 +270,29 @@ impl<'a> ServiceView<'a> {
         let failed = history.failed_task.as_ref().filter(|_| !is_waiting);
         let health =
             failed.and_then(|it| history.lives.failure(it, self.context.delays(self.service)));
-        let failed_task = failed.map(|it| it.id.clone());
+        let program = self.context.program(self.service);
+        let ended = self.ended_task(history).filter(|_| !is_waiting);
+        let failed_task = ended.or(failed).map(|it| it.id.clone());
+        let ended = ended.map(|task| {
+            let is_unhealthy = program.has_health_check && !history.lives.has_run(task);
+            if is_unhealthy { EndedServer::Unhealthy } else { EndedServer::Stopped }
+        });
         let (images, earlier) = (self.images(), self.context.earlier(self.service));
         let is_rolling_back = self.service.update.starts_with("rollback");
-        (
-            progress,
-            Details { old_tasks, stall, failed_task, health, images, earlier, is_rolling_back },
-        )
+        let details = Details {
+            old_tasks,
+            stall,
+            failed_task,
+            health,
+            images,
+            earlier,
+            is_rolling_back,
+            has_recent_update: self.context.has_recent_update(self.service),
+            image: self.service.image.clone(),
+            is_one_shot: program.lifetime == Lifetime::OneShot || !self.completed.is_empty(),
+            ended,
+        };
+        (progress, details)
     }
 
     /// Counts the running tasks of each image.
@@ -307,6 +340,9 @@ impl<'a> ServiceView<'a> {
 
     /// Returns the final state if the tasks of a slot cannot be expected to run.
     fn failure(&self, history: &History, is_updating: bool, now: u64) -> Option<State> {
+        if self.ended_task(history).is_some() && !(is_updating && self.service.reacts) {
+            return Some(State::Failed);
+        }
         let failing = self.failing_slots(history);
         let lacks_image = |task: &&Task| lacks_image(task) && history.failed.contains_key(&task.id);
         // During an update, Swarm's `failure_action` gives the verdict.
@@ -365,7 +401,10 @@ impl<'a> ServiceView<'a> {
                 let task = self.fresh.iter().find(|it| it.state == TaskState::New)?;
                 Some(waiting(task, &task.error))
             }
-            _ => history.cause.clone(),
+            _ => match self.ended_task(history) {
+                Some(task) => Some(Cause { exit_code: Some(0), ..waiting(task, &task.error) }),
+                None => history.cause.clone(),
+            },
         }
     }
 
@@ -390,16 +429,15 @@ impl<'a> ServiceView<'a> {
     }
 }
 
-/// Returns the slots whose task has completed and is not restarted.
-fn completed_slots(service: &Service, tasks: &[&Task]) -> BTreeSet<Slot> {
-    let is_complete = |task: &Task| task.state == TaskState::Complete;
+/// Returns the tasks that have completed and are not restarted.
+fn completed_tasks<'a>(service: &Service, tasks: &[&'a Task]) -> Vec<&'a Task> {
+    let is_complete = |task: &&Task| task.state == TaskState::Complete;
     if service.is_job() {
-        let current =
-            tasks.iter().filter(|it| it.iteration == service.iteration && is_complete(it));
-        return current.map(|it| slot(service, it)).collect();
+        let current = tasks.iter().copied().filter(|it| it.iteration == service.iteration);
+        return current.filter(is_complete).collect();
     }
     if matches!(service.restart, Restart::Always(_)) {
-        return BTreeSet::new();
+        return Vec::new();
     }
     let mut newest: BTreeMap<Slot, &Task> = BTreeMap::new();
     for &task in tasks {
@@ -408,5 +446,5 @@ fn completed_slots(service: &Service, tasks: &[&Task]) -> BTreeSet<Slot> {
             *known = task;
         }
     }
-    newest.into_iter().filter(|(_, task)| is_complete(task)).map(|(slot, _)| slot).collect()
+    newest.into_values().filter(is_complete).collect()
 }

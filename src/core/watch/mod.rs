@@ -119,6 +119,24 @@ pub struct Details {
     pub earlier: Earlier,
     /// Whether the last update is a rollback, whatever the state of its tasks.
     pub is_rolling_back: bool,
+    /// Whether an update is under way, has stopped, or was completed a few minutes ago.
+    pub has_recent_update: bool,
+    /// The image of the current spec.
+    pub image: String,
+    /// Whether its tasks are meant to end, so that each update runs them again.
+    pub is_one_shot: bool,
+    /// Set if a task of a server has exited with 0, and Swarm does not replace it.
+    pub ended: Option<EndedServer>,
+}
+
+/// The reason why a server has probably exited with 0.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum EndedServer {
+    /// It has a health check, and was never seen to pass it.
+    Unhealthy,
+    /// It was stopped, or has ended by itself.
+    Stopped,
 }
 
 /// The spec that a service had before its last update.

@@ -1,8 +1,8 @@
 //! Advice for changes that Docker refuses.
 
 use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome, Remark};
-use swarm_plan_core::value::shell;
 
+use crate::deployers::command::Command;
 use crate::output::changes::Reviewed;
 
 /// Returns how to avoid the refusal of a change, or `None` if no fix is known. `message` is Docker's
@@ -11,12 +11,13 @@ pub(super) fn advice(it: &Reviewed, change: &Change, message: Option<&str>) -> O
     let (diff, shares_files) = (it.diff, it.review.shares_files);
     let has = |path: &str| change.fields.iter().any(|it| it.path == path);
     let is_renamed = |it: &Remark| matches!(it, Remark::RenamedFrom { runs_on: true, .. });
-    if let Some(commands) = free_ports(diff, change) {
+    let guessed_stack = it.review.is_name_guessed.then_some(diff.name);
+    if let Some(commands) = free_ports(diff, change, guessed_stack) {
         return Some(format!("free the port before the deploy: {commands}"));
     }
     if let Some((object, name)) = message.and_then(missing_object) {
-        let name = shell::argument(name);
-        return Some(format!("create it before the deploy: docker {object} create {name} FILE"));
+        let create = Command::docker(object).text("create").argument(name).text("FILE");
+        return Some(format!("create it before the deploy: {create}"));
     }
     match (change.object, change.outcome) {
         (Object::Secret | Object::Config, Outcome::Fails) if has("Data") => {
@@ -35,8 +36,8 @@ pub(super) fn advice(it: &Reviewed, change: &Change, message: Option<&str>) -> O
             })
         }
         (Object::Service, Outcome::Fails) if has("Mode") => Some(format!(
-            "remove the service before the deploy: docker service rm {}",
-            shell::argument(&change.name)
+            "remove the service before the deploy: {}",
+            Command::remove_service(&change.name, guessed_stack)
         )),
         (Object::Service, Outcome::Fails) if change.remarks.iter().any(is_renamed) => {
             Some("deploy with `--prune`, which removes the old service first".to_owned())
@@ -52,7 +53,7 @@ fn missing_object(message: &str) -> Option<(&'static str, &str)> {
 }
 
 /// Returns the commands that free the ports which a service needs and another one still publishes.
-fn free_ports(diff: &Diff, change: &Change) -> Option<String> {
+fn free_ports(diff: &Diff, change: &Change, guessed_stack: Option<&str>) -> Option<String> {
     let mut commands: Vec<String> = Vec::new();
     let mut free = |service: &str, port: &str| {
         let specs =
@@ -61,8 +62,9 @@ fn free_ports(diff: &Diff, change: &Change) -> Option<String> {
         let held = ports.find(|it| format!("{}/{}", it.published_port, it.transport()) == port);
         let command = held.map(|it| {
             let udp = if it.transport() == "tcp" { "" } else { "/udp" };
-            let name = shell::argument(service);
-            format!("docker service update --publish-rm {}{udp} {name}", it.target_port)
+            let port = format!("{}{udp}", it.target_port);
+            let update = Command::docker("service update").option("--publish-rm", &port);
+            update.service(service, guessed_stack).to_string()
         });
         commands.extend(command);
     };

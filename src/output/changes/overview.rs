@@ -8,6 +8,7 @@ use serde_json::Value;
 use termcolor::{Buffer, ColorSpec, WriteColor};
 
 use crate::analysis::not_checked::NotChecked;
+use crate::deployers::command::Command;
 use crate::output::changes::answer::{Answer, Row};
 use crate::output::changes::document::{Document as StackDocument, Undeclared};
 use crate::output::changes::human::{self, wrap};
@@ -220,7 +221,8 @@ impl StackChange {
 
     /// Creates the entry for a stack that no file deploys any more. `left` names its services.
     pub fn gone(about: About, left: Vec<String>) -> Self {
-        let verdict = format!("no file deploys it; it runs until `docker stack rm {}`", about.name);
+        let removal = Command::docker("stack rm").argument(&about.name);
+        let verdict = format!("no file deploys it; it runs until `{removal}`");
         Self::without_details(about, State::Gone, verdict, left)
     }
 

@@ -27,6 +27,8 @@ pub(crate) struct Review {
     pub is_untouched: bool,
     /// Whether other stacks may use one of the stack files.
     pub shares_files: bool,
+    /// Whether the name of the stack is a guess that no swarm confirms.
+    pub is_name_guessed: bool,
     pub not_checked: NotChecked,
     pub connections: Connections,
 }

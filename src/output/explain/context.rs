@@ -5,6 +5,7 @@ use std::sync::LazyLock;
 
 use regex::Regex;
 use serde::Deserialize;
+use swarm_plan_core::image::version;
 use swarm_plan_core::stack::keys;
 
 use crate::output::explain::pattern::Captures;
@@ -52,6 +53,8 @@ pub(super) struct Context {
     with: Vec<String>,
     /// The kind of key that `{place}` and `{key}` must name.
     key: Option<KeyKind>,
+    /// The words count only if `{version}` is lower than this one.
+    below: Option<Vec<u32>>,
 }
 
 /// The reason why Docker does not know a key.
@@ -73,7 +76,7 @@ pub(super) fn is_start(before: &str) -> bool {
 impl Context {
     /// Whether the words count wherever they are.
     pub(super) fn is_empty(&self) -> bool {
-        !self.begins && self.with.is_empty() && self.key.is_none()
+        !self.begins && self.with.is_empty() && self.key.is_none() && self.below.is_none()
     }
 
     /// Returns whether the match at `range` meets the conditions.
@@ -83,7 +86,12 @@ impl Context {
         let is_whole = (!self.begins && self.with.is_empty())
             || (self.begins && PREFIX.as_ref().is_some_and(|it| it.is_match(before)))
             || self.with.iter().any(|it| input.text[lines.clone()].contains(it));
-        is_whole && self.key.is_none_or(|it| it.fits(words))
+        let is_below = |limit: &Vec<u32>| {
+            words.iter().any(|(name, value)| *name == "version" && version(value) < *limit)
+        };
+        is_whole
+            && self.key.is_none_or(|it| it.fits(words))
+            && self.below.as_ref().is_none_or(is_below)
     }
 }
 

@@ -121,7 +121,7 @@ impl Entry {
             text: pattern::unquoted(text).to_owned(),
             means: fill(&self.means),
             why,
-            todo: fill(&self.todo),
+            todo: fill(&pattern::for_swarm(&self.todo)),
             rule: self.rule.as_deref(),
         };
         let condition = self.only.as_deref();

@@ -3,9 +3,9 @@
 use std::io;
 
 use swarm_plan_core::plural;
-use swarm_plan_core::value::shell;
 use termcolor::WriteColor;
 
+use crate::deployers::command::Command;
 use crate::output::human::{WIDTHS, causes, files};
 use crate::output::{Again, CheckView, Checked, escaped};
 use crate::rules::framework::diagnostic::{Diagnostic, Safety};
@@ -28,8 +28,7 @@ pub(super) fn write(report: CheckView, by_cause: bool, out: &mut dyn WriteColor)
             offer(one.with(&[]), "show the findings of one stack");
         }
         if let Some(files) = compose_project(report) {
-            let words: Vec<_> = files.iter().map(|it| shell::argument(it)).collect();
-            let command = format!("swarm-plan convert {}", words.join(" "));
+            let command = Command::local("swarm-plan convert").arguments(files).to_string();
             offer(escaped(&command).into_owned(), "write a stack file for Swarm");
         }
         let (safe, others) =
@@ -99,16 +98,8 @@ fn fixable<'a>(all: impl Iterator<Item = &'a Diagnostic>) -> (usize, usize) {
 impl Again {
     /// Returns the user's command with `more` options, quoted for a shell.
     fn with(&self, more: &[&str]) -> String {
-        let mut command = "swarm-plan check".to_owned();
-        let options = more.iter().copied().chain(self.options.iter().map(String::as_str));
-        for option in options {
-            command.push(' ');
-            command.push_str(&shell::word(option));
-        }
-        for (at, it) in self.paths.iter().enumerate() {
-            command.push(' ');
-            command.push_str(&if at == 0 { shell::argument(it) } else { shell::word(it) });
-        }
-        escaped(&command).into_owned()
+        // The options already select the swarm.
+        let command = Command::local("swarm-plan check").words(more).words(&self.options);
+        escaped(&command.arguments(&self.paths).to_string()).into_owned()
     }
 }

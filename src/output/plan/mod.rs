@@ -18,7 +18,7 @@ pub(in crate::output) use html::{STYLE, SwarmPage, escaped as escaped_html, writ
 pub(in crate::output) use human::{placement, problems};
 pub use inventory::write_nodes;
 pub(in crate::output) use json::PlanJson;
-pub(crate) use maintenance::MaintenanceReport;
+pub(crate) use maintenance::{MaintenanceReport, Managers};
 pub(in crate::output) use markdown::{
     placement as markdown_placement, problems as markdown_problems, table as markdown_table,
 };

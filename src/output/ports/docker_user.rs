@@ -9,7 +9,13 @@ use crate::output::escaped;
 use crate::output::ports::peers::Clients;
 use crate::output::ports::words;
 
-pub(super) fn write(matrix: &Matrix, clients: &Clients, out: &mut dyn Write) -> io::Result<()> {
+/// Writes the script. It closes the `forbidden` ports to everyone.
+pub(super) fn write(
+    matrix: &Matrix,
+    forbidden: &[Row],
+    clients: &Clients,
+    out: &mut dyn Write,
+) -> io::Result<()> {
     writeln!(
         out,
         "#!/bin/sh\n\
@@ -27,6 +33,9 @@ pub(super) fn write(matrix: &Matrix, clients: &Clients, out: &mut dyn Write) -> 
         [("iptables-restore", &clients.v4), ("ip6tables-restore", &clients.v6)]
     {
         writeln!(out, "\n{program} --noflush <<'END'\n*filter\n:DOCKER-USER - [0:0]")?;
+        for row in forbidden {
+            rules(row, &[], out)?;
+        }
         for row in &rows {
             let (to, name) = (words::to(matrix, row), words::plain(&row.purpose));
             writeln!(out, "# {}: {name}, on {}", row.ports, escaped(&to))?;

@@ -7,31 +7,34 @@ use swarm_plan_core::ports::Matrix;
 use termcolor::WriteColor;
 
 use crate::output::plan::Page;
-use crate::output::ports::PortsView;
 use crate::output::ports::words::{self, Group};
+use crate::output::ports::{PortsExtras, PortsView};
 use crate::output::signs::Sign;
 
-/// Writes the report. It `is_complete` if no gap can hide a port.
+/// Writes the report.
 pub(super) fn write(
     matrix: &Matrix,
     view: &PortsView,
-    assumed: Option<&str>,
-    problem: Option<&str>,
-    is_complete: bool,
+    extras: &PortsExtras,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
+    let PortsExtras { assumed, problem, .. } = *extras;
+    let is_complete = extras.gaps.iter().next().is_none();
     let page = &mut Page { out, width: view.width };
     let what = matrix.stack.unwrap_or("the swarm");
     let has_firewall = matrix.cluster.nodes.iter().any(|it| it.firewall.is_some());
     let groups = words::groups(matrix);
-    let table = words::table(matrix, &groups);
+    let table = words::table(matrix, &groups, extras);
+    let is_closed = matrix.cluster.nodes.len() == 1
+        && matrix.unforeseen.is_empty()
+        && matrix.rows.iter().all(|it| it.purpose.is_inner());
+    let has_objection = matrix.rows.iter().any(|it| extras.objections.to(it).is_some());
     let (sign, text) = match problem {
         _ if !matrix.is_open() => (Sign::Fails, "a firewall blocks a required port".to_owned()),
         Some(problem) => (Sign::Fails, problem.to_owned()),
-        None if table.rows.is_empty() && is_complete => {
-            (Sign::Works, "no port is published".to_owned())
-        }
-        None if table.rows.is_empty() => (Sign::Risk, "no published port is known".to_owned()),
+        None if has_objection => (Sign::Risk, "`check` objects to a published port".to_owned()),
+        None if is_closed && is_complete => (Sign::Works, "no port is published".to_owned()),
+        None if is_closed => (Sign::Risk, "no published port is known".to_owned()),
         None if has_firewall => {
             (Sign::Works, format!("no firewall in {} blocks a required port", view.inventory))
         }

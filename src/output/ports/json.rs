@@ -8,7 +8,7 @@ use swarm_plan_core::cluster::firewall::Ports;
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
-use crate::output::ports::words;
+use crate::output::ports::{PortsExtras, words};
 #[cfg(test)]
 use crate::output::schema;
 use swarm_plan_core::ports::{Matrix, Purpose, Row};
@@ -81,6 +81,17 @@ struct Need<'a> {
     opened_by_docker: bool,
     /// The nodes that block the port, according to the inventory.
     closed: Vec<Closed<'a>>,
+    /// The worst finding of `check` about the port, if it has an error or a warning.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    finding: Option<PortFinding>,
+}
+
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+struct PortFinding {
+    rule: &'static str,
+    #[cfg_attr(test, schemars(extend("enum" = ["error", "warning"])))]
+    severity: &'static str,
 }
 
 #[derive(Serialize)]
@@ -111,8 +122,7 @@ struct Closed<'a> {
 
 pub(super) fn write(
     matrix: &Matrix,
-    not_checked: &NotChecked,
-    assumed_nodes: bool,
+    extras: &PortsExtras,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
     let nodes = matrix.cluster.nodes.iter().map(|it| Node {
@@ -126,17 +136,17 @@ pub(super) fn write(
         stack: matrix.stack,
         open: matrix.is_open(),
         nodes: nodes.collect(),
-        needs: matrix.rows.iter().map(|it| need(matrix, it)).collect(),
+        needs: matrix.rows.iter().map(|it| need(matrix, it, extras)).collect(),
         unforeseen: &matrix.unforeseen,
-        not_checked,
-        assumed_nodes,
+        not_checked: &extras.gaps,
+        assumed_nodes: extras.assumed.is_some(),
         other_swarms: &[],
     };
     write_json(out, &document)?;
     writeln!(out)
 }
 
-fn need<'m>(matrix: &'m Matrix, row: &'m Row) -> Need<'m> {
+fn need<'m>(matrix: &'m Matrix, row: &'m Row, extras: &PortsExtras) -> Need<'m> {
     let (first, last) = match &row.ports {
         Ports::Of(_, it) => (Some(*it.start()), Some(*it.end())),
         Ports::Esp | Ports::All => (None, None),
@@ -157,6 +167,10 @@ fn need<'m>(matrix: &'m Matrix, row: &'m Row) -> Need<'m> {
         services,
         networks,
         text: words::purpose(&row.purpose),
+        finding: extras
+            .objections
+            .to(row)
+            .map(|it| PortFinding { rule: it.rule, severity: it.severity.word() }),
         opened_by_docker: !row.purpose.is_inner(),
         closed: row
             .closed

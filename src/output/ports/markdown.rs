@@ -6,14 +6,10 @@ use swarm_plan_core::ports::Matrix;
 
 use crate::output::markdown::{plain, with_code};
 use crate::output::plan::markdown_table;
-use crate::output::ports::words;
+use crate::output::ports::{PortsExtras, words};
 
-pub(super) fn write(
-    matrix: &Matrix,
-    assumed: Option<&str>,
-    problem: Option<&str>,
-    out: &mut dyn Write,
-) -> io::Result<()> {
+pub(super) fn write(matrix: &Matrix, extras: &PortsExtras, out: &mut dyn Write) -> io::Result<()> {
+    let PortsExtras { assumed, problem, .. } = *extras;
     let what = matrix.stack.unwrap_or("the swarm");
     writeln!(out, "### Ports of {}\n", plain(what))?;
     if let Some(nodes) = assumed {
@@ -34,7 +30,7 @@ pub(super) fn write(
     if blocked {
         writeln!(out)?;
     }
-    let table = words::table(matrix, &groups);
+    let table = words::table(matrix, &groups, extras);
     if table.rows.is_empty() {
         writeln!(out, "No published port is known.")?;
     } else {

@@ -10,6 +10,7 @@ mod human;
 mod json;
 mod markdown;
 mod nftables;
+mod objection;
 mod peers;
 mod script;
 mod ufw;
@@ -17,12 +18,13 @@ mod words;
 
 use std::io;
 
-use swarm_plan_core::ports::Matrix;
+use swarm_plan_core::ports::{Matrix, Row};
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
-use crate::output::{WIDTH, not_checked};
+use crate::output::{WIDTH, escaped, not_checked};
 
+pub(crate) use objection::Objections;
 pub use peers::{Clients, Peers};
 
 /// The format of a report on the required ports.
@@ -52,6 +54,18 @@ impl Default for PortsView {
     }
 }
 
+/// What the `ports` command adds to a [`Matrix`].
+#[derive(Clone, Debug, Default)]
+pub(crate) struct PortsExtras<'a> {
+    /// The gaps that can hide a port.
+    pub gaps: NotChecked,
+    /// The number of the nodes in words, if there is no inventory.
+    pub assumed: Option<&'a str>,
+    /// A clause about the stacks that fails the command, although no firewall is in the way.
+    pub problem: Option<&'a str>,
+    pub objections: Objections,
+}
+
 impl PortsFormat {
     /// Writes the required ports with the default view.
     pub fn write(self, matrix: &Matrix, out: &mut dyn WriteColor) -> io::Result<()> {
@@ -65,30 +79,26 @@ impl PortsFormat {
         view: &PortsView,
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
-        self.write_with(matrix, view, &NotChecked::default(), None, None, out)
+        self.write_with(matrix, view, &PortsExtras::default(), out)
     }
 
-    /// Like [`Self::write_view`], but includes the gaps that can hide a port. `assumed` is the number
-    /// of the nodes in words, if there is no inventory. `problem` is a clause about the stacks that fails the
-    /// command, although no firewall is in the way.
+    /// Like [`Self::write_view`], with the extras.
     pub(crate) fn write_with(
         self,
         matrix: &Matrix,
         view: &PortsView,
-        gaps: &NotChecked,
-        assumed: Option<&str>,
-        problem: Option<&str>,
+        extras: &PortsExtras,
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
         match self {
             Self::Human => {
-                human::write(matrix, view, assumed, problem, gaps.iter().next().is_none(), out)?;
-                not_checked::human(gaps, view.width, out)
+                human::write(matrix, view, extras, out)?;
+                not_checked::human(&extras.gaps, view.width, out)
             }
-            Self::Json => json::write(matrix, gaps, assumed.is_some(), out),
+            Self::Json => json::write(matrix, extras, out),
             Self::Markdown => {
-                markdown::write(matrix, assumed, problem, out)?;
-                write!(out, "{}", not_checked::markdown(gaps))
+                markdown::write(matrix, extras, out)?;
+                write!(out, "{}", not_checked::markdown(&extras.gaps))
             }
         }
     }
@@ -115,14 +125,53 @@ impl Firewall {
         clients: &Clients,
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
+        self.write_with(matrix, &Objections::default(), peers, clients, out)
+    }
+
+    /// Like [`Self::write`], but the rules do not open a port that is an error, and a comment says so.
+    pub(crate) fn write_with(
+        self,
+        matrix: &Matrix,
+        objections: &Objections,
+        peers: &Peers,
+        clients: &Clients,
+        out: &mut dyn WriteColor,
+    ) -> io::Result<()> {
+        let mut allowed = matrix.clone();
+        let forbidden: Vec<Row> =
+            allowed.rows.extract_if(.., |it| objections.forbids(it)).collect();
         match self {
             Self::Ufw => ufw::write(matrix, peers, out),
-            Self::Nftables => nftables::write(matrix, peers, clients, out),
             Self::Firewalld => firewalld::write(matrix, peers, out),
-            Self::DockerUser => docker_user::write(matrix, clients, out),
-            Self::TerraformAws => aws::write(matrix, clients, out),
-            Self::TerraformHetzner => hetzner::write(matrix, peers, clients, out),
-        }
+            // These let every port through that they do not name.
+            Self::Nftables => nftables::write(&allowed, &forbidden, peers, clients, out),
+            Self::DockerUser => docker_user::write(&allowed, &forbidden, clients, out),
+            Self::TerraformAws => aws::write(&allowed, clients, out),
+            Self::TerraformHetzner => hetzner::write(&allowed, peers, clients, out),
+        }?;
+        self.remarks(matrix, objections)
+            .iter()
+            .try_for_each(|it| writeln!(out, "\n# {}", escaped(it)))
+    }
+
+    /// Says what the rules do with each port that `check` objects to.
+    pub(crate) fn remarks(self, matrix: &Matrix, objections: &Objections) -> Vec<String> {
+        let remark = |row: &Row| {
+            let finding = objections.to(row)?;
+            let effect = match self {
+                Self::Ufw | Self::Firewalld => "This firewall cannot block",
+                _ if !objections.forbids(row) => "The rules open",
+                Self::Nftables | Self::DockerUser => "The rules block",
+                Self::TerraformAws | Self::TerraformHetzner => "The rules leave out",
+            };
+            Some(format!(
+                "{effect} {} of {} ({}).",
+                row.ports,
+                finding.service,
+                objection::label(finding)
+            ))
+        };
+        matrix.rows.iter().filter_map(remark).collect()
     }
 
     /// Returns whether the rules contain the addresses of the nodes.

@@ -24,8 +24,10 @@ delete table inet swarm_plan
 table inet swarm_plan {
 ";
 
+/// Writes the table. It closes the `forbidden` ports to everyone.
 pub(super) fn write(
     matrix: &Matrix,
+    forbidden: &[Row],
     peers: &Peers,
     clients: &Clients,
     out: &mut dyn Write,
@@ -55,8 +57,9 @@ pub(super) fn write(
         writeln!(out, "\t\t{} counter drop", matched(&row.ports, "dport"))?;
     }
     writeln!(out, "\t}}")?;
-    if is_closed && !outer.is_empty() {
-        published(matrix, &outer, out)?;
+    let limited = if is_closed { &outer[..] } else { &[] };
+    if !limited.is_empty() || !forbidden.is_empty() {
+        published(matrix, limited, forbidden, out)?;
     }
     writeln!(out, "}}")?;
     if !is_closed && !outer.is_empty() {
@@ -71,11 +74,24 @@ pub(super) fn write(
 
 /// Writes the chain for published ports. It matches the original port from conntrack, because
 /// Docker has already rewritten the destination.
-fn published(matrix: &Matrix, rows: &[&Row], out: &mut dyn Write) -> io::Result<()> {
+fn published(
+    matrix: &Matrix,
+    rows: &[&Row],
+    forbidden: &[Row],
+    out: &mut dyn Write,
+) -> io::Result<()> {
     writeln!(
         out,
         "\n\tchain forward {{\n\t\ttype filter hook forward priority filter - 5; policy accept;"
     )?;
+    for row in forbidden {
+        let Some(transport) = words::transport(&row.ports) else { continue };
+        let ports = words::numbers(&row.ports, "-");
+        writeln!(
+            out,
+            "\t\tct status dnat ct direction original meta l4proto {transport} ct original proto-dst {ports} counter drop"
+        )?;
+    }
     for row in rows {
         let Some(transport) = words::transport(&row.ports) else { continue };
         let ports = words::numbers(&row.ports, "-");

@@ -6,6 +6,7 @@ use swarm_plan_core::cluster::firewall::{Ports, Transport};
 use swarm_plan_core::ports::{Matrix, Purpose, Row};
 
 use crate::output::plan::{Cell, Table};
+use crate::output::ports::{PortsExtras, objection};
 use crate::output::text::{few, in_column, listed};
 
 /// The most nodes that a comment names.
@@ -53,9 +54,10 @@ fn has_one_node(matrix: &Matrix) -> bool {
 }
 
 /// Returns a row for each port that must be open. With one node, these are the published ones, and their source
-/// and destination go without saying.
-pub(super) fn table(matrix: &Matrix, groups: &[Group]) -> Table {
-    let groups = groups.iter().filter(|it| !(has_one_node(matrix) && it.purpose.is_inner()));
+/// and destination go without saying. A node that is only assumed may not be the only one.
+pub(super) fn table(matrix: &Matrix, groups: &[Group], extras: &PortsExtras) -> Table {
+    let is_for_later = |it: &Group| has_one_node(matrix) && it.purpose.is_inner();
+    let groups = groups.iter().filter(|it| !is_for_later(it) || extras.assumed.is_some());
     let is_brief = has_one_node(matrix) && groups.clone().all(|it| !it.to.is_empty());
     let first = if is_brief { 2 } else { 0 };
     let mut table = Table::new(&["FROM", "TO", "PORT", "USED FOR"][first..], &[]);
@@ -64,7 +66,13 @@ pub(super) fn table(matrix: &Matrix, groups: &[Group]) -> Table {
     };
     for group in groups {
         let from = if group.purpose.is_inner() { "nodes" } else { "anyone" };
-        add([from, &place(matrix, group), &group.ports, &purpose(group.purpose)]);
+        let findings = group.rows.iter().filter_map(|it| extras.objections.to(it));
+        let remark = match findings.max_by_key(|it| it.severity) {
+            Some(finding) => format!(" ({})", objection::label(finding)),
+            None if is_for_later(group) => ", from the second node on".to_owned(),
+            None => String::new(),
+        };
+        add([from, &place(matrix, group), &group.ports, &(purpose(group.purpose) + &remark)]);
     }
     if !matrix.unforeseen.is_empty() {
         let names: Vec<&str> = matrix.unforeseen.iter().copied().collect();

@@ -58,6 +58,7 @@ pub(crate) fn compare<T>(
                 && !gaps.iter().any(|it| it.0 == Kind::ChangedFiles)
                 && diff.changes().all(|it| is_repeated(it, outcome)),
             shares_files: prepared.stack.may_share_files(),
+            is_name_guessed: prepared.stack.unknown.name && !diff.running.is_whole,
             not_checked: gaps,
         };
         show(&Reviewed { comparison, review: &review })

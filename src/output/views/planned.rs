@@ -63,7 +63,7 @@ pub(crate) struct Planned {
 }
 
 impl Planned {
-    /// Has the deploys judged on the nodes of `cluster`, and describes each judgment.
+    /// Has the deploys judged on the nodes of `cluster`, and describes each judgment. `inspect` gets each too.
     ///
     /// # Errors
     ///
@@ -73,10 +73,12 @@ impl Planned {
         cluster: Cluster,
         are_assumed: bool,
         show_secrets: bool,
+        mut inspect: impl FnMut(&JudgedStack),
     ) -> Result<Self, Error> {
         let names: Vec<String> = deploys.chosen().map(StackDeploy::stack_name).collect();
         let (mut accepted, mut connections) = (Vec::new(), Connections::default());
         let (swarm, rejected) = deploys.judge(cluster, are_assumed, |it| {
+            inspect(&it);
             let JudgedStack { inputs, sources, prepared, judgment, member, index, sign } = it;
             let hidden = (!show_secrets).then(|| inputs.secrets(sources, &prepared.stack));
             let hidden = hidden.as_ref();

@@ -82,6 +82,19 @@ impl<'a> Session<'a> {
         Ok(leader.and_then(|it| it["ID"].as_str()).map(str::to_owned))
     }
 
+    /// Returns whether a manager needs a key after a restart, or `false` if the Engine does not show that.
+    pub(crate) fn has_autolock(&mut self) -> Result<bool, Error> {
+        const CLUSTER: Keep = Keep::Of(&[("Spec", Keep::Of(&[("EncryptionConfig", Keep::All)]))]);
+        static INFO: Keep = Keep::Of(&[("Swarm", Keep::Of(&[("Cluster", CLUSTER)]))]);
+        self.engine.http.renew(Clock::start());
+        let answer = self.engine.get("/info")?;
+        if answer.status != 200 {
+            return Ok(false);
+        }
+        let info = answer.pruned("/info", &INFO, &self.engine.http)?;
+        Ok(info["Swarm"]["Cluster"]["Spec"]["EncryptionConfig"]["AutoLockManagers"] == true)
+    }
+
     /// Requests a list, without unused fields. Returns `None` if access is denied.
     pub fn ask(&mut self, list: List) -> Result<Option<Vec<Value>>, Error> {
         let end = Clock::start().end;

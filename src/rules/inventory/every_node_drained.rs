@@ -27,6 +27,7 @@
 
 use swarm_plan_core::cluster::Availability;
 
+use crate::deployers::command::Command;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::code;
@@ -58,5 +59,5 @@ fn check(deployment: &Deployment, found: &mut Findings) {
     let rest = if nodes.len() == 1 { "" } else { ", and no other node accepts new tasks" };
     found
         .report(at, format!("node {} is {how}{rest}", code(&first.name.value)))
-        .help("run `docker node update --availability active NODE`");
+        .help(format!("run `{}`", Command::docker("node update --availability active NODE")));
 }

@@ -39,8 +39,8 @@
 
 use swarm_plan_core::cluster::drift::{Drift, Property};
 use swarm_plan_core::cluster::{Kind, Problem};
-use swarm_plan_core::value::shell;
 
+use crate::deployers::command::Command;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::code;
@@ -76,35 +76,31 @@ fn affects_placement(drift: &Drift) -> bool {
 }
 
 fn help(drift: &Drift) -> String {
-    let or = |command: String| format!("correct this file, or run {}", code(&command));
+    let or = |command: Command| format!("correct this file, or run {}", code(&command.to_string()));
     match drift {
         Drift::NodeGone { .. } => {
             "remove the node from this file, or let it join the swarm again".to_owned()
         }
         Drift::NodeNew { .. } => {
-            "add the node; `swarm-plan nodes export` writes all nodes".to_owned()
+            format!("add the node; `{}` writes all nodes", Command::reading_swarm("nodes export"))
         }
         Drift::Node { node, what: Property::Availability, file, .. } => {
-            or(format!("docker node update --availability {file} {}", shell::argument(node)))
+            or(Command::docker("node update").option("--availability", file).argument(node))
         }
         Drift::Node { node, what: Property::Role, file, .. } => {
             let verb = if file == "manager" { "promote" } else { "demote" };
-            or(format!("docker node {verb} {}", shell::argument(node)))
+            or(Command::docker("node").text(verb).argument(node))
         }
         Drift::Node { .. } => "correct this file, or check the node".to_owned(),
         Drift::Label { engine: true, .. } => {
             "correct this file, or `labels` in the `daemon.json` of the node".to_owned()
         }
-        Drift::Label { node, label, file: Some(_), .. } => or(format!(
-            "docker node update --label-add {}=VALUE {}",
-            shell::word(label),
-            shell::argument(node)
-        )),
-        Drift::Label { node, label, file: None, .. } => or(format!(
-            "docker node update --label-rm {} {}",
-            shell::word(label),
-            shell::argument(node)
-        )),
+        Drift::Label { node, label, file: Some(_), .. } => or(Command::docker("node update")
+            .option("--label-add", &format!("{label}=VALUE"))
+            .argument(node)),
+        Drift::Label { node, label, file: None, .. } => {
+            or(Command::docker("node update").option("--label-rm", label).argument(node))
+        }
         Drift::Gone { .. } => "remove it from this file, or create it in the swarm".to_owned(),
         Drift::New { what, .. } => format!("add it under `{what}s`"),
     }

@@ -44,8 +44,8 @@ use swarm_plan_core::scheduler::Preference;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::field::known_items;
-use swarm_plan_core::value::shell;
 
+use crate::deployers::command::Command;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::placement::placing::label_in_other_case;
@@ -86,9 +86,9 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
                 format!("use {label}; label names are case-sensitive").into()
             }
             None => did_you_mean(name, known.iter().map(String::as_str)).unwrap_or_else(|| {
-                let name = shell::word(name);
-                format!("run `docker node update --label-add {name}=VALUE NODE` for each node")
-                    .into()
+                let update =
+                    Command::docker("node update").option("--label-add", &format!("{name}=VALUE"));
+                format!("run `{update} NODE` for each node").into()
             }),
         };
         found

@@ -2,9 +2,9 @@
 
 use swarm_plan_core::source::{Span, Unreadable};
 use swarm_plan_core::stack::problem::Object;
-use swarm_plan_core::value::shell;
 use swarm_plan_core::yaml::{Node, Value};
 
+use crate::deployers::command::Command;
 use crate::rules::amounts::bytes;
 use crate::rules::files::is_same_secret;
 use crate::rules::fixes::declare;
@@ -118,10 +118,9 @@ pub(super) fn undeclared(
 /// Describes an external object that does not exist in the swarm.
 pub(super) fn absent(object: Object, name: &str, known: &[String]) -> Words {
     let object = object.word();
-    let argument = shell::argument(name);
     let how = match object {
-        "network" => format!("docker network create -d overlay {argument}"),
-        _ => format!("docker {object} create {argument} FILE"),
+        "network" => Command::docker("network create -d overlay").argument(name),
+        _ => Command::docker(object).text("create").argument(name).text("FILE"),
     };
     let help = did_you_mean_of_swarm(name, known).unwrap_or_else(|| format!("run `{how}`").into());
     words(format!("{object} {} does not exist in the swarm", code(name)), help)
@@ -150,7 +149,7 @@ pub(super) fn size(object: Object, size: u64) -> Option<Words> {
     (size >= OLD_LIMIT).then(|| {
         words(
             format!("Docker 20.10.14 and older refuse a {word} of {}", shown(size)),
-            "make the file smaller, or upgrade the managers",
+            "keep the file below 500 KB if a manager runs such a version",
         )
         .mild(true)
     })

@@ -1,5 +1,6 @@
 //! Rules for updates, health checks and restarts.
 
+pub(super) mod deploy_waits_for_one_shot;
 pub(super) mod first_health_check_late;
 pub(super) mod healthcheck_localhost;
 pub(super) mod healthcheck_misread;
@@ -17,6 +18,7 @@ pub(super) mod restart_none_long_running;
 pub(super) mod rollback_config_missing;
 pub(super) mod scale_overwritten;
 pub(super) mod scheduler_many_replicas;
+pub(super) mod server_stays_down;
 pub(super) mod service_without_healthcheck;
 pub(super) mod shell_as_first_process;
 pub(super) mod single_writer_start_first;

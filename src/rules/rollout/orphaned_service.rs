@@ -39,11 +39,11 @@
 //! docker/cli, `cli/command/stack`, `--prune`. Reported in moby/moby#29898.
 
 use swarm_plan_core::plan::diff::{Diff, Object, Remark};
-use swarm_plan_core::value::shell;
 
+use crate::deployers::command::Command;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::services_key;
+use crate::rules::services::{guessed_stack, services_key};
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
@@ -74,8 +74,8 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
                 code(&left.name)
             ),
         };
-        let name = shell::argument(&left.name);
-        let help = format!("deploy with `--prune`, or run `docker service rm {name}`");
+        let removal = Command::remove_service(&left.name, guessed_stack(diff, deployment.stack));
+        let help = format!("deploy with `--prune`, or run `{removal}`");
         found.report(span, message).help(help);
     }
 }

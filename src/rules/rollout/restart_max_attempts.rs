@@ -28,25 +28,24 @@
 //!       restart_policy: {condition: any, max_attempts: 3, window: 2m}
 //! ```
 //!
-//! This is a warning for a service that is meant to stay up: a known server, or one that is published, routed
-//! or called. For others, such as a migration, it is info.
+//! This is a warning for a service that is meant to stay up: a known server, or one that is published, routed,
+//! health-checked or called. For others, such as a migration, it is info.
 //!
 //! ## Source
 //!
 //! SwarmKit's restart supervisor (`manager/orchestrator/restart/restart.go`).
 
-use swarm_plan_core::image::Kind;
 use swarm_plan_core::source::{Named, Spanned};
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::swarm::lifetime::Lifetime;
 
-use crate::rules::calls::{Call, ServiceId, Target, incoming};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::edit::{New, Patch};
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::{known, may_be_job, mode};
+use crate::rules::lifetime;
+use crate::rules::services::{may_be_job, mode};
 use crate::rules::words::code;
-use crate::rules::{caddy, traefik};
 
 pub(crate) const RULE: Rule = Rule {
     id: "restart-max-attempts",
@@ -63,35 +62,12 @@ pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 fn check(stack: &Stack, found: &mut Findings) {
     for service in &stack.services {
         let Some(most) = lifetime_limit(service) else { continue };
-        let stays_up = is_server(service) || is_called(service, stack, found);
+        let stays_up = lifetime::of(service, stack, found) == Lifetime::Server;
         let finding = report(service, most, found);
         if stays_up {
             finding.at_least(Severity::Warning);
         }
     }
-}
-
-/// Whether a service has a published port, a route, or the image of a server.
-fn is_server(service: &Service) -> bool {
-    let mut labels = service.deploy.iter().flat_map(|it| &it.labels);
-    !service.ports.is_empty()
-        || !traefik::of_service(service).is_empty()
-        || labels.any(|it| caddy::is_label(&it.name))
-        || service.environment.iter().any(|it| it.name.value == "VIRTUAL_HOST")
-        || known(service)
-            .is_some_and(|it| it.product.kind != Kind::Other || !it.product.ports.is_empty())
-}
-
-/// Whether another service of the swarm connects to a service.
-fn is_called(service: &Named<Service>, stack: &Stack, found: &Findings) -> bool {
-    let is_it = |it: &ServiceId| {
-        it.service == service.name.value && it.stack == stack.surroundings.stack_name
-    };
-    let reaches_it = |call: &Call| {
-        !is_it(&call.caller) && call.target().into_iter().flat_map(Target::owners).any(is_it)
-    };
-    found.calls().iter().filter(|it| it.is_connection()).any(reaches_it)
-        || incoming::to_service(stack, service).any(|it| reaches_it(&it))
 }
 
 /// Returns `max_attempts` if it counts all restarts of a service that is not a job.

@@ -179,6 +179,24 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     }
 }
 
+/// Returns the ports of the container that the variables and options of this rule open.
+pub(crate) fn admin_ports(service: &Service) -> Vec<u32> {
+    let has_variable = |name: &str| service.environment.iter().any(|it| it.name.value == name);
+    let apis = APIS.iter().filter(|it| has_variable(it.0)).flat_map(|it| it.1).copied();
+    let of_options = options(service).filter_map(|(option, _)| {
+        match option.strip_suffix("=true").unwrap_or(&option) {
+            "api.insecure" => Some(TRAEFIK),
+            name => Some(opening(service, name)?.port),
+        }
+    });
+    let ports: Vec<u32> = apis.chain(of_options).collect();
+    if !ports.is_empty() {
+        return ports;
+    }
+    // The other settings turn off the login of the whole program.
+    service.ports.iter().filter_map(|it| Some(it.target.as_ref()?.value)).collect()
+}
+
 /// Whether a router of Traefik without middlewares leads to a port of the service.
 fn is_routed_to(service: &Service, port: u32) -> bool {
     let labels = of_service(service);

@@ -38,10 +38,11 @@
 
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::plan::{self, Cause};
-use swarm_plan_core::value::shell;
 
+use crate::deployers::command::Command;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::services::guessed_stack;
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
@@ -71,13 +72,12 @@ fn listed(deployment: &Deployment, found: &mut Findings) {
         let text = format!("the running service {} has another mode", code(&spec.name));
         let finding = found.report(at, text);
         finding.service = Some(service.name.value.clone());
-        finding
-            .help(format!("remove it first: `docker service rm {}`", shell::argument(&spec.name)));
+        finding.help(format!("remove it first: `{}`", Command::remove_service(&spec.name, None)));
         finding.note(format!("Docker says: {message}"));
     }
 }
 
-fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
+fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     for it in diff.changes() {
         let Some(field) = it.fields.iter().find(|it| it.path == "Mode") else { continue };
         let Some(span) = field.span.or(it.span) else { continue };
@@ -89,8 +89,8 @@ fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
         let finding = found.report(span, message);
         finding.service.clone_from(&it.key);
         finding.help(format!(
-            "run `docker service rm {}` before the deploy",
-            shell::argument(&it.name)
+            "run `{}` before the deploy",
+            Command::remove_service(&it.name, guessed_stack(diff, deployment.stack))
         ));
         if let Some(error) = it.message() {
             finding.note(format!("Docker's error: {error}"));

@@ -20,7 +20,7 @@ use crate::cluster::inventory::documents::Documents;
 use crate::cluster::inventory::reader::{Reader, Record};
 use crate::cluster::running::Running;
 use crate::cluster::snapshot::Snapshot;
-use crate::cluster::{Cluster, Defaults, Kind, Problem, Settings, Twice, inspect};
+use crate::cluster::{Cluster, Defaults, Kind, NodeStatus, Problem, Settings, Twice, inspect};
 use crate::source::{SourceId, Span, Spanned};
 use crate::value::shared_paths::SharedPaths;
 use crate::yaml::{self, Value};
@@ -153,6 +153,10 @@ fn duplicates(reader: &mut Reader, cluster: &Cluster) {
         if first != span(&node.id) {
             let value = node.id.value.clone();
             reader.report(Kind::DuplicateNode { what: Twice::Id, value, first }, span(&node.id));
+        }
+        // A machine that has joined again has the address of its old entry, which is down.
+        if node.state.value != NodeStatus::Ready {
+            continue;
         }
         let Ok(address) = node.address.value.parse::<IpAddr>() else { continue };
         let first = *addresses.entry(address.to_canonical()).or_insert(span(&node.address));

@@ -258,7 +258,7 @@ fn version(value: &Value) -> Option<u64> {
 }
 
 /// Returns a copy without null fields, which Go writes for empty slices and maps.
-fn without_nulls(value: &Value) -> Value {
+pub(crate) fn without_nulls(value: &Value) -> Value {
     match value {
         Value::Object(map) => {
             let entries = map.iter().filter(|it| !it.1.is_null());

@@ -4,8 +4,9 @@ use std::collections::BTreeMap;
 
 use crate::cluster::running::activity::NO_NODE;
 use crate::cluster::running::task::{Position, most_common_error};
-use crate::cluster::running::{RunningService, RunningTask};
+use crate::cluster::running::{Running, RunningService, RunningTask};
 use crate::cluster::{Availability, Cluster, Node, TaskState};
+use crate::swarm::lifetime::{Lifetime, has_health_check};
 use crate::swarm::spec::{Mode, ServiceSpec};
 use crate::value::constraint;
 
@@ -21,16 +22,28 @@ pub struct Shortfall {
     pub error: Option<String>,
     /// Whether all missing tasks are waiting for a node.
     pub is_pending: bool,
+    /// Whether a task of a server has exited with 0, and the restart policy does not replace it.
+    pub has_ended: bool,
 }
 
 impl RunningService {
     /// Returns how many tasks are missing and why, or `None` if all run or the tasks are unknown.
     ///
-    /// A task that completed counts as running if the restart policy does not replace it. A job falls
-    /// short only if its last run cannot finish. With `cluster`, a global service also falls short on
-    /// the nodes on which Swarm has stopped restarting it.
+    /// A task that completed counts as running if the restart policy does not replace it, unless it is
+    /// that of a server. A job falls short only if its last run cannot finish. With `cluster`, a global
+    /// service also falls short on the nodes on which Swarm has stopped restarting it.
     #[doc(hidden)]
     pub fn shortfall(&self, cluster: Option<&Cluster>) -> Option<Shortfall> {
+        self.shortfall_among(cluster, cluster.and_then(|it| it.running.as_deref()))
+    }
+
+    /// Like [`Self::shortfall`]. The services of `swarm` show whether this one has callers.
+    #[doc(hidden)]
+    pub fn shortfall_among(
+        &self,
+        cluster: Option<&Cluster>,
+        swarm: Option<&Running>,
+    ) -> Option<Shortfall> {
         let mut positions: BTreeMap<Position, Vec<&RunningTask>> = BTreeMap::new();
         let is_replicated_job = matches!(self.spec.mode, Mode::ReplicatedJob(_));
         for task in self.tasks.as_ref()?.all.iter().filter(|it| it.desired != TaskState::Remove) {
@@ -53,13 +66,24 @@ impl RunningService {
                 if positions.is_empty() {
                     let has_node = cluster.is_some_and(|it| matching_nodes(&self.spec, it) > 0);
                     let error = (!has_node).then(|| NO_NODE.to_owned());
-                    return Some(Shortfall { running: 0, desired: 0, error, is_pending: false });
+                    let (is_pending, has_ended) = (false, false);
+                    return Some(Shortfall {
+                        running: 0,
+                        desired: 0,
+                        error,
+                        is_pending,
+                        has_ended,
+                    });
                 }
                 positions.len() as u64
             }
         };
-        let (filled, missing): (Vec<_>, Vec<_>) =
-            positions.into_values().partition(|tasks| self.is_filled(tasks));
+        let others = swarm.iter().flat_map(|it| it.services.values()).map(|it| &it.spec);
+        let has_ended = positions.values().any(|tasks| self.has_completed(tasks))
+            && Lifetime::of_spec(&self.spec, others) == Lifetime::Server;
+        let (filled, missing): (Vec<_>, Vec<_>) = positions
+            .into_values()
+            .partition(|tasks| self.is_filled(tasks) && !(has_ended && self.has_completed(tasks)));
         let running = filled.len() as u64;
         let error = most_common_error(missing.iter().flat_map(|it| explaining(it)));
         if running >= desired || (self.spec.mode.is_job() && error.is_none()) {
@@ -67,17 +91,33 @@ impl RunningService {
         }
         let waits = |task: &&RunningTask| task.is_wanted() && task.state == TaskState::Pending;
         let is_pending = !missing.is_empty() && missing.iter().all(|it| it.iter().any(waits));
-        Some(Shortfall { running, desired, error: error.map(str::to_owned), is_pending })
+        let error = if has_ended { Some(self.why_ended()) } else { error.map(str::to_owned) };
+        Some(Shortfall { running, desired, error, is_pending, has_ended })
+    }
+
+    /// Returns the error to show for a completed task of a server. Swarm itself records none.
+    fn why_ended(&self) -> String {
+        let check = if has_health_check(&self.spec) { "a failed health check or " } else { "" };
+        let policy = self.spec.task_template.restart_policy.as_ref();
+        let condition = policy.map_or("", |it| it.condition.as_str());
+        format!(
+            "exited with 0, as after {check}a restart of Docker, and `condition: {condition}` starts no other task"
+        )
     }
 
     /// Whether one of the tasks of a slot or node runs, or has completed and needs no successor.
     fn is_filled(&self, tasks: &[&RunningTask]) -> bool {
+        tasks.iter().any(|it| it.is_up()) || self.has_completed(tasks)
+    }
+
+    /// Whether a task of a slot or node has completed, and Swarm starts no successor.
+    fn has_completed(&self, tasks: &[&RunningTask]) -> bool {
         let policy = self.spec.task_template.restart_policy.as_ref();
         let may_complete = self.spec.mode.is_job()
             || policy.is_some_and(|it| ["none", "on-failure"].contains(&it.condition.as_str()));
         let has_completed = tasks.iter().any(|it| it.state == TaskState::Complete)
             && !tasks.iter().any(|it| it.is_wanted());
-        tasks.iter().any(|it| it.is_up()) || (may_complete && has_completed)
+        may_complete && has_completed
     }
 
     /// Whether a global service should have a task on the node with this id.

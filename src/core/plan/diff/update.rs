@@ -279,7 +279,7 @@ fn with_tasks(pair: &Pair, mut change: Change) -> Change {
 
 /// Reports tasks that are not running now. If the nodes are known, the plan reports pending tasks.
 fn not_running(pair: &Pair) -> Option<Remark> {
-    let Shortfall { running, desired, error, is_pending } = pair.old.shortfall(pair.cluster)?;
+    let Shortfall { running, desired, error, is_pending, .. } = pair.old.shortfall(pair.cluster)?;
     let is_planned = is_pending && !pair.nodes.is_empty();
     let is_scaled_to_zero = tasks::wanted(pair.new) == Some(0);
     // New constraints can give a global service its first node.

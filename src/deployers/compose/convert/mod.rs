@@ -152,6 +152,7 @@ impl Converter<'_, '_> {
             let service = &mut entry.node;
             self.limits(service);
             self.restart(service, awaited.contains(&place));
+            self.one_shot(service, awaited.contains(&place));
             self.start_order(service);
             self.commands(service);
             self.env_files(service)?;

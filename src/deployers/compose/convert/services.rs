@@ -3,6 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use swarm_plan_core::source::Span;
+use swarm_plan_core::swarm::lifetime::one_shot_word;
+use swarm_plan_core::value::shlex;
 use swarm_plan_core::yaml::{Entry, Node};
 
 use crate::deployers::compose::convert::converter::{Converter, Topic};
@@ -213,6 +215,25 @@ impl Converter<'_, '_> {
         nodes::set(service, &path, nodes::text(condition, span));
         let message = format!("the service gets `condition: {condition}`, so that it can end");
         self.translated("restart", span, &message);
+    }
+
+    /// Makes a job of a service that is meant to end, such as a migration.
+    pub(super) fn one_shot(&mut self, service: &mut Node, is_awaited: bool) {
+        let words = |key: &&str| match service.get(key).and_then(Node::as_list) {
+            Some(items) => items.iter().map(|it| self.value(Some(it))).collect(),
+            None => shlex::words(&self.value(service.get(key))).unwrap_or_default(),
+        };
+        let words: Vec<String> = ["entrypoint", "command"].iter().flat_map(words).collect();
+        let words: Vec<&str> = words.iter().map(String::as_str).collect();
+        // Swarm refuses a job with an `update_config`.
+        let is_open = ["mode", "update_config"]
+            .iter()
+            .all(|it| nodes::get(service, &["deploy", it]).is_none());
+        if is_open && (is_awaited || one_shot_word(&words).is_some()) {
+            let span = service.span().part(0, 0);
+            nodes::set(service, &["deploy", "mode"], nodes::text("replicated-job", span));
+            self.translated("mode", span, "the service becomes a job, which each deploy runs once");
+        }
     }
 
     pub(super) fn start_order(&mut self, service: &mut Node) {

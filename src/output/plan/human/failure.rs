@@ -5,8 +5,8 @@ use std::io;
 
 use swarm_plan_core::plan::{Failure, Hit, Lost, Outcome, Plan};
 use swarm_plan_core::plural::count;
-use swarm_plan_core::value::shell;
 
+use crate::deployers::command::Command;
 use crate::output::connections::Dependents;
 use crate::output::plan::amount::time;
 use crate::output::plan::page::{Cell, Page, Table};
@@ -55,8 +55,7 @@ fn rebalance(plan: &Plan, failures: &[&Failure], page: &mut Page) -> io::Result<
     let services: BTreeSet<usize> = stateless.map(|it| it.service).collect();
     let Some(first) = services.first() else { return Ok(()) };
     page.line(0, "Swarm does not move tasks back when a node returns. To spread them again:")?;
-    let name = shell::argument(plan.services[*first].name);
-    page.command(2, &format!("docker service update --force {name}"))?;
+    page.command(2, &Command::restart_service(plan.services[*first].name).to_string())?;
     match services.len() {
         1 => Ok(()),
         more => page.line(2, &format!("and the same for {}", count(more - 1, "other service"))),

@@ -9,16 +9,17 @@ use std::collections::BTreeMap;
 use std::io;
 
 use serde::Serialize;
+use swarm_plan_core::cluster::Availability;
 use swarm_plan_core::plan::Plan;
 use swarm_plan_core::plan::maintenance::{Maintenance, Placement};
 use swarm_plan_core::plural::{count, plural};
-use swarm_plan_core::value::shell;
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::outcome::DeploySign;
+use crate::deployers::command::Command;
 use crate::output::not_checked;
-use crate::output::plan::maintenance::step::Step;
+use crate::output::plan::maintenance::step::{Step, set_availability};
 use crate::output::plan::page::{Page, Table};
 use crate::output::plan::{PlanExtras, PlanFormat, words};
 use crate::output::text::{column, few};
@@ -63,25 +64,40 @@ struct Moved<'a> {
     after: BTreeMap<&'a str, usize>,
 }
 
+/// What only a running swarm shows about its managers.
+#[derive(Clone, Copy)]
+pub(crate) struct Managers {
+    /// The index of the leader.
+    pub leader: Option<u32>,
+    /// Whether a manager needs a key after a reboot.
+    pub has_autolock: bool,
+}
+
 const SPREAD: &str = "Swarm does not move tasks back. To spread them again:";
 
 impl<'a> MaintenanceReport<'a> {
-    /// Describes a maintenance. `leader` is the index of the leading manager, if that is known.
+    /// Describes a maintenance.
     pub(crate) fn new(
         plan: &'a Plan,
         maintenance: &Maintenance,
-        leader: Option<u32>,
+        managers: Managers,
         extras: PlanExtras<'a>,
     ) -> Self {
         let dependents = extras.connections.dependents();
         let steps = maintenance
             .steps
             .iter()
-            .map(|it| Step::new(plan, it, &maintenance.before, leader, &dependents));
+            .map(|it| Step::new(plan, it, &maintenance.before, managers, &dependents));
         let steps: Vec<Step> = steps.collect();
-        let deploy_fails = extras.sign == DeploySign::Fails;
-        let sign =
-            extras.sign.with_maintenance(!extras.assumed.is_empty(), steps.iter().map(Step::sign));
+        // The tasks that wait for a drained node are no fault if the steps bring them back.
+        let is_resumed = maintenance.steps.iter().any(|it| !it.awaited_by.is_empty());
+        let start = if is_resumed && !maintenance.has_pending {
+            DeploySign::default()
+        } else {
+            extras.sign
+        };
+        let deploy_fails = start == DeploySign::Fails;
+        let sign = start.with_maintenance(!extras.assumed.is_empty(), steps.iter().map(Step::sign));
         let named =
             |it: &Placement| it.iter().map(|(node, tasks)| (plan.node(*node), *tasks)).collect();
         let placements =
@@ -93,9 +109,7 @@ impl<'a> MaintenanceReport<'a> {
                 after: named(after),
             },
         );
-        let force = |it: &usize| {
-            format!("docker service update --force {}", shell::argument(plan.services[*it].name))
-        };
+        let force = |it: &usize| Command::restart_service(plan.services[*it].name).to_string();
         Self {
             schema: SCHEMA,
             stack: plan.stack,
@@ -105,7 +119,7 @@ impl<'a> MaintenanceReport<'a> {
                 DeploySign::Fails => "fails",
             },
             summary: summary(&steps, deploy_fails),
-            notes: notes(plan, maintenance, leader, extras),
+            notes: notes(plan, maintenance, managers, extras),
             steps,
             moved: moved.collect(),
             spread: maintenance.uneven.iter().map(force).collect(),
@@ -168,7 +182,8 @@ fn summary(steps: &[Step], deploy_fails: bool) -> String {
     let clauses = [
         ("tasks or their data are lost", nodes(|it| it.sign() == DeploySign::Fails)),
         ("services are down", nodes(|it| it.services.iter().any(|it| it.at_once == 0))),
-        ("the quorum is lost", nodes(|it| !it.has_quorum)),
+        ("services wait for the node", nodes(|it| it.is_awaited)),
+        ("the quorum is lost", nodes(|it| !it.has_quorum && !it.is_only_node)),
     ];
     let clauses = clauses.iter().filter(|(_, nodes)| !nodes.is_empty());
     let mut parts: Vec<String> = clauses
@@ -177,7 +192,8 @@ fn summary(steps: &[Step], deploy_fails: bool) -> String {
         })
         .collect();
     if deploy_fails {
-        parts.insert(0, "`swarm-plan plan` already fails without it".to_owned());
+        let plan = Command::swarm_plan("plan").with_same_stacks();
+        parts.insert(0, format!("`{plan}` already fails without it"));
     }
     if parts.is_empty() {
         parts.push("no service is down".to_owned());
@@ -188,7 +204,7 @@ fn summary(steps: &[Step], deploy_fails: bool) -> String {
 fn notes(
     plan: &Plan,
     maintenance: &Maintenance,
-    leader: Option<u32>,
+    managers: Managers,
     extras: PlanExtras,
 ) -> Vec<String> {
     let mut notes = Vec::new();
@@ -201,10 +217,26 @@ fn notes(
     if !absent.is_empty() {
         notes.push(format!("Not ready, and so left out: {}.", words::nodes(plan, &absent)));
     }
-    if leader.is_none() && plan.quorum.reachable.len() > 1 {
-        notes.push(
-            "Take the leader last. `docker node ls` shows it, and `--live` uses it.".to_owned(),
-        );
+    notes.extend(drained_nodes(plan, maintenance));
+    if managers.leader.is_none() && plan.quorum.reachable.len() > 1 {
+        notes.push(format!(
+            "Take the leader last. `{}` shows it, and `--live` uses it.",
+            Command::docker("node ls")
+        ));
+    }
+    if managers.has_autolock {
+        notes.push(format!(
+            "The swarm has autolock. Before the first reboot, save the key that `{}` prints.",
+            Command::docker("swarm unlock-key")
+        ));
+    }
+    let limited: Vec<&str> = maintenance.limited.iter().map(|it| plan.services[*it].name).collect();
+    if !limited.is_empty() {
+        notes.push(format!(
+            "Each move uses one of the `max_attempts` of {}. Earlier restarts count too, and the plan \
+             does not know them.",
+            few(&limited)
+        ));
     }
     if !extras.assumed.is_empty() {
         notes.push(format!("The placement depends on unknown values: {}.", few(extras.assumed)));
@@ -214,6 +246,31 @@ fn notes(
         notes.push(words::assumed(plan.assumptions));
     }
     notes
+}
+
+/// Returns a note for each node that is drained, and that the steps do not make active.
+fn drained_nodes(plan: &Plan, maintenance: &Maintenance) -> Vec<String> {
+    let drained = (0..).zip(&plan.cluster.nodes);
+    let drained = drained.filter(|(_, it)| it.availability.value == Availability::Drain);
+    let note = |(index, _): (u32, _)| {
+        let name = plan.node(index);
+        let Some(step) = maintenance.steps.iter().find(|it| it.node == index) else {
+            return Some(format!("If {name} is rebooting, wait until it is Ready, and ask again."));
+        };
+        // Many swarms keep their managers drained.
+        let how = if plan.quorum.managers.contains(&index) {
+            "make it active".to_owned()
+        } else {
+            format!("run `{}`", set_availability(plan, index, Availability::Active))
+        };
+        step.awaited_by.is_empty().then(|| {
+            format!(
+                "{name} stays drained, as no task waits for it. If you drained it for this \
+                 maintenance, {how} after its reboot, and ask again."
+            )
+        })
+    };
+    drained.filter_map(note).collect()
 }
 
 #[test]

@@ -7,11 +7,12 @@ use swarm_plan_core::cluster::Availability;
 use swarm_plan_core::plan::maintenance::{self, Placement};
 use swarm_plan_core::plan::{Hit, Move, Outcome, Plan};
 use swarm_plan_core::plural::count;
-use swarm_plan_core::value::shell;
 
 use crate::analysis::outcome::DeploySign;
+use crate::deployers::command::Command;
 use crate::output::connections::Dependents;
 use crate::output::plan::amount::time;
+use crate::output::plan::maintenance::Managers;
 use crate::output::plan::words;
 use crate::output::text::{few, listed};
 
@@ -30,6 +31,11 @@ pub(super) struct Step<'a> {
     pub(super) services: Vec<Effect<'a>>,
     /// What to do, in this order.
     pub(super) actions: Vec<Action>,
+    /// Whether the node is drained already, and tasks wait for it.
+    #[serde(skip)]
+    pub(super) is_awaited: bool,
+    #[serde(skip)]
+    pub(super) is_only_node: bool,
 }
 
 /// A command to run, or a state to wait for.
@@ -72,7 +78,7 @@ impl<'a> Step<'a> {
         plan: &'a Plan,
         step: &maintenance::Step,
         start: &[Placement],
-        leader: Option<u32>,
+        managers: Managers,
         dependents: &Dependents,
     ) -> Self {
         let hits = step.drain.hits.iter().zip(&step.restored);
@@ -85,23 +91,28 @@ impl<'a> Step<'a> {
         let has_quorum = plan.quorum.survives(&[step.node]);
         let (left, all) =
             (plan.quorum.without(&[step.node]), count(plan.quorum.managers.len(), "manager"));
+        let is_only_node = plan.cluster.nodes.len() == 1;
         let quorum = match (has_quorum, plan.quorum.is_kept()) {
+            (false, true) if is_only_node => {
+                Some("This is the only node: no task runs until it is active again.".to_owned())
+            }
             (true, _) => is_manager.then(|| format!("The quorum holds, with {left} of {all}.")),
             (false, true) => Some(format!(
-                "No quorum during the reboot ({left} of {all}): tasks keep running, but Swarm replaces \
-                 none and accepts no command."
+                "No quorum during the reboot ({left} of {all}): tasks on other nodes keep running, but \
+                 Swarm replaces none and accepts no command."
             )),
             (false, false) => {
                 Some("The swarm has no quorum, so it cannot drain a node.".to_owned())
             }
         };
         let role = match () {
-            () if leader == Some(step.node) => "leader",
+            () if managers.leader == Some(step.node) => "leader",
             () if is_manager => "manager",
             () => "worker",
         };
-        let actions = actions(plan, step.node, is_manager, &services);
-        Self { node: plan.node(step.node), role, has_quorum, quorum, services, actions }
+        let actions = actions(plan, step, managers, &services);
+        let (node, is_awaited) = (plan.node(step.node), !step.awaited_by.is_empty());
+        Self { node, role, has_quorum, quorum, services, actions, is_awaited, is_only_node }
     }
 
     /// Returns a heading such as `2. w1 (worker)`. `index` starts at 0.
@@ -110,50 +121,68 @@ impl<'a> Step<'a> {
     }
 
     pub(super) fn sign(&self) -> DeploySign {
-        let own = DeploySign::of_quorum(self.has_quorum);
+        let own = DeploySign::of_quorum(self.has_quorum)
+            .max(DeploySign::of_drain(false, self.is_awaited));
         self.services.iter().map(Effect::sign).fold(own, Ord::max)
     }
 }
 
-fn actions(plan: &Plan, index: u32, is_manager: bool, services: &[Effect]) -> Vec<Action> {
-    let (name, node) = (plan.node(index), &plan.cluster.nodes[index as usize]);
-    // A node that has joined again is listed twice under its host name.
-    let is_unique =
-        plan.cluster.nodes.iter().filter(|it| it.hostname.value == node.hostname.value).count()
-            == 1;
-    let known_as =
-        if is_unique && !node.hostname.value.is_empty() { &node.hostname } else { &node.id };
-    let set = |availability: Availability| {
-        let (word, node) = (availability.as_str(), shell::argument(&known_as.value));
-        Action::Run(format!("docker node update --availability {word} {node}"))
-    };
-    let counts = |of: fn(&Effect) -> (usize, usize)| {
-        let growing =
-            services.iter().map(|it| (it.service, of(it))).filter(|(_, (from, to))| to > from);
+/// Returns the command that drains a node, or ends that.
+pub(super) fn set_availability(plan: &Plan, node: u32, availability: Availability) -> Command {
+    let update = Command::docker("node update --availability").text(availability.as_str());
+    update.argument(words::known_as(plan, node))
+}
+
+fn actions(
+    plan: &Plan,
+    step: &maintenance::Step,
+    managers: Managers,
+    services: &[Effect],
+) -> Vec<Action> {
+    let (name, availability) =
+        (plan.node(step.node), plan.cluster.nodes[step.node as usize].availability.value);
+    let set = |to: Availability| Action::Run(set_availability(plan, step.node, to).into());
+    let shows = |counts: Vec<(&str, usize)>| {
         let counts: Vec<String> =
-            growing.map(|(name, (_, to))| format!("{name} at {to}")).collect();
-        (!counts.is_empty()).then(|| format!("`docker service ls` shows {}", few(&counts)))
+            counts.iter().map(|(name, to)| format!("{name} at {to}")).collect();
+        let list = Command::docker("service ls");
+        (!counts.is_empty()).then(|| format!("`{list}` shows {}", listed(&counts)))
     };
-    let is_drained = node.availability.value == Availability::Drain;
+    let growing = |of: fn(&Effect) -> (usize, usize)| -> Vec<(&str, usize)> {
+        let counts = services.iter().map(|it| (it.service, of(it)));
+        counts.filter(|(_, (from, to))| to > from).map(|(name, (_, to))| (name, to)).collect()
+    };
+    let is_drained = availability == Availability::Drain;
     let mut actions = Vec::new();
     if !is_drained {
         actions.push(set(Availability::Drain));
     }
     if !services.is_empty() {
-        let moved = counts(|it| (it.at_once, it.drained)).map(|it| format!(", and {it}"));
+        let tasks = Command::docker("node ps").argument(words::known_as(plan, step.node));
+        let moved = shows(growing(|it| (it.at_once, it.drained))).map(|it| format!(", and {it}"));
         let moved = moved.unwrap_or_default();
-        actions.push(Action::Wait(format!("Wait until no task runs on {name}{moved}.")));
+        actions.push(Action::Wait(format!("Wait until `{tasks}` shows no running task{moved}.")));
     }
+    let is_manager = plan.quorum.managers.contains(&step.node);
     let state = if is_manager { "Ready, and Reachable or Leader" } else { "Ready" };
+    let unless = if is_drained { " unless you have done so" } else { "" };
+    let unlock = if is_manager && managers.has_autolock {
+        format!(", run `{}` on it", Command::local("docker swarm unlock"))
+    } else {
+        String::new()
+    };
     actions.push(Action::Wait(format!(
-        "Reboot {name}, and wait until `docker node ls` shows it {state}."
+        "Reboot {name}{unless}{unlock}, and wait until `{}` shows it {state}.",
+        Command::docker("node ls")
     )));
     if !is_drained {
-        actions.push(set(node.availability.value));
+        actions.push(set(availability));
+    } else if !step.awaited_by.is_empty() {
+        actions.push(set(Availability::Active));
     }
-    actions.extend(
-        counts(|it| (it.drained, it.restored)).map(|it| Action::Wait(format!("Wait until {it}."))),
-    );
+    let mut returning = growing(|it| (it.drained, it.restored));
+    returning.extend(step.awaited_by.iter().map(|(at, tasks)| (plan.services[*at].name, *tasks)));
+    actions.extend(shows(returning).map(|it| Action::Wait(format!("Wait until {it}."))));
     actions
 }
 
@@ -196,9 +225,8 @@ impl<'a> Effect<'a> {
         sentences.extend(effect.losses(node));
         sentences.extend(words::affected(plan, hit, dependents));
         if was_spread && hit.at_once == 0 && hit.after > 1 && effect.left_behind.is_empty() {
-            let name = shell::argument(service);
             sentences
-                .push(format!("To avoid this, run `docker service update --force {name}` first."));
+                .push(format!("To avoid this, run `{}` first.", Command::restart_service(service)));
         }
         effect.text = sentences.join(" ");
         effect
@@ -246,11 +274,11 @@ impl<'a> Effect<'a> {
             ));
         }
         if self.restored < self.before {
-            let name = shell::argument(self.service);
-            let (tasks, command) = (self.before - self.restored, "docker service update --force");
+            let (tasks, command) =
+                (self.before - self.restored, Command::restart_service(self.service));
             let verb = if tasks == 1 { "does" } else { "do" };
             sentences.push(format!(
-                "{} {verb} not return; `{command} {name}` tries again.",
+                "{} {verb} not return; `{command}` tries again.",
                 count(tasks, "task")
             ));
         }

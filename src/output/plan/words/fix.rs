@@ -2,9 +2,10 @@
 
 use swarm_plan_core::plan::{Fix, Plan, Remedy};
 use swarm_plan_core::plural::count;
-use swarm_plan_core::value::shell;
 
+use crate::deployers::command::Command;
 use crate::output::plan::amount::{cpus, cpus_named, memory, memory_written};
+use crate::output::plan::words::known_as;
 
 /// A fix, as a description, as commands that can be pasted, or both.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -39,13 +40,14 @@ pub(in crate::output::plan) fn advice(plan: &Plan, remedy: &Remedy) -> Advice {
 
 fn of(plan: &Plan, fix: &Fix) -> Advice {
     let text = match fix {
-        Fix::Activate { nodes } => return commands(plan, nodes, "--availability active"),
+        Fix::Activate { nodes } => {
+            return commands(plan, nodes, &Command::docker("node update --availability active"));
+        }
         Fix::Label { nodes, labels } => {
-            let add = |(name, value): &(_, _)| {
-                format!("--label-add {}", shell::word(&format!("{name}={value}")))
-            };
-            let labels: Vec<String> = labels.iter().map(add).collect();
-            return commands(plan, nodes, &labels.join(" "));
+            let update = labels.iter().fold(Command::docker("node update"), |it, (name, value)| {
+                it.option("--label-add", &format!("{name}={value}"))
+            });
+            return commands(plan, nodes, &update);
         }
         Fix::Cpus { now, most } => {
             format!("reserve {} for each task instead of {}", cpus_named(*most), cpus(*now))
@@ -113,8 +115,7 @@ fn of(plan: &Plan, fix: &Fix) -> Advice {
     Advice { text, commands: Vec::new() }
 }
 
-fn commands(plan: &Plan, nodes: &[u32], options: &str) -> Advice {
-    let one =
-        |it: &u32| format!("docker node update {options} {}", shell::argument(plan.node(*it)));
+fn commands(plan: &Plan, nodes: &[u32], update: &Command) -> Advice {
+    let one = |it: &u32| update.clone().argument(known_as(plan, *it)).to_string();
     Advice { text: String::new(), commands: nodes.iter().map(one).collect() }
 }

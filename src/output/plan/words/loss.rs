@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use swarm_plan_core::cluster::TaskState;
 use swarm_plan_core::plan::{Failure, Lost, Move, Outcome, Plan};
 
 use crate::output::plan::words::{constraint, needs};
@@ -39,21 +40,21 @@ pub(super) fn starts_with_empty_volume(task: &Move) -> bool {
 /// matches …`. Returns `None` if it recovers, or if the quorum is lost. The text is about a number of `services`.
 pub(in crate::output::plan) fn reason(plan: &Plan, it: &Move, services: usize) -> Option<String> {
     let (its, them) = if services == 1 { ("its", "it") } else { ("their", "them") };
-    let from = plan.node(it.from);
+    let (from, home) = (plan.node(it.from), plan.node(node_with_data(plan, it)));
     let volumes: Vec<String> = it.left_behind.iter().map(|it| format!("`{it}`")).collect();
     match &it.outcome {
         Outcome::To(_) if volumes.is_empty() => None,
         Outcome::To(_) if !starts_with_empty_volume(it) => Some(format!(
-            "the data in {} is only on {from}, unless the nodes share it",
+            "the data in {} is only on {home}, unless the nodes share it",
             listed(&volumes)
         )),
-        Outcome::To(_) => Some(format!("{} stays on {from}", listed(&volumes))),
+        Outcome::To(_) => Some(format!("{} stays on {home}", listed(&volumes))),
         Outcome::Pending(.., is_full) => {
             let others = others(plan, it, *is_full, them);
             let data = if volumes.is_empty() {
                 String::new()
             } else {
-                format!("{its} data is on {from}, and ")
+                format!("{its} data is on {home}, and ")
             };
             Some(format!("{data}{others}"))
         }
@@ -63,6 +64,21 @@ pub(in crate::output::plan) fn reason(plan: &Plan, it: &Move, services: usize) -
         Outcome::NotRestarted => Some(format!("{its} restart policy does not start a new task")),
         Outcome::NoQuorum | Outcome::Gone => None,
     }
+}
+
+/// Returns the node that has the data of a task. That is not its own if the deploy moves it.
+fn node_with_data(plan: &Plan, task: &Move) -> u32 {
+    if task.left_behind.is_empty() {
+        return task.from;
+    }
+    let name = plan.services[task.service].name;
+    let running = plan.cluster.tasks.iter().flatten().filter(|it| it.state == TaskState::Running);
+    let mut own = running.filter(|it| it.service.value == name);
+    if own.clone().any(|it| it.node_index == Some(task.from as usize)) {
+        return task.from;
+    }
+    let earlier = own.find(|it| it.slot.is_none() || it.slot == task.slot);
+    earlier.and_then(|it| it.node_index).map_or(task.from, |it| it as u32)
 }
 
 /// Explains why no other node can run the task. `them` is the pronoun for its services.

@@ -47,3 +47,12 @@ use crate::output::text::column;
 pub(super) fn nodes(plan: &Plan, nodes: &[u32]) -> String {
     column(&nodes.iter().map(|it| plan.node(*it)).collect::<Vec<_>>())
 }
+
+/// Returns the name by which Docker knows a node. A node that has joined again is listed twice under its host
+/// name, and needs its id.
+pub(super) fn known_as<'a>(plan: &'a Plan, index: u32) -> &'a str {
+    let node = &plan.cluster.nodes[index as usize];
+    let namesakes = plan.cluster.nodes.iter().filter(|it| it.hostname.value == node.hostname.value);
+    let is_unique = namesakes.count() == 1 && !node.hostname.value.is_empty();
+    if is_unique { &node.hostname.value } else { &node.id.value }
+}

@@ -6,8 +6,8 @@ use swarm_plan_core::plan::{
 use swarm_plan_core::plural::count;
 use swarm_plan_core::rollout::DeadEndKind;
 use swarm_plan_core::scheduler::Lack;
-use swarm_plan_core::value::shell;
 
+use crate::deployers::command::Command;
 use crate::output::plan::amount::{cpus_named, memory};
 use crate::output::plan::words::{Advice, advice, breaches, example, lacks, near, nodes, order};
 use crate::output::text::{few, listed};
@@ -126,7 +126,7 @@ fn refused(plan: &Plan, at: usize) -> ProblemText {
         ),
         fixes: vec![Advice {
             text: format!("remove {name} before the deploy, which then creates it again"),
-            commands: vec![format!("docker service rm {}", shell::argument(name))],
+            commands: vec![Command::remove_service(name, None).into()],
         }],
         ..ProblemText::default()
     }
@@ -149,7 +149,10 @@ fn rejected(service: &Service) -> Option<ProblemText> {
             "The nodes reject each task of {}, and Swarm tries again forever. Docker's error: {reason}",
             service.name
         ),
-        fixes: vec![text("correct the value; `swarm-plan check` shows its line".to_owned())],
+        fixes: vec![text(format!(
+            "correct the value; `{}` shows its line",
+            Command::swarm_plan("check").with_same_stacks()
+        ))],
         ..ProblemText::default()
     })
 }

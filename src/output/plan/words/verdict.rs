@@ -4,6 +4,7 @@ use swarm_plan_core::plan::{Cause, Change, Down, Failure, Move, Outcome, Plan, P
 use swarm_plan_core::plural::{count, plural};
 
 use crate::analysis::outcome;
+use crate::deployers::command::Command;
 use crate::output::plan::PlanExtras;
 use crate::output::plan::words::loss::starts_with_empty_volume;
 use crate::output::plan::words::{lost, lost_nodes};
@@ -62,11 +63,13 @@ pub(in crate::output::plan) fn verdict_with(plan: &Plan, extras: Option<PlanExtr
             text.clone()
         }
         (_, outcome::DeploySign::Fails) => {
-            "the deploy stops; `swarm-plan diff` shows where".to_owned()
+            format!("the deploy stops; `{}` shows where", diff_command())
         }
         (Some((_, text)), _) => format!("{all}, but {text}"),
         (None, _) if plan.cluster.down_nodes().next().is_some() => all,
-        (None, outcome::DeploySign::Risk) => format!("{all}, but `swarm-plan diff` shows a risk"),
+        (None, outcome::DeploySign::Risk) => {
+            format!("{all}, but `{}` shows a risk", diff_command())
+        }
         (None, outcome::DeploySign::Works) => all,
     };
     // Without a quorum, the problem itself names the managers.
@@ -115,6 +118,10 @@ pub(in crate::output::plan) fn changed(plan: &Plan) -> Option<String> {
     };
     let names: Vec<&str> = plan.services.iter().filter(is_changed).map(|it| it.name).collect();
     (plan.cluster.running.is_some() && !names.is_empty()).then(|| few(&names))
+}
+
+fn diff_command() -> Command {
+    Command::swarm_plan("diff").with_same_stack()
 }
 
 /// Names the simulations that were skipped because the swarm is large.

@@ -94,7 +94,14 @@ impl Runner<'_, '_> {
             let tool = (!self.place.is_document).then_some(Tool::Docker);
             let lost_variables =
                 if self.facts.is_example { Vec::new() } else { self.lost_variables(state, before) };
-            let method = Method { tool, flags, lost_variables, ..Method::default() };
+            let detach = words
+                .iter()
+                .rev()
+                .find_map(|it| it.strip_prefix("--detach=").or_else(|| it.strip_prefix("-d=")));
+            let waits_for_tasks =
+                detach.is_some_and(|it| it.eq_ignore_ascii_case("false") || it == "0");
+            let method =
+                Method { tool, flags, waits_for_tasks, lost_variables, ..Method::default() };
             self.facts.deploy(self.place, self.at, &aimed(state, before), name, files, method);
         }
         state.clone()

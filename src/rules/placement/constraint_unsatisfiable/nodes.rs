@@ -4,8 +4,8 @@ use swarm_plan_core::cluster::{Cluster, Node};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::value::constraint::{Key, Operator};
-use swarm_plan_core::value::shell;
 
+use crate::deployers::command::Command;
 use crate::rules::amounts::nodes_named;
 use crate::rules::constraints::{ParsedConstraint, parsed_constraints};
 use crate::rules::framework::diagnostic::Severity;
@@ -80,8 +80,9 @@ pub(super) fn check(service: &Named<Service>, deployment: &Deployment, found: &m
 fn advice(it: &ParsedConstraint) -> String {
     match (&it.constraint.key, it.constraint.operator) {
         (Key::NodeLabel(name), Operator::Equal) => {
-            let label = shell::word(&format!("{name}={}", it.constraint.value.text));
-            format!("run `docker node update --label-add {label} NODE`, or correct the constraint")
+            let label = format!("{name}={}", it.constraint.value.text);
+            let update = Command::docker("node update").option("--label-add", &label);
+            format!("run `{update} NODE`, or correct the constraint")
         }
         _ => "correct the constraint, or add a node that matches it".to_owned(),
     }

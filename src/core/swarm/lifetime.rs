@@ -1,0 +1,269 @@
+//! Whether the program of a service is meant to keep running, or to end.
+//!
+//! Swarm cannot tell: it takes any task that exits with 0 for complete.
+
+use crate::image::{self, Kind};
+use crate::stack::Service;
+use crate::stack::field::known_items;
+use crate::swarm::spec::ServiceSpec;
+
+/// How long the program of a service is meant to run.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Lifetime {
+    /// It runs until it is stopped, so a task that has ended is missing.
+    Server,
+    /// It does its work and ends, as a job or a migration does.
+    OneShot,
+    #[default]
+    Unknown,
+}
+
+/// What a stack file or a spec says about a program.
+struct Signs<'a> {
+    is_job: bool,
+    image: &'a str,
+    entrypoint: Vec<&'a str>,
+    command: Vec<&'a str>,
+    /// Whether it has a published port, a route or a health check.
+    is_expected_to_answer: bool,
+}
+
+impl Lifetime {
+    /// Judges a service of a stack file. `is_called` tells whether another service connects to it.
+    pub fn of_service(service: &Service, is_called: impl FnOnce() -> bool) -> Self {
+        Signs::of_service(service).lifetime(is_called)
+    }
+
+    /// Judges a service of a swarm. `all` are the services that may connect to it.
+    pub fn of_spec<'a>(spec: &ServiceSpec, all: impl IntoIterator<Item = &'a ServiceSpec>) -> Self {
+        let container = &spec.task_template.container_spec;
+        let signs = Signs {
+            is_job: spec.mode.is_job(),
+            image: &container.image,
+            entrypoint: container.command.iter().map(String::as_str).collect(),
+            command: container.args.iter().map(String::as_str).collect(),
+            is_expected_to_answer: spec.endpoint_spec.iter().any(|it| !it.ports.is_empty())
+                || has_route(spec.labels.iter().map(|(name, value)| (&**name, &**value)))
+                || container.env.iter().any(|it| it.starts_with("VIRTUAL_HOST="))
+                || has_health_check(spec),
+        };
+        signs.lifetime(|| all.into_iter().any(|caller| calls(caller, spec)))
+    }
+}
+
+impl<'a> Signs<'a> {
+    fn of_service(service: &'a Service) -> Self {
+        let labels = service.deploy.iter().flat_map(|it| &it.labels);
+        let check = service.healthcheck.as_ref().and_then(|it| it.test.first());
+        Self {
+            is_job: service.mode().is(|it| it.ends_with("-job")),
+            image: known_items(&service.image).next().map_or("", |it| it.value.as_str()),
+            entrypoint: service.entrypoint.iter().flatten().map(|it| it.value.as_str()).collect(),
+            command: service.command.iter().flatten().map(|it| it.value.as_str()).collect(),
+            is_expected_to_answer: !service.ports.is_empty()
+                || has_route(labels.map(|it| (it.name.value.as_str(), it.value.value.as_str())))
+                || service.environment.iter().any(|it| it.name.value == "VIRTUAL_HOST")
+                || check.is_some_and(|it| it.value.starts_with("CMD")),
+        }
+    }
+
+    fn lifetime(&self, is_called: impl FnOnce() -> bool) -> Lifetime {
+        if self.is_job || one_shot_word(&self.words()).is_some() {
+            Lifetime::OneShot
+        } else if self.is_expected_to_answer || self.server_of_image().is_some() || is_called() {
+            Lifetime::Server
+        } else {
+            Lifetime::Unknown
+        }
+    }
+
+    fn words(&self) -> Vec<&'a str> {
+        [&self.entrypoint[..], &self.command[..]].concat()
+    }
+
+    /// Returns the name of the image if it is that of a known server, and the command starts that server. Such
+    /// images also have clients and tools, as for a backup.
+    fn server_of_image(&self) -> Option<&'static str> {
+        let known = image::known(self.image)
+            .filter(|it| it.product.kind != Kind::Other || !it.product.ports.is_empty())?;
+        let product = known.name().rsplit('/').next().unwrap_or_default();
+        let starts_server = |step: &str| {
+            let mut words = step.split_whitespace().map(|it| it.rsplit('/').next().unwrap_or(it));
+            let first = words.find(|it| !is_wrapper(it)).unwrap_or_default();
+            SERVER_COMMANDS.contains(&first)
+                || first.strip_prefix(product).is_some_and(|it| matches!(it, "" | "d" | "-server"))
+        };
+        let has_only_options =
+            self.entrypoint.is_empty() && self.command.first().is_none_or(|it| it.starts_with('-'));
+        (has_only_options || self.words().join(" ").split([';', '&', '\n']).any(starts_server))
+            .then_some(known.name())
+    }
+}
+
+/// The programs and subcommands that start the server of an image, unless they are named after it.
+const SERVER_COMMANDS: [&str; 8] =
+    ["agent", "apache2-foreground", "mariadbd", "mysqld", "serve", "server", "start", "start-dev"];
+
+/// Whether a word of a command line only leads to the program.
+fn is_wrapper(word: &str) -> bool {
+    matches!(word, "sh" | "bash" | "ash" | "exec")
+        || word.starts_with('-')
+        || word.contains("entrypoint")
+}
+
+/// The images whose server exits with 0 when Docker stops it.
+const STOP_CLEANLY: [&str; 10] = [
+    "caddy",
+    "httpd",
+    "mariadb",
+    "mongo",
+    "mysql",
+    "nginx",
+    "postgres",
+    "redis",
+    "traefik",
+    "valkey/valkey",
+];
+
+/// Whether a service runs a server that is known to exit with 0 when Docker stops it.
+pub fn stops_cleanly(service: &Service) -> bool {
+    let signs = Signs::of_service(service);
+    // A shell or another signal changes the exit code.
+    let is_direct = signs.entrypoint.is_empty()
+        && !signs.command.first().is_some_and(|it| it.ends_with("sh"))
+        && service.stop_signal.is_none();
+    is_direct
+        && signs.server_of_image().is_some_and(|it| STOP_CLEANLY.contains(&it))
+        && signs.lifetime(|| false) == Lifetime::Server
+}
+
+/// Whether a spec has a health check of its own.
+pub fn has_health_check(spec: &ServiceSpec) -> bool {
+    let check = spec.task_template.container_spec.healthcheck.as_ref();
+    check.and_then(|it| it.test.first()).is_some_and(|it| it.starts_with("CMD"))
+}
+
+/// Whether the labels of a service give it a route in Traefik or in `caddy-docker-proxy`.
+fn has_route<'a>(labels: impl Iterator<Item = (&'a str, &'a str)>) -> bool {
+    let mut is_routed = false;
+    for (name, value) in labels {
+        let name = name.to_ascii_lowercase();
+        if name == "traefik.enable" && value.eq_ignore_ascii_case("false") {
+            return false;
+        }
+        is_routed |= matches!(name.split(['.', '_']).next(), Some("traefik" | "caddy"));
+    }
+    is_routed
+}
+
+/// Whether a variable or an argument of `caller` has the address of `callee`, on a network that they share.
+fn calls(caller: &ServiceSpec, callee: &ServiceSpec) -> bool {
+    let is_shared = |id: &str| caller.task_template.networks.iter().any(|it| it.target == id);
+    let shared = callee.task_template.networks.iter().filter(|it| is_shared(&it.target));
+    let mut names = shared.flat_map(|it| it.aliases.iter().chain([&callee.name]));
+    let container = &caller.task_template.container_spec;
+    caller.name != callee.name
+        && names
+            .any(|name| container.env.iter().chain(&container.args).any(|it| has_host(it, name)))
+}
+
+/// Whether a setting has `host` in a URL, before a port, or as the value of a name such as `DB_HOST`.
+fn has_host(setting: &str, host: &str) -> bool {
+    let is_name = |it: char| it.is_alphanumeric() || "-_.".contains(it);
+    setting.match_indices(host).any(|(at, _)| {
+        let (before, after) = (&setting[..at], &setting[at + host.len()..]);
+        let has_port =
+            after.strip_prefix(':').is_some_and(|it| it.starts_with(|c: char| c.is_ascii_digit()));
+        let is_address = before.ends_with("//")
+            || before.ends_with('@')
+            || before.to_ascii_lowercase().ends_with("host=");
+        !before.ends_with(is_name) && !after.starts_with(is_name) && (has_port || is_address)
+    })
+}
+
+/// Programs, each with the subcommands that run once and then exit.
+const ONE_SHOT_COMMANDS: &[(&str, &[&str])] = &[
+    ("airflow", &["db init", "db migrate", "db upgrade"]),
+    ("alembic", &["upgrade"]),
+    ("artisan", &["migrate", "db:seed"]),
+    ("flask", &["db upgrade"]),
+    ("flyway", &["migrate"]),
+    ("kafka-topics", &["--create"]),
+    ("kafka-topics.sh", &["--create"]),
+    ("manage.py", &["migrate", "collectstatic", "createsuperuser"]),
+    ("mc", &["alias set", "anonymous", "config host", "mb", "policy"]),
+    ("prisma", &["migrate deploy", "db push", "db seed"]),
+    ("rails", &["db:migrate", "db:prepare", "db:seed"]),
+    ("rake", &["db:migrate", "db:seed"]),
+    ("superset", &["db upgrade", "init"]),
+];
+
+/// Returns the index of the word that holds the container's last command, if that command runs once and exits.
+/// `words` are those of the entrypoint and of the command.
+pub fn one_shot_word(words: &[&str]) -> Option<usize> {
+    let script = words.iter().position(|it| it.starts_with('-') && it.ends_with('c'));
+    let script = script.map(|at| at + 1);
+    if let Some(at) = script.filter(|at| words.get(*at).is_some_and(|it| it.trim().contains(' '))) {
+        let steps = words[at].split([';', '\n']).flat_map(|it| it.split("&&"));
+        let steps = steps.map(|it| it.split("||").next().unwrap_or(it).trim());
+        // Ignore trailing steps that do not keep the container running.
+        let is_closing = |it: &&str| {
+            let word = it.split_whitespace().next().unwrap_or_default();
+            matches!(word, "" | "echo" | "exit" | "true" | "fi")
+        };
+        return steps.filter(|it| !is_closing(it)).last().is_some_and(is_one_shot).then_some(at);
+    }
+    is_one_shot(&words.join(" ")).then(|| words.len() - 1)
+}
+
+/// Returns whether a command line runs one of the known one-shot commands.
+fn is_one_shot(line: &str) -> bool {
+    let words: Vec<_> = line.split_whitespace().collect();
+    let known = |word: &&str| {
+        let program = word.rsplit('/').next().unwrap_or(word);
+        ONE_SHOT_COMMANDS.iter().find(|it| it.0 == program)
+    };
+    let Some((at, (_, tasks))) =
+        words.iter().enumerate().find_map(|(at, it)| Some((at, known(it)?)))
+    else {
+        return false;
+    };
+    let rest = words[at + 1..].join(" ");
+    // A subcommand must directly follow the program, but an option can appear anywhere after it.
+    tasks.iter().any(|it| rest.starts_with(it) || it.starts_with("--") && rest.contains(it))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Lifetime, has_host};
+    use crate::swarm::spec::ServiceSpec;
+
+    #[test]
+    fn the_command_decides_over_the_image_of_a_server() {
+        for (image, command, expected) in [
+            ("postgres:17", "", Lifetime::Server),
+            ("postgres:17", "-c fsync=off", Lifetime::Server),
+            ("postgres:17", "pg_dump -U postgres", Lifetime::Unknown),
+            ("redis:7", "redis-server --save 60", Lifetime::Server),
+            ("redis:7", "redis-cli flushall", Lifetime::Unknown),
+            ("example/shop:1", "python manage.py migrate", Lifetime::OneShot),
+            ("example/shop:1", "", Lifetime::Unknown),
+        ] {
+            let mut spec = ServiceSpec::default();
+            let container = &mut spec.task_template.container_spec;
+            container.image = image.to_owned();
+            container.args = command.split_whitespace().map(str::to_owned).collect();
+            assert_eq!(Lifetime::of_spec(&spec, []), expected, "{image} {command}");
+        }
+    }
+
+    #[test]
+    fn a_name_is_a_host_only_in_an_address() {
+        for setting in ["URL=http://api/v1", "API_HOST=api", "--to=api:80", "DSN=x://u@api"] {
+            assert!(has_host(setting, "api"), "{setting}");
+        }
+        for setting in ["ROLE=api", "URL=http://api.example.org", "HOST=rapi:80"] {
+            assert!(!has_host(setting, "api"), "{setting}");
+        }
+    }
+}

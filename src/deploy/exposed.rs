@@ -1,0 +1,86 @@
+//! Finds the published ports that `check` objects to, for `ports`.
+
+use swarm_plan_core::cluster::firewall::{Ports, Transport};
+use swarm_plan_core::stack::Service;
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::model::Port;
+
+use crate::analysis::{self, Scope};
+use crate::deploy::chosen::JudgedStack;
+use crate::rules;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Finding;
+use crate::rules::framework::rule::Harm;
+
+/// A published port that leaves something open, according to an error or a warning.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct ExposedPort {
+    /// The name of the service in the swarm.
+    pub service: String,
+    transport: Transport,
+    /// `None` if Swarm chooses the number.
+    published: Option<u16>,
+    pub rule: &'static str,
+    pub severity: Severity,
+}
+
+impl ExposedPort {
+    /// Whether it is among these ports of its service.
+    pub(crate) fn is_in(&self, ports: &Ports) -> bool {
+        let Ports::Of(transport, range) = ports else { return false };
+        let is_chosen_by_swarm = *range == swarm_plan_core::ports::DYNAMIC_PORTS;
+        *transport == self.transport
+            && self.published.map_or(is_chosen_by_swarm, |it| range.contains(&it))
+    }
+}
+
+/// Runs all rules on a stack, with its settings and its comments, and returns the ports that they object to.
+pub(crate) fn exposed_ports(judged: &JudgedStack) -> Vec<ExposedPort> {
+    let stack = &judged.prepared.stack;
+    if stack.services.iter().all(|it| it.ports.is_empty()) {
+        return Vec::new();
+    }
+    let report = analysis::judge(judged.prepared, judged.sources, Scope::default()).report;
+    let is_objection =
+        |it: &&Finding| it.severity >= Severity::Warning && it.harm() == Harm::Exposure;
+    let mut found = Vec::new();
+    for finding in report.findings.iter().filter(is_objection) {
+        let Some(service) = finding.service.as_ref().and_then(|it| stack.service(it)) else {
+            continue;
+        };
+        for port in ports_of(finding, service) {
+            let published = match Field::of(&port.published) {
+                Field::Known(it) => u16::try_from(it.value).ok().filter(|it| *it > 0),
+                Field::Absent => None,
+                Field::Unknown(_) => continue,
+            };
+            found.push(ExposedPort {
+                service: format!("{}_{}", judged.member.name, service.name.value),
+                transport: match port.transport() {
+                    "udp" => Transport::Udp,
+                    "sctp" => Transport::Sctp,
+                    _ => Transport::Tcp,
+                },
+                published,
+                rule: finding.rule,
+                severity: finding.severity,
+            });
+        }
+    }
+    found
+}
+
+/// Returns the ports that a finding points at, or that the setting at which it points opens.
+fn ports_of<'a>(finding: &Finding, service: &'a Service) -> Vec<&'a Port> {
+    let is_pointed_at = |port: &&Port| {
+        let numbers = [&port.published, &port.target].into_iter().flatten().map(|it| it.span());
+        numbers.chain([port.place.span]).any(|it| it.contains(finding.span))
+    };
+    let pointed_at: Vec<&Port> = service.ports.iter().filter(is_pointed_at).collect();
+    if !pointed_at.is_empty() || finding.rule != rules::id::INSECURE_ADMIN_INTERFACE {
+        return pointed_at;
+    }
+    let open = rules::admin_ports(service);
+    let is_open = |port: &&Port| port.target.as_ref().is_some_and(|it| open.contains(&it.value));
+    service.ports.iter().filter(is_open).collect()
+}

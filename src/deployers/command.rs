@@ -1,0 +1,224 @@
+//! The commands that reports tell people to run.
+//!
+//! A run reads at most one swarm, so its selection belongs to the process, like standard output. The
+//! command-line program sets it when it connects. In the library and the language server it is never set, and
+//! a command is for the default swarm.
+
+use std::fmt;
+use std::sync::OnceLock;
+
+use swarm_plan_core::value::shell;
+
+/// The options with which the user has selected the swarm that is read.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct SwarmSelection {
+    /// The address of a manager, without a password.
+    pub(crate) host: Option<String>,
+    pub(crate) context: Option<String>,
+    /// The directory of the Docker CLI's configuration, which has the contexts.
+    pub(crate) config: Option<String>,
+    /// The options of the Docker CLI that start with `--tls`, as `--name` or `--name=value`.
+    pub(crate) tls: Vec<String>,
+}
+
+/// The arguments of this run that a suggested `swarm-plan` command needs to see the same inputs.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Invocation {
+    /// The global options, with their values as words of their own.
+    pub(crate) global: Vec<String>,
+    /// The options that select the stacks and their inputs, with their values.
+    pub(crate) stack_options: Vec<(&'static str, String)>,
+    /// The files, directories and names of stacks.
+    pub(crate) stacks: Vec<String>,
+}
+
+static SWARM: OnceLock<SwarmSelection> = OnceLock::new();
+static INVOCATION: OnceLock<Invocation> = OnceLock::new();
+
+impl SwarmSelection {
+    /// Makes all later commands reach this swarm.
+    pub(crate) fn remember(self) {
+        SWARM.get_or_init(|| self);
+    }
+}
+
+impl Invocation {
+    /// Makes all later commands repeat these arguments.
+    pub(crate) fn remember(self) {
+        INVOCATION.get_or_init(|| self);
+    }
+}
+
+/// A command that can be pasted into a shell. Text of the type `&'static str` is ours, and is taken as it is.
+/// All other text is quoted.
+#[derive(Clone, Debug)]
+#[must_use]
+pub(crate) struct Command {
+    text: String,
+    /// Whether it has `--`, after which no word is an option.
+    has_end_of_options: bool,
+}
+
+impl Command {
+    /// Starts a command that does not depend on the swarm, or that has to run on a certain node.
+    pub(crate) fn local(words: &'static str) -> Self {
+        Self { text: words.to_owned(), has_end_of_options: false }
+    }
+
+    /// Starts a command of the Docker CLI for the swarm, such as `service rm`.
+    pub(crate) fn docker(words: &'static str) -> Self {
+        Self::client(SWARM.get()).text(words)
+    }
+
+    fn client(swarm: Option<&SwarmSelection>) -> Self {
+        let Some(swarm) = swarm else { return Self::local("docker") };
+        Self::local("docker")
+            .optional("--config", swarm.config.as_deref())
+            .optional("-H", swarm.host.as_deref())
+            .optional("--context", swarm.context.as_deref())
+            .words(&swarm.tls)
+    }
+
+    /// Starts a command of swarm-plan, with `--live` if this run reads a swarm.
+    pub(crate) fn swarm_plan(name: &'static str) -> Self {
+        Self::own(name, if SWARM.get().is_some() { "--live" } else { "" })
+    }
+
+    /// Starts a command of swarm-plan whose `words` already make it read a swarm, such as `nodes export`.
+    pub(crate) fn reading_swarm(words: &'static str) -> Self {
+        Self::own(words, "")
+    }
+
+    fn own(words: &'static str, flag: &'static str) -> Self {
+        let swarm = SWARM.get().cloned().unwrap_or_default();
+        let variable = swarm.config.map(|it| format!("DOCKER_CONFIG={}", shell::word(&it)));
+        Self { text: variable.unwrap_or_default(), has_end_of_options: false }
+            .text("swarm-plan")
+            .text(words)
+            .text(flag)
+            .optional("--host", swarm.host.as_deref())
+            .optional("--context", swarm.context.as_deref())
+            .words(INVOCATION.get().iter().flat_map(|it| &it.global))
+    }
+
+    /// Returns `docker service rm` for a service. If `guessed_stack` is the name of its stack, a placeholder
+    /// stands for that: another stack may have the name.
+    pub(crate) fn remove_service(service: &str, guessed_stack: Option<&str>) -> Self {
+        Self::docker("service rm").service(service, guessed_stack)
+    }
+
+    /// Adds the name of a service that loses something, as in [`Self::remove_service`].
+    pub(crate) fn service(self, name: &str, guessed_stack: Option<&str>) -> Self {
+        match guessed_stack.and_then(|it| name.strip_prefix(it)) {
+            Some(rest) => self.argument(&format!("STACK{rest}")),
+            None => self.argument(name),
+        }
+    }
+
+    /// Returns the command that replaces all tasks of a service, and starts those that have ended.
+    pub(crate) fn restart_service(service: &str) -> Self {
+        Self::docker("service update --force").argument(service)
+    }
+
+    /// Adds the options of this run that select the stacks and their inputs.
+    pub(crate) fn with_same_inputs(self) -> Self {
+        let options = INVOCATION.get().into_iter().flat_map(|it| &it.stack_options);
+        options.fold(self, |command, (name, value)| command.option(name, value))
+    }
+
+    /// Like [`Self::with_same_inputs`], and adds the stacks that this run names.
+    pub(crate) fn with_same_stacks(self) -> Self {
+        self.with_same_inputs().arguments(INVOCATION.get().iter().flat_map(|it| &it.stacks))
+    }
+
+    /// Like [`Self::with_same_stacks`], for a command that takes one stack or all.
+    pub(crate) fn with_same_stack(self) -> Self {
+        let is_one = INVOCATION.get().is_some_and(|it| it.stacks.len() == 1);
+        if is_one { self.with_same_stacks() } else { self.with_same_inputs() }
+    }
+
+    /// Adds flags, or a placeholder such as `FILE`.
+    pub(crate) fn text(self, words: &'static str) -> Self {
+        self.push(words)
+    }
+
+    /// Adds an option with its value.
+    pub(crate) fn option(self, name: &'static str, value: &str) -> Self {
+        self.text(name).words([value])
+    }
+
+    fn optional(self, name: &'static str, value: Option<&str>) -> Self {
+        value.into_iter().fold(self, |command, value| command.option(name, value))
+    }
+
+    /// Adds words that may be options.
+    pub(crate) fn words(self, words: impl IntoIterator<Item = impl AsRef<str>>) -> Self {
+        words.into_iter().fold(self, |command, word| command.push(&shell::word(word.as_ref())))
+    }
+
+    /// Adds a name, which is never read as an option.
+    pub(crate) fn argument(self, name: &str) -> Self {
+        self.arguments([name])
+    }
+
+    /// Adds names, which are never read as options.
+    pub(crate) fn arguments(mut self, names: impl IntoIterator<Item = impl AsRef<str>>) -> Self {
+        let names: Vec<_> = names.into_iter().collect();
+        if !self.has_end_of_options && names.iter().any(|it| it.as_ref().starts_with('-')) {
+            self = Self { has_end_of_options: true, ..self.text("--") };
+        }
+        self.words(names)
+    }
+
+    fn push(mut self, text: &str) -> Self {
+        if !self.text.is_empty() && !text.is_empty() {
+            self.text.push(' ');
+        }
+        self.text.push_str(text);
+        self
+    }
+}
+
+impl fmt::Display for Command {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.text)
+    }
+}
+
+impl From<Command> for String {
+    fn from(command: Command) -> Self {
+        command.text
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Command, SwarmSelection};
+
+    #[test]
+    fn names_stay_names() {
+        let command = Command::docker("secret rm").arguments(["a b", "-f"]).argument("-g");
+        assert_eq!(command.to_string(), "docker secret rm -- 'a b' -f -g");
+    }
+
+    #[test]
+    fn the_options_of_the_client_precede_its_command() {
+        let swarm = SwarmSelection {
+            host: Some("tcp://m:2376".to_owned()),
+            config: Some("my config".to_owned()),
+            tls: vec!["--tlsverify".to_owned()],
+            context: None,
+        };
+        assert_eq!(
+            Command::client(Some(&swarm)).text("node ls").to_string(),
+            "docker --config 'my config' -H tcp://m:2376 --tlsverify node ls"
+        );
+    }
+
+    #[test]
+    fn nothing_is_removed_by_a_guessed_name() {
+        let removal = |guess| Command::remove_service("shop_web", guess).to_string();
+        assert_eq!(removal(None), "docker service rm shop_web");
+        assert_eq!(removal(Some("shop")), "docker service rm STACK_web");
+    }
+}

@@ -1,0 +1,92 @@
+//! Whether a service is meant to keep running, and the recipe for one that is meant to end.
+
+use std::collections::BTreeSet;
+
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::model::RestartPolicy;
+use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::swarm::lifetime::Lifetime;
+use swarm_plan_core::yaml::{Entry, Node};
+
+use crate::rules::calls::{Call, ServiceId, Target, incoming};
+use crate::rules::framework::diagnostic::{Diagnostic, Fix};
+use crate::rules::framework::edit::{New, Patch};
+use crate::rules::framework::rule::Findings;
+use crate::rules::services::{mode, update};
+
+/// Returns how long a service is meant to run. The table of calls tells whether it has callers.
+pub(super) fn of(service: &Named<Service>, stack: &Stack, found: &Findings) -> Lifetime {
+    Lifetime::of_service(service, || is_called(service, stack, found))
+}
+
+/// Whether another service of the swarm connects to a service.
+fn is_called(service: &Named<Service>, stack: &Stack, found: &Findings) -> bool {
+    let is_it = |it: &ServiceId| {
+        it.service == service.name.value && it.stack == stack.surroundings.stack_name
+    };
+    let reaches_it = |call: &Call| {
+        !is_it(&call.caller) && call.target().into_iter().flat_map(Target::owners).any(is_it)
+    };
+    found.calls().iter().filter(|it| it.is_connection()).any(reaches_it)
+        || incoming::to_service(stack, service).any(|it| reaches_it(&it))
+}
+
+/// Returns the names of the services whose end another service awaits under Compose.
+pub(super) fn awaited(stack: &Stack) -> BTreeSet<&str> {
+    fn entries(node: Option<&Node>) -> &[Entry] {
+        node.and_then(Node::as_map).map_or(&[], |it| &it.entries)
+    }
+    let services = stack.files.iter().flat_map(|it| entries(it.document.root.get("services")));
+    services
+        .flat_map(|it| entries(it.node.get("depends_on")))
+        .filter(|it| {
+            it.node.get("condition").and_then(Node::as_text)
+                == Some("service_completed_successfully")
+        })
+        .map(|it| it.key.text.as_str())
+        .collect()
+}
+
+/// Returns `deploy.restart_policy`.
+pub(super) fn policy(service: &Service) -> Option<&RestartPolicy> {
+    service.deploy.as_ref()?.restart_policy.as_ref()
+}
+
+/// Whether Swarm restarts a task only after a failure. Docker reads `restart` if there is no policy.
+pub(super) fn restarts_on_failure(service: &Service) -> bool {
+    match policy(service) {
+        Some(_) => service.restart_condition().is(|it| it == "on-failure"),
+        None => Field::of(&service.restart).is(|it| it.starts_with("on-failure")),
+    }
+}
+
+/// The advice for a one-shot, such as a migration. A job is repeated only after a failure, runs again with
+/// each deploy, and is the only kind of service whose end `--detach=false` accepts.
+pub(super) struct JobRecipe {
+    help: String,
+    fix: Option<Fix>,
+}
+
+impl JobRecipe {
+    pub(super) fn new(service: &Named<Service>, found: &Findings) -> Self {
+        let job = if mode(service) == "global" { "global-job" } else { "replicated-job" };
+        let help = format!("make it a job: set `deploy.mode` to `{job}`");
+        // Swarm refuses a job with an `update_config`.
+        if update(service).is_some() {
+            return Self { help: format!("{help}, and remove `update_config`"), fix: None };
+        }
+        let patch = match service.deploy.as_ref().and_then(|it| it.mode.as_ref()) {
+            Some(written) => found.site(written.span()).and_then(|it| it.replace(job)),
+            None => found
+                .site(service.name.span())
+                .and_then(|it| it.insert(&["deploy", "mode"], New::text(job))),
+        };
+        Self { help, fix: Patch::risky(patch, "make it a job") }
+    }
+
+    pub(super) fn add_to(self, finding: &mut Diagnostic) {
+        finding.help(self.help).fix(self.fix);
+        finding.note("Swarm cannot change the mode of a service. If it exists, remove it first.");
+    }
+}

@@ -1,0 +1,87 @@
+//! Deploy waits for a task that ends.
+//!
+//! ## Why
+//!
+//! With `--detach=false`, `docker stack deploy` waits until the tasks of each service run and stay
+//! up. A migration ends instead, so the deploy hangs or fails. Docker waits for the end of a task
+//! only if its service is a job.
+//!
+//! ## Example
+//!
+//! ```sh deploy.sh
+//! docker stack deploy --detach=false -c stack.yml shop
+//! ```
+//!
+//! ```yaml bad
+//! services:
+//!   migrate:
+//!     image: example/shop:4.2
+//!     command: [python, manage.py, migrate]
+//!     deploy:
+//!       restart_policy: {condition: on-failure}
+//! ```
+//!
+//! ## Fix
+//!
+//! Make it a job. Swarm cannot change the mode of a service, so remove an existing one first.
+//!
+//! ```yaml good
+//! services:
+//!   migrate:
+//!     image: example/shop:4.2
+//!     command: [python, manage.py, migrate]
+//!     deploy:
+//!       mode: replicated-job
+//! ```
+//!
+//! ## Source
+//!
+//! The Docker CLI, `cli/command/service/progress/progress.go`.
+
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::swarm::lifetime::Lifetime;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::lifetime::{self, JobRecipe, awaited, restarts_on_failure};
+use crate::rules::services::{may_be_job, named, replicas};
+
+pub(crate) const RULE: Rule = Rule {
+    id: "deploy-waits-for-one-shot",
+    summary: "deploy waits for a task that ends",
+    group: Group::Rollout,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Stack(check),
+    ..Rule::USUAL
+};
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
+
+fn check(stack: &Stack, found: &mut Findings) {
+    if !stack.tool.waits_for_tasks {
+        return;
+    }
+    let awaited = awaited(stack);
+    for service in stack.services.iter().filter(|it| !may_be_job(it) && replicas(it) != Some(0)) {
+        let is_never_restarted = service.restart_condition().is(|it| it == "none");
+        // Another rule reports a one-shot that Swarm restarts, with the same advice.
+        if !is_never_restarted && !restarts_on_failure(service) {
+            continue;
+        }
+        let ends = match lifetime::of(service, stack, found) {
+            Lifetime::OneShot => true,
+            Lifetime::Server => false,
+            Lifetime::Unknown => is_never_restarted || awaited.contains(service.name.as_str()),
+        };
+        if !ends {
+            continue;
+        }
+        let recipe = JobRecipe::new(service, found);
+        let message =
+            format!("the deploy with `--detach=false` hangs or fails when {} ends", named(service));
+        let finding = found.report(&service.name, message);
+        finding.service = Some(service.name.value.clone());
+        recipe.add_to(finding);
+    }
+}

@@ -1,0 +1,103 @@
+//! Swarm does not replace a server that exits with 0.
+//!
+//! ## Why
+//!
+//! Many servers exit with 0 when Docker stops them, as it does when it restarts, or after a failed
+//! health check. Swarm then takes the task for complete, and `condition: on-failure` does not replace
+//! it. The service stays down, also after another deploy of the same file.
+//!
+//! The rule reports the programs that are known to stop in this way, such as nginx and PostgreSQL.
+//! With `--live`, it also reports any server whose tasks have ended.
+//!
+//! ## Example
+//!
+//! ```yaml bad
+//! services:
+//!   web:
+//!     image: nginx:1.27
+//!     deploy:
+//!       restart_policy: {condition: on-failure}
+//! ```
+//!
+//! ## Fix
+//!
+//! Use the default, `any`. Until the next deploy, `docker service update --force NAME` starts the
+//! tasks again.
+//!
+//! ```yaml good
+//! services:
+//!   web:
+//!     image: nginx:1.27
+//!     deploy:
+//!       restart_policy: {condition: any}
+//! ```
+//!
+//! ## Source
+//!
+//! SwarmKit's restart supervisor, `manager/orchestrator/restart/restart.go`.
+
+use swarm_plan_core::plan::diff::{Diff, Remark};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::swarm::lifetime::{has_health_check, stops_cleanly};
+
+use crate::deployers::command::Command;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::lifetime::{policy, restarts_on_failure};
+use crate::rules::services::{may_be_job, named};
+
+pub(crate) const RULE: Rule = Rule {
+    id: "server-stays-down",
+    summary: "Swarm does not replace a server that exits with 0",
+    group: Group::Rollout,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Several(&[Check::Service(check_program), Check::Change(check_tasks)]),
+    ..Rule::USUAL
+};
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
+
+const USE_ANY: &str = "set `deploy.restart_policy.condition` to `any`";
+
+fn check_program(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+    if !restarts_on_failure(service) || may_be_job(service) || !stops_cleanly(service) {
+        return;
+    }
+    let condition = policy(service).and_then(|it| it.condition.as_ref());
+    let Some(written) = condition.or(service.restart.as_ref()) else { return };
+    let patch = condition.and_then(|it| found.site(it.span())?.replace("any"));
+    found
+        .report(written, format!("{} stays down after a restart of Docker", named(service)))
+        .note("Its program exits with 0 when it is stopped, and that is no failure.")
+        .help(USE_ANY)
+        .fix(Patch::risky(patch, "use `any`"));
+}
+
+fn check_tasks(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
+    let is_down = |it: &Remark| matches!(it, Remark::NotRunning { .. });
+    for change in diff.changes().filter(|it| it.remarks.iter().any(is_down)) {
+        let Some(running) = diff.running.services.get(&change.name) else { continue };
+        let Some(service) = change.key.as_ref().and_then(|it| deployment.stack.service(it)) else {
+            continue;
+        };
+        let shortfall = running.shortfall_among(None, Some(diff.running));
+        let Some(shortfall) = shortfall.filter(|it| it.has_ended) else { continue };
+        let message = format!(
+            "{} runs {} of {} tasks, and this deploy does not start the others",
+            named(service),
+            shortfall.running,
+            shortfall.desired
+        );
+        let finding = found.report(&service.name, message);
+        finding.service.clone_from(&change.key);
+        finding.note(if has_health_check(&running.spec) {
+            "They exited with 0, as after a failed health check or a restart of Docker."
+        } else {
+            "They exited with 0, as after a restart of Docker."
+        });
+        finding.help(format!("run `{}`, and {USE_ANY}", Command::restart_service(&change.name)));
+    }
+}
