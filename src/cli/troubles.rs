@@ -1,7 +1,7 @@
 //! Finds the problems that comparing specs cannot show: services that are down, updates that have not
 //! finished, and services outside any stack.
 
-use swarm_plan_core::cluster::running::{Running, RunningService};
+use swarm_plan_core::cluster::running::{Running, RunningService, Shortfall};
 use swarm_plan_core::plural::count;
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 
@@ -15,20 +15,21 @@ pub(super) fn troubles(running: &Running) -> Vec<(String, String)> {
         if !service.spec.labels.contains_key(NAMESPACE_LABEL) {
             found.push((name.clone(), "was created by hand, and no file has it".to_owned()));
         }
-        if let Some(shortfall) = service.shortfall_among(None, Some(running)) {
-            let error = shortfall.error.as_deref().map(masked_task_error);
-            let mut text = missing_tasks(shortfall.running, shortfall.desired, error.as_deref());
-            if shortfall.has_ended {
-                text = format!(
-                    "{text}; run `{}`, and use `condition: any`",
-                    Command::restart_service(name)
-                );
-            }
-            found.push((name.clone(), text));
-        }
+        let shortfall = service.shortfall_among(None, Some(running));
+        found.extend(shortfall.map(|it| (name.clone(), missing(name, &it))));
         found.extend(unfinished_update(service).map(|it| (name.clone(), it)));
     }
     found
+}
+
+/// Says how many tasks of a service run, and why the others do not.
+pub(super) fn missing(service: &str, shortfall: &Shortfall) -> String {
+    let error = shortfall.error.as_deref().map(masked_task_error);
+    let text = missing_tasks(shortfall.running, shortfall.desired, error.as_deref());
+    if !shortfall.has_ended {
+        return text;
+    }
+    format!("{text}; run `{}`, and use `condition: any`", Command::restart_service(service))
 }
 
 /// Describes an update after which tasks may run another version than the spec of their service.

@@ -2,6 +2,9 @@
 
 use std::collections::BTreeSet;
 
+use swarm_plan_core::cluster::TaskState;
+use swarm_plan_core::cluster::running::{Running, RunningService, Shortfall};
+use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::model::RestartPolicy;
@@ -46,6 +49,18 @@ pub(super) fn awaited(stack: &Stack) -> BTreeSet<&str> {
         })
         .map(|it| it.key.text.as_str())
         .collect()
+}
+
+/// Returns the missing tasks of a running service if it is a server whose tasks have exited with 0.
+pub(crate) fn ended_server(service: &RunningService, diff: &Diff) -> Option<Shortfall> {
+    let mut tasks = service.tasks.iter().flat_map(|it| &it.all);
+    if service.spec.mode.is_job() || !tasks.any(|it| it.state == TaskState::Complete) {
+        return None;
+    }
+    let among =
+        |callers: &Running| service.shortfall_among(None, Some(callers)).filter(|it| it.has_ended);
+    // A snapshot has only the hashes of variables, so the files may show more callers.
+    among(diff.running).or_else(|| among(&Running::of_specs(diff.name, diff.specs, &|_| false)))
 }
 
 /// Returns `deploy.restart_policy`.

@@ -83,6 +83,7 @@ pub use causes::{GUESSING, ONE_CAUSE};
 pub use covered::COVERED;
 pub use entry::Entry;
 pub use former::{GONE, current, is_gone};
+pub(crate) use lifetime::ended_server;
 pub use list::ALL;
 pub use part::{is_of_absence, is_part};
 pub(crate) use placement::placing::eligible;

@@ -138,7 +138,8 @@ fn the_commands_for_services_do_what_they_promise() {
     user.swarm.docker(&["service", "rm", "shop_migrate"]).unwrap();
     user.write(&[("api", "init: true")], "");
     let report = user.ask("unused", "");
-    for (words, path, name) in [("secret rm", "/secrets", "key"), ("config rm", "/configs", "page")] {
+    for (words, path, name) in [("secret rm", "/secrets", "key"), ("config rm", "/configs", "page")]
+    {
         user.follow(&report, words);
         assert!(!user.has(path, name), "{report}");
     }

@@ -15,7 +15,7 @@ use crate::cli::diff::arguments::Arguments;
 use crate::cli::diff::compare::{Compared, IfSame, compare};
 use crate::cli::diff::sides::{Old, Pair};
 use crate::cli::error::Error;
-use crate::cli::troubles::troubles;
+use crate::cli::troubles::{missing, troubles};
 use crate::deploy::drift::{self, Differences};
 use crate::deploy::earlier::EarlierProject;
 use crate::deploy::{CHANGED_BY_HAND, StackDeploy, Workspace};
@@ -23,6 +23,7 @@ use crate::output::{Drift, DriftExtras, Drifted, Origin, Reviewed, ServiceDrift,
 use crate::repository::disk::Disk;
 use crate::repository::disk::revision::recent;
 use crate::repository::project;
+use crate::rules;
 
 /// The maximum number of revisions to search, of the files of a stack and of the whole repository.
 const REVISIONS: usize = 30;
@@ -151,6 +152,11 @@ fn differences(outcome: &Reviewed, extras: &mut DriftExtras) -> Differences {
                 differences.remove(service);
             }
         }
+    }
+    for (name, service) in diff.running.services_of(diff.name) {
+        let is_new = |_: &_| extras.troubles.iter().all(|it| it.0 != name);
+        let ended = rules::ended_server(service, diff).filter(is_new);
+        extras.troubles.extend(ended.map(|it| (name.to_owned(), missing(name, &it))));
     }
     let undeclared = drift::undeclared(diff).into_iter();
     extras

@@ -36,7 +36,7 @@
 //!
 //! SwarmKit's restart supervisor, `manager/orchestrator/restart/restart.go`.
 
-use swarm_plan_core::plan::diff::{Diff, Remark};
+use swarm_plan_core::plan::diff::{Change, Diff, Outcome};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::lifetime::{has_health_check, stops_cleanly};
@@ -45,7 +45,7 @@ use crate::deployers::command::Command;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
-use crate::rules::lifetime::{policy, restarts_on_failure};
+use crate::rules::lifetime::{ended_server, policy, restarts_on_failure};
 use crate::rules::services::{may_be_job, named};
 
 pub(crate) const RULE: Rule = Rule {
@@ -77,14 +77,13 @@ fn check_program(service: &Named<Service>, _: &Stack, found: &mut Findings) {
 }
 
 fn check_tasks(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
-    let is_down = |it: &Remark| matches!(it, Remark::NotRunning { .. });
-    for change in diff.changes().filter(|it| it.remarks.iter().any(is_down)) {
+    let is_kept = |it: &&Change| it.outcome <= Outcome::InPlace && it.tasks != Some(0);
+    for change in diff.changes().filter(is_kept) {
         let Some(running) = diff.running.services.get(&change.name) else { continue };
         let Some(service) = change.key.as_ref().and_then(|it| deployment.stack.service(it)) else {
             continue;
         };
-        let shortfall = running.shortfall_among(None, Some(diff.running));
-        let Some(shortfall) = shortfall.filter(|it| it.has_ended) else { continue };
+        let Some(shortfall) = ended_server(running, diff) else { continue };
         let message = format!(
             "{} runs {} of {} tasks, and this deploy does not start the others",
             named(service),
