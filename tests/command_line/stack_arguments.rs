@@ -37,11 +37,9 @@ fn dockers_error_includes_its_location_and_suggests_check() {
                         \"backend\"\n";
         assert_eq!(code(&output), 1);
         assert!(err(&output).starts_with(expected), "{args:?}: {}", err(&output));
-        assert!(
-            err(&output).contains("run `swarm-plan check -c stack.yml` to see"),
-            "{}",
-            err(&output)
-        );
+        let nodes = if args.contains(&"-n") { " -n nodes.yml" } else { "" };
+        let check = format!("run `swarm-plan check -c stack.yml{nodes}` to see");
+        assert!(err(&output).contains(&check), "{}", err(&output));
     }
 }
 

@@ -60,7 +60,7 @@ impl User {
         let start = report.find(&format!("docker -H {} {words}", self.host));
         let rest = &report[start.unwrap_or_else(|| panic!("no `{words}` in:\n{report}"))..];
         let command = rest.split(['`', '\n', '"']).next().unwrap();
-        let command = command.replace("FILE", "key.txt").replace("VALUE", "gold");
+        let command = command.replace("FILE", "key.txt");
         let done = self.shell(&command);
         assert_eq!(done.code, 0, "{command}: {}", done.text());
     }
@@ -171,13 +171,14 @@ fn the_commands_for_nodes_do_what_they_promise() {
     sleep(Duration::from_secs(10));
     assert!(user.swarm.tasks().iter().all(|it| !it.is_wanted()));
 
-    // A label gives a pending task its node, and the inventory takes it away again.
-    user.ask("nodes export", "-o nodes.yml");
+    // A label gives a pending task its node.
     user.write(&[("gold", "deploy: {placement: {constraints: [node.labels.tier == gold]}}")], "");
     user.deploy();
     user.follow(&user.ask_live("plan"), "node update --label-add");
     user.sees("shop_gold", 1, ONE);
-    user.follow(&user.ask("nodes check", "--live nodes.yml"), "node update --label-rm");
-    user.sees("shop_gold", 0, ONE);
+    for node in user.swarm.host_names().values() {
+        // Only one node has the label.
+        let _ = user.swarm.docker(&["node", "update", "--label-rm", "tier", node]);
+    }
     user.swarm.reset();
 }

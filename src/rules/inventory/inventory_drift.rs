@@ -43,7 +43,7 @@ use swarm_plan_core::cluster::{Kind, Problem};
 use crate::deployers::command::Command;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::words::code;
+use crate::rules::words::advice;
 
 pub(crate) const RULE: Rule = Rule {
     id: "inventory-drift",
@@ -76,7 +76,8 @@ fn affects_placement(drift: &Drift) -> bool {
 }
 
 fn help(drift: &Drift) -> String {
-    let or = |command: Command| format!("correct this file, or run {}", code(&command.to_string()));
+    let or =
+        |command: Command| format!("correct this file, or run {}", advice(&command.to_string()));
     match drift {
         Drift::NodeGone { .. } => {
             "remove the node from this file, or let it join the swarm again".to_owned()

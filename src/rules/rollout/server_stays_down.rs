@@ -84,19 +84,16 @@ fn check_tasks(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             continue;
         };
         let Some(shortfall) = ended_server(running, diff) else { continue };
+        let check = if has_health_check(&running.spec) { "a failed health check or " } else { "" };
         let message = format!(
-            "{} runs {} of {} tasks, and this deploy does not start the others",
+            "{} is at {}/{}: it exited with 0, as after {check}a restart of Docker",
             named(service),
             shortfall.running,
             shortfall.desired
         );
         let finding = found.report(&service.name, message);
         finding.service.clone_from(&change.key);
-        finding.note(if has_health_check(&running.spec) {
-            "They exited with 0, as after a failed health check or a restart of Docker."
-        } else {
-            "They exited with 0, as after a restart of Docker."
-        });
+        finding.note("Swarm takes such a task for complete, and this deploy does not replace it.");
         finding.help(format!("run `{}`, and {USE_ANY}", Command::restart_service(&change.name)));
     }
 }
