@@ -6,9 +6,6 @@
 //! health check. Swarm then takes the task for complete, and `condition: on-failure` does not replace
 //! it. The service stays down, also after another deploy of the same file.
 //!
-//! The rule reports the programs that are known to stop in this way, such as nginx and PostgreSQL.
-//! With `--live`, it also reports any server whose tasks have ended.
-//!
 //! ## Example
 //!
 //! ```yaml bad
@@ -31,6 +28,9 @@
 //!     deploy:
 //!       restart_policy: {condition: any}
 //! ```
+//!
+//! The rule reports the programs that are known to stop in this way, such as nginx and PostgreSQL.
+//! With `--live`, it also reports any server whose tasks have ended.
 //!
 //! ## Source
 //!
