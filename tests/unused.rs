@@ -46,10 +46,11 @@ fn objects_of_a_service_and_its_rollback_are_kept() {
     assert_eq!(text(&output.stderr), "");
     let found: Value = serde_json::from_slice(&output.stdout).unwrap();
     let versions = (1..=8).map(|it| format!("shop_site_v{it}")).collect::<Vec<_>>().join(" ");
+    let docker = format!("docker -H {}", server.socket());
     let commands = [
-        format!("docker config rm {versions}"),
-        "docker secret rm shop_key_v1 shop_key_v2".to_owned(),
-        "docker network rm shop_back_v1".to_owned(),
+        format!("{docker} config rm {versions}"),
+        format!("{docker} secret rm shop_key_v1 shop_key_v2"),
+        format!("{docker} network rm shop_back_v1"),
     ];
     assert_eq!(found["commands"], json!(commands));
     let schema = read(&root().join("schemas/unused.schema.json"));
@@ -68,8 +69,8 @@ fn declared_objects_are_kept() {
                  configs: {old: {external: true, name: \"shop_site_v${VERSION}\"}}\n";
     std::fs::write(folder.path().join("stack.yml"), stack).unwrap();
     let output = text(&run(folder.path(), &server.socket(), &[]).stdout);
-    assert!(output.contains("docker secret rm shop_key_v2\n"), "{output}");
-    assert!(!output.contains("docker config rm"), "{output}");
+    assert!(output.contains(" secret rm shop_key_v2\n"), "{output}");
+    assert!(!output.contains("config rm"), "{output}");
     assert!(!output.contains("No stack file found"), "{output}");
 }
 

@@ -98,7 +98,7 @@ fn a_long_error_is_printed_and_explained_once() {
     let message = failure(&server, &["shop", "--logs"]);
     assert_eq!(message.matches("executable file not found").count(), 1, "{message}");
     assert_eq!(message.matches("The image does not contain the program").count(), 1, "{message}");
-    assert!(message.ends_with("Next: docker service ps --no-trunc shop_api"), "{message}");
+    assert!(message.ends_with("docker.sock service ps --no-trunc shop_api"), "{message}");
     assert!(server.asked().iter().all(|it| !it.contains("/logs")));
 }
 
@@ -145,10 +145,9 @@ fn the_next_command_names_the_files() {
     let (server, folder) = (Server::start(engine(swarm())), tempfile::tempdir().unwrap());
     std::fs::write(folder.path().join("my app.yml"), "services: {api: {image: a:1}}\n").unwrap();
     let message = text(&run(folder.path(), &server.socket(), &["shop", "-c", "my app.yml"]).stdout);
-    assert!(
-        message.ends_with("Next: swarm-plan diff --live -c 'my app.yml' -s shop\n"),
-        "{message}"
-    );
+    let host = server.socket();
+    let next = format!("Next: swarm-plan diff --live --host {host} -c 'my app.yml' -s shop\n");
+    assert!(message.ends_with(&next), "{message}");
 }
 
 #[test]

@@ -12,7 +12,7 @@ fn secrets_of_cluster_volumes_are_not_unused() {
     let spec = json!({ "Secrets": [{ "Secret": "idaccount" }, { "Secret": "key" }] });
     manager.state().volumes =
         vec![json!({ "Name": "cache" }), json!({ "ClusterVolume": { "Spec": spec } })];
-    expect(&manager.run("unused"), 0, &["1 secret is unused", "docker secret rm retired"]);
+    expect(&manager.run("unused"), 0, &["1 secret is unused", "docker.sock secret rm retired"]);
     manager.state().forbidden.push("volumes");
     expect(&manager.run("unused"), 0, &["forbids GET /volumes", "not: secret rm"]);
 }
@@ -25,5 +25,5 @@ fn a_secret_of_a_replaced_task_on_a_dead_node_is_unused() {
         json!([{ "SecretID": "idold" }]);
     expect(&manager.run("unused"), 0, &["not: secret rm"]);
     manager.state().set_down(2);
-    expect(&manager.run("unused"), 0, &["docker secret rm old"]);
+    expect(&manager.run("unused"), 0, &["docker.sock secret rm old"]);
 }

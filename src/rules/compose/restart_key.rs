@@ -11,7 +11,7 @@
 //! ```yaml bad
 //! services:
 //!   web:
-//!     image: nginx:1.27
+//!     image: example/shop:4.2
 //!     restart: on-failure:3
 //! ```
 //!
@@ -22,7 +22,7 @@
 //! ```yaml good
 //! services:
 //!   web:
-//!     image: nginx:1.27
+//!     image: example/shop:4.2
 //!     deploy:
 //!       restart_policy:
 //!         condition: on-failure
