@@ -5,6 +5,8 @@ pub mod convert;
 pub mod facts;
 #[doc(hidden)]
 pub mod images;
+#[doc(hidden)]
+pub mod lifetime;
 pub mod manager;
 pub mod newer;
 pub mod node;

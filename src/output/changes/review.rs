@@ -32,6 +32,8 @@ pub(crate) struct Review {
     pub shares_files: bool,
     /// The level of `--fail-on`, if the change adds a finding of at least that level.
     pub adds_too_much: Option<Severity>,
+    /// Whether the name of the stack is a guess that no swarm confirms.
+    pub is_name_guessed: bool,
     pub not_checked: NotChecked,
     pub connections: Connections,
 }

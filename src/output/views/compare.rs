@@ -69,6 +69,7 @@ pub(crate) fn compare<T>(
                 outcome.report.findings.iter().any(|it| it.is_new && it.severity >= *level)
             }),
             shares_files: prepared.stack.may_share_files(),
+            is_name_guessed: prepared.stack.unknown.name && !diff.running.is_whole,
             not_checked: gaps,
         };
         show(&Reviewed { comparison, review: &review })
