@@ -134,7 +134,7 @@ impl<'a> Uncertainty<'a> {
                 self.stack.unknown.partial.as_ref().filter(|_| !self.is_fault_of_file(span))?;
             // Without a deploy command, the other file may just as well be a stack of its own.
             let is_unseen = !matches!(partial, Partial::SuppliedBy(_));
-            Some(Assumption::WholeStack { reason: partial.reason().to_string(), is_unseen })
+            Some(Assumption::WholeStack { reason: partial.reason().clone(), is_unseen })
         })
     }
 

@@ -192,7 +192,9 @@ impl<'a> Trial<'a, '_> {
         if scope.rules == Rules::All {
             findings.extend(policy::check(&levels.active_policies(), stack, sources, environment));
         } else if scope.rules == Rules::AssumedChange {
-            findings.iter_mut().for_each(|it| it.assumptions.push(Assumption::BaseRuns));
+            for finding in &mut findings {
+                finding.assumptions.push(Assumption::BaseRuns);
+            }
         }
         if stack.is_broken() {
             limit_syntax_errors(&mut findings, stack);

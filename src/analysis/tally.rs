@@ -71,7 +71,9 @@ impl Tally {
             }
         }
         let mut is_taken = vec![false; self.findings.len()];
-        findings.iter_mut().for_each(|it| it.is_new = true);
+        for finding in findings.iter_mut() {
+            finding.is_new = true;
+        }
         // Findings whose text is the same are matched first.
         for needs_same_text in [true, false] {
             for finding in findings.iter_mut().filter(|it| it.is_new) {

@@ -36,7 +36,9 @@ pub(super) fn adjust_findings(findings: &mut Vec<Finding>, stack: &Stack) {
         }
     }
     if tool.is_rewritten {
-        findings.iter_mut().for_each(|it| it.fix = None);
+        for finding in findings.iter_mut() {
+            finding.fix = None;
+        }
     }
 }
 

@@ -9,7 +9,6 @@ use swarm_plan_core::plural::count;
 use swarm_plan_core::source::Sources;
 use termcolor::{Color, ColorSpec, WriteColor};
 
-use crate::deployers::command::Command;
 use crate::deployers::convert::{Conversion, Kind, Note};
 use crate::output::json::{Range, range};
 use crate::output::{escaped, place, wrap_to};

@@ -109,7 +109,9 @@ impl CheckedStack {
         });
         self.findings.retain(|old| !findings.iter().any(|it| is_same(it, old)));
         // The other analysis has added the same env files to its sources, in the same order.
-        findings.iter_mut().for_each(|it| it.is_new = true);
+        for finding in &mut findings {
+            finding.is_new = true;
+        }
         self.findings.extend(findings);
         self.findings.sort_by(|a, b| place(a).cmp(&place(b)));
     }

@@ -199,7 +199,6 @@ fn check_all(
 
 /// Writes the report to standard output, or to standard error if a fixed file goes to standard
 /// output. `--diff` has no report.
-
 fn write(
     report: CheckView,
     checked: &[CheckedStack],

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use rustc_hash::FxHashSet;
 
 use crate::analysis::not_checked::NotChecked;
-use crate::cli::args::Global;
+use crate::cli::args::{Global, Stack};
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::touched::{self, Touched};
 use crate::cli::check::{ineffective_overrides, left_out};
@@ -101,14 +101,8 @@ pub(super) fn select(args: &Arguments, global: &Global) -> Result<StackSelection
         return Err(Error::usage(left_out::no_stacks_message(&selection.left_out)));
     }
     args.rules.apply(&mut selection.deploys)?;
-    selection.deploys.iter_mut().for_each(|it| it.levels.engine = args.engine);
     for deploy in &mut selection.deploys {
-        choose::with_options(deploy, &options);
-        deploy.requested_flags = args.deploy.flags(args.prune);
-        if args.live.live {
-            deploy.read_shared_paths(&deploy::Workspace::disk());
-            deploy.nodes = None;
-        }
+        apply_options(deploy, args, &options);
     }
     if args.changed || args.new.is_some() {
         let touched = touched::narrow(
@@ -156,6 +150,16 @@ pub(super) fn select(args: &Arguments, global: &Global) -> Result<StackSelection
         ineffective_overrides::warn_about_rules(&selection.deploys);
     }
     Ok(selection)
+}
+
+fn apply_options(deploy: &mut StackDeploy, args: &Arguments, options: &Stack) {
+    choose::with_options(deploy, options);
+    deploy.levels.engine = args.engine;
+    deploy.requested_flags = args.deploy.flags(args.prune);
+    if args.live.live {
+        deploy.read_shared_paths(&deploy::Workspace::disk());
+        deploy.nodes = None;
+    }
 }
 
 impl StackSelection {

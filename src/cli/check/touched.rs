@@ -226,6 +226,7 @@ impl Judge<'_> {
         old.requested_flags = new.requested_flags;
         if has_own {
             old.levels = self.global.docker.map_or(levels.clone(), |it| levels.with_docker(it));
+            old.levels.engine = new.levels.engine;
             old.strict = strict || self.global.strict;
         }
         old

@@ -28,9 +28,9 @@ pub(crate) struct Reads {
 impl Reads {
     /// Loads a stack, and records what it reads. If that fails, it depends on the files that its deploy names.
     pub(crate) fn of(deploy: &StackDeploy, workspace: &Workspace) -> Self {
-        let named = deploy.files.iter().chain(deploy.all_env_files()).chain(&deploy.nodes);
-        let named = named.chain(deploy.settings.iter().map(|it| &it.path));
-        let paths = named.filter_map(|it| disk::absolute(it).ok()).map(|it| clean(&it)).collect();
+        let listed = deploy.files.iter().chain(deploy.all_env_files()).chain(&deploy.nodes);
+        let listed = listed.chain(deploy.settings.iter().map(|it| &it.path));
+        let paths = listed.filter_map(|it| disk::absolute(it).ok()).map(|it| clean(&it)).collect();
         let mut reads = Self { paths, ..Self::default() };
         let loaded =
             deploy.is_repeatable().then(|| Loaded::read(deploy.without_nodes(), workspace).ok());

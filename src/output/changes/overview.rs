@@ -633,7 +633,7 @@ impl Overview<'_> {
         let (sign, verdict) = self.verdict();
         match changed[..] {
             [only] => {
-                headline(sign, &format!("{}: {}{clause}", only.label, only.verdict), view, out)?
+                headline(sign, &format!("{}: {}{clause}", only.label, only.verdict), view, out)?;
             }
             _ => headline(sign, &(verdict + &clause), view, out)?,
         }

@@ -68,7 +68,7 @@ struct Conversion {
     /// Whether its attributes change its line ends or its encoding.
     is_converted: bool,
     /// Whether its attributes make Git store LF for CRLF, or forbid that. `None` leaves it to `core.autocrlf`.
-    is_text: Option<bool>,
+    normalizes: Option<bool>,
     /// Whether its attributes cannot be read.
     is_unknown: bool,
 }
@@ -260,8 +260,10 @@ impl Revision {
             let is_set = !matches!(&value[..], b"" | b"unspecified\0" | b"unset\0" | b"lf\0");
             match attribute {
                 "filter" => conversion.is_filtered = is_set,
-                "text" => conversion.is_text = (value != b"unspecified\0").then_some(is_set),
-                "eol" if value == b"lf\0" => conversion.is_text = conversion.is_text.or(Some(true)),
+                "text" => conversion.normalizes = (value != b"unspecified\0").then_some(is_set),
+                "eol" if value == b"lf\0" => {
+                    conversion.normalizes = conversion.normalizes.or(Some(true))
+                }
                 _ => conversion.is_converted |= is_set,
             }
         }
@@ -309,7 +311,7 @@ impl Revision {
             };
             let kept =
                 content.iter().enumerate().filter(|(at, _)| !content[*at..].starts_with(b"\r\n"));
-            kept.map(|it| it.1).eq(&blob) && conversion.is_text.unwrap_or_else(converts)
+            kept.map(|it| it.1).eq(&blob) && conversion.normalizes.unwrap_or_else(converts)
         };
         if conversion.is_filtered || today.as_ref().is_ok_and(is_normalized) {
             return today;

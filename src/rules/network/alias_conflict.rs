@@ -241,9 +241,9 @@ fn elsewhere(stack: &Stack, found: &mut Findings) {
                 code(&key.0)
             );
             let finding = if let Some((call, target)) = call.as_ref().zip(target) {
-                let caller = code(&call.caller.full_name());
-                (found.draft().about(claim(name, target)).as_other_side().report(at, message))
-                    .note(format!("{caller} calls this name, and reaches any of them."))
+                let source = code(&call.caller.full_name());
+                (found.draft().about(claim(name, target)).on_other_side().report(at, message))
+                    .note(format!("{source} calls this name, and reaches any of them."))
                     .at_least(Severity::Warning)
             } else {
                 let subject = Subject::shared(format!("{name} on {}", key.0), stacks);

@@ -81,9 +81,10 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let local = data.into_iter().chain(written).find_map(|it| local_volume(it, stack));
     let (volume, assumption) =
         match (local, data.and_then(|it| own_volume(it, stack)), replicas(service)) {
-            (_, Some((volume, Own::PerSlot)), Some(1..)) => (volume, None),
             (_, Some((volume, Own::External)), Some(1)) => (volume, Some(Assumption::LocalDriver)),
-            (Some(volume), _, Some(1)) => (volume, None),
+            (_, Some((volume, Own::PerSlot)), Some(1..)) | (Some(volume), _, Some(1)) => {
+                (volume, None)
+            }
             _ => return,
         };
     let finding = found.given(moves).assuming(assumption).report(

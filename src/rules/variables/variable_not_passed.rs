@@ -93,8 +93,8 @@ fn not_loaded(stack: &Stack, found: &mut Findings) {
     for lost in &stack.tool.lost_variables {
         let Loss::NotLoaded { is_certain } = lost.cause else { continue };
         let mut uses = stack.variables.iter();
-        let used = uses.find(|it| it.name == lost.name && (is_certain || !it.has_default));
-        by_command.entry((&lost.path, lost.line)).or_default().extend(used);
+        let first = uses.find(|it| it.name == lost.name && (is_certain || !it.has_default));
+        by_command.entry((&lost.path, lost.line)).or_default().extend(first);
     }
     for ((path, line), mut uses) in by_command {
         uses.sort_by_key(|it| it.span);

@@ -29,9 +29,9 @@ impl Runner<'_, '_> {
             let run = (!facts.is_example).then_some(facts.run.as_str());
             facts.builds.build(&build_command(&words[at..]), self.world, &state.folders, run);
         } else if let Some(at) = subcommand(words, &["docker", "image"], &["push"]) {
-            positionals(&words[at..], &["--platform"])
-                .into_iter()
-                .for_each(|it| facts.builds.push(it));
+            for image in positionals(&words[at..], &["--platform"]) {
+                facts.builds.push(image);
+            }
         } else if let Some(at) = subcommand(words, &["service"], &["update", "rm", "scale"]) {
             for word in positionals(&words[at..], &["--image"]) {
                 facts.builds.update(&facts.run, word.split('=').next().unwrap_or_default());

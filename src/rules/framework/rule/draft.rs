@@ -56,7 +56,7 @@ impl<'f> Draft<'f, '_> {
     }
 
     /// Says that another stack reports the same conflict at a better place.
-    pub(crate) fn as_other_side(mut self) -> Self {
+    pub(crate) fn on_other_side(mut self) -> Self {
         self.facts.origin = Some(Origin::OtherSide);
         self
     }
