@@ -12,7 +12,7 @@ use std::time::{Duration, Instant};
 use serde_json::{Value, json};
 use swarm_plan::cluster::snapshot::Snapshot;
 
-use crate::support::{expect_file, read, root};
+use crate::support::{Repository, expect_file, read, root};
 
 /// Returns the raw response for a path.
 type Answers = dyn Fn(&str) -> Vec<u8> + Send + Sync;
@@ -548,8 +548,7 @@ fn an_inventory_is_compared_with_the_running_swarm() {
     // Without `--live`, only the file itself is checked.
     assert_eq!(check(&other, &[]).0, Some(0));
     assert_eq!(check("nodes: {a: {rol: worker}}", &[]).0, Some(1));
-    let message = failure_message(&run(&["nodes", "check"]));
-    assert!(message.contains("no inventory found"), "{message}");
+    Repository::with(&[]).run("nodes check").exits(2).says("no inventory found");
     let gone = run(&[
         "nodes",
         "check",

@@ -200,7 +200,7 @@ fn published(
     deploys.all.retain(|it| it.1);
     let mut exposed = Vec::new();
     let (planned, refused) = swarm::judge(deploys, cluster, &source, &args.stack, |it| {
-        exposed.extend(exposed_ports(it))
+        exposed.extend(exposed_ports(it));
     })?;
     let concerns = planned.concerns().into_iter();
     let conflicts: Vec<_> = concerns

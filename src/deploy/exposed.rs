@@ -73,7 +73,7 @@ pub(crate) fn exposed_ports(judged: &JudgedStack) -> Vec<ExposedPort> {
 /// Returns the ports that a finding points at, or that the setting at which it points opens.
 fn ports_of<'a>(finding: &Finding, service: &'a Service) -> Vec<&'a Port> {
     let is_pointed_at = |port: &&Port| {
-        let numbers = [&port.published, &port.target].into_iter().flatten().map(|it| it.span());
+        let numbers = [&port.published, &port.target].into_iter().flatten().map(|it| it.place.span);
         numbers.chain([port.place.span]).any(|it| it.contains(finding.span))
     };
     let pointed_at: Vec<&Port> = service.ports.iter().filter(is_pointed_at).collect();

@@ -94,7 +94,7 @@ nodes:
   manager-3: {role: manager, address: 192.0.2.13}
   worker-1: {address: 192.0.2.21}
 ";
-    for nodes in [example, "all:\n  hosts: {a: }\n", "nodes:\n  a: {ip: 10.0.0.1}\n"] {
+    for nodes in [example, "all:\n  hosts: {a: }\n", "nodes:\n  a: {shape: box, color: red}\n"] {
         folder.write("nodes.yml", nodes);
         let mut client = Client::in_folder(&folder);
         let uri = folder.uri("stack.yml");

@@ -156,13 +156,13 @@ fn has_route<'a>(labels: impl Iterator<Item = (&'a str, &'a str)>) -> bool {
     is_routed
 }
 
-/// Whether a variable or an argument of `caller` has the address of `callee`, on a network that they share.
-fn calls(caller: &ServiceSpec, callee: &ServiceSpec) -> bool {
+/// Whether a variable or an argument of `caller` has the address of `server`, on a network that they share.
+fn calls(caller: &ServiceSpec, server: &ServiceSpec) -> bool {
     let is_shared = |id: &str| caller.task_template.networks.iter().any(|it| it.target == id);
-    let shared = callee.task_template.networks.iter().filter(|it| is_shared(&it.target));
-    let mut names = shared.flat_map(|it| it.aliases.iter().chain([&callee.name]));
+    let shared = server.task_template.networks.iter().filter(|it| is_shared(&it.target));
+    let mut names = shared.flat_map(|it| it.aliases.iter().chain([&server.name]));
     let container = &caller.task_template.container_spec;
-    caller.name != callee.name
+    caller.name != server.name
         && names
             .any(|name| container.env.iter().chain(&container.args).any(|it| has_host(it, name)))
 }

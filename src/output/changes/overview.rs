@@ -467,11 +467,13 @@ impl Overview<'_> {
     /// Returns the sign and the line that all untouched stacks with a problem share.
     fn untouched(&self) -> Option<(Sign, String)> {
         let stacks: Vec<_> = self.remarkable().into_iter().filter(|it| it.is_untouched).collect();
-        let (worst, others) = stacks.split_first()?;
+        let worst = stacks.first()?;
+        let (shown, others) = stacks.split_at(stacks.len().min(MAX_DETAILED));
+        let mut parts: Vec<_> =
+            shown.iter().map(|it| format!("{}: {}", it.label, it.verdict)).collect();
         let names: Vec<_> = others.iter().map(|it| &it.label).collect();
-        let others =
-            if names.is_empty() { String::new() } else { format!("; also {}", few(&names)) };
-        let text = format!("{}: {}{others}", worst.label, worst.verdict);
+        parts.extend((!names.is_empty()).then(|| format!("also {}", few(&names))));
+        let text = parts.join("; ");
         Some(if worst.state <= State::Fails {
             (
                 Sign::Fails,

@@ -262,7 +262,7 @@ impl Revision {
                 "filter" => conversion.is_filtered = is_set,
                 "text" => conversion.normalizes = (value != b"unspecified\0").then_some(is_set),
                 "eol" if value == b"lf\0" => {
-                    conversion.normalizes = conversion.normalizes.or(Some(true))
+                    conversion.normalizes = conversion.normalizes.or(Some(true));
                 }
                 _ => conversion.is_converted |= is_set,
             }

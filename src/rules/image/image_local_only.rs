@@ -2,12 +2,12 @@
 //!
 //! ## Why
 //!
-//! `docker stack deploy` does not build images, and a name without a registry means Docker Hub. If
-//! the image is not there, other nodes reject the task with "No such image". On Docker Hub, only
-//! Docker can publish images without a slash in the name.
+//! `docker stack deploy` does not build images, and a name without a registry means Docker Hub. If the image is
+//! not there, other nodes reject the task with "No such image".
 //!
-//! An image that is never pushed also has no digest. If the deploy builds it again under the same tag, the service
-//! does not change, and the old code keeps running, even on one node.
+//! - On Docker Hub, only Docker can publish images without a slash in the name.
+//! - An image that is never pushed also has no digest. If the deploy builds it again under the same tag, the
+//!   service does not change, and the old code keeps running, even on one node.
 //!
 //! ## Example
 //!

@@ -2,9 +2,11 @@
 //!
 //! ## Why
 //!
-//! Traefik needs the name of the network in the swarm, which is `STACK_NETWORK`, unless the network
-//! has a `name`. If Traefik does not find the network, it chooses a different one. If it is not on
-//! that network itself, requests fail with `504 Gateway Timeout`. This is info if there is only one to choose.
+//! Traefik needs the name of the network in the swarm, which is `STACK_NETWORK`, unless the network has a `name`.
+//! If Traefik does not find the network, it chooses a different one. If it is not on that network itself,
+//! requests fail with `504 Gateway Timeout`.
+//!
+//! - This is info if there is only one to choose.
 //!
 //! ## Example
 //!

@@ -2,11 +2,12 @@
 //!
 //! ## Why
 //!
-//! Docker 29 refuses versions of its API before 1.44, or before 1.40 since Docker 29.3. Traefik before 2.11.31 and
-//! 3.6.1 always requests 1.24. It then finds no services, and every address answers 404. Some releases of Portainer
-//! and Watchtower have a fixed version too, and `DOCKER_API_VERSION` sets one for most programs.
+//! Docker 29 refuses versions of its API before 1.44, or before 1.40 since Docker 29.3. Traefik before 2.11.31
+//! and 3.6.1 always requests 1.24. It then finds no services, and every address answers 404.
 //!
-//! This is info if the version of Docker is unknown. `check --engine VERSION` answers for that version.
+//! - Some releases of Portainer and Watchtower have a fixed version too, and `DOCKER_API_VERSION` sets one for
+//!   most programs.
+//! - This is info if the version of Docker is unknown. `check --engine VERSION` answers for that version.
 //!
 //! ## Example
 //!

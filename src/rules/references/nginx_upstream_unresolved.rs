@@ -2,10 +2,12 @@
 //!
 //! ## Why
 //!
-//! nginx resolves the hosts in `proxy_pass` and `upstream` once, when it starts, and exits with "host not
-//! found in upstream" if one is missing. Swarm resolves the name of a service only while the service has a
-//! running task, and only on a network that both services are on. Docker passes other names to the name servers
-//! of the node. `haproxy` exits in the same way for a `server`, unless `init-addr` lets it start without one.
+//! nginx resolves the hosts in `proxy_pass` and `upstream` once, when it starts, and exits with "host not found
+//! in upstream" if one is missing. Swarm resolves the name of a service only while the service has a running
+//! task, and only on a network that both services are on.
+//!
+//! - Docker passes other names to the name servers of the node.
+//! - `haproxy` exits in the same way for a `server`, unless `init-addr` lets it start without one.
 //!
 //! ## Example
 //!

@@ -6,7 +6,7 @@
 //! carriage return at its end. A shell that reads the script adds the carriage return to the last word of each
 //! line.
 //!
-//! Editors on Windows can also start a file with a byte order mark. nginx takes it for a directive, and exits.
+//! - Editors on Windows can also start a file with a byte order mark. nginx takes it for a directive, and exits.
 //!
 //! ## Example
 //!

@@ -2,11 +2,12 @@
 //!
 //! ## Why
 //!
-//! A config or secret is a file, and a volume or tmpfs is a directory. Docker deploys a service that has both
-//! at one path, and every task fails with "not a directory". Without `target`, a config is the file `/NAME`.
+//! A config or secret is a file, and a volume or tmpfs is a directory. Docker deploys a service that has both at
+//! one path, and every task fails with "not a directory".
 //!
-//! A task also fails if a mount is inside a read-only bind mount that lacks its directory, because Docker cannot
-//! create it there.
+//! - Without `target`, a config is the file `/NAME`.
+//! - A task also fails if a mount is inside a read-only bind mount that lacks its directory, because Docker
+//!   cannot create it there.
 //!
 //! ## Example
 //!

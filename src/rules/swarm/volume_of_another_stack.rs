@@ -1,4 +1,4 @@
-//! External volume lacks the prefix of the stack that creates it.
+//! External volume lacks the prefix of its stack.
 //!
 //! ## Why
 //!
@@ -57,7 +57,7 @@ use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "volume-of-another-stack",
-    summary: "external volume lacks the prefix of the stack that creates it",
+    summary: "external volume lacks the prefix of its stack",
     group: Group::Swarm,
     severity: Severity::Warning,
     preset: Preset::Default,

@@ -11,8 +11,8 @@ services:
     restart: always
 END
 converts 0
-sends migrate "task['RestartPolicy']['Condition'] == 'on-failure'"
-sends again "task['RestartPolicy']['Condition'] == 'any'"
+sends migrate "'ReplicatedJob' in spec['Mode']"
+sends again "'Replicated' in spec['Mode'] and task['RestartPolicy']['Condition'] == 'any'"
 put compose.yml <<'END'
 services:
   web:

@@ -7,7 +7,7 @@ commit
 sed -i s/1.27/1.28/ a.yml
 run diff --git HEAD
 exits 1
-says 'untouched, but refused \(b.yml:1.*port is not allowed.*--changed'
+says 'untouched.*--changed.*b: Docker refuses the file: unknown key `port`.*b.yml:1'
 [ "$out" = "$stdout" ] || fail "the error is also printed outside the report"
 run diff --git HEAD --changed
 exits 0

@@ -1,4 +1,4 @@
-# A stack that the change does not touch takes one line, which says why it fails and names `--changed`.
+# The stacks that the change does not touch share one line, which says why they fail and names `--changed`.
 . "$LIB/lib.sh"
 printf 'services:\n  web:\n    image: example/web:1.4\n' | tee blog.yml gpu.yml > vault.yml
 echo '    deploy: {placement: {constraints: [node.labels.gpu == yes]}}' >> gpu.yml
@@ -9,10 +9,10 @@ commit
 sed -i 's/1.4/1.5/' blog.yml
 for format in human markdown; do
     run diff --git HEAD --format $format; exits 1; says 'web:1.4 → 1.5'; lacks "$PWD"
-    says '1 of 3 stacks cannot be deployed, 1 other would fail after the deploy, 1 other has changes'
+    says 'gpu=yes'; says 'key.txt'
     for name in gpu vault; do
         [ "$(grep -c $name <<< "$out")" = 1 ] || fail "$name does not take one line"
-        grep -q "$name.*untouched.*--changed" <<< "$out" || fail "the line of $name does not name --changed"
+        grep -q "untouched.*--changed.*$name" <<< "$out" || fail "the line of $name does not name --changed"
     done
 done
 run diff --git HEAD --changed; exits 0

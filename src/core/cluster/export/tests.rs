@@ -153,7 +153,7 @@ fn a_machine_that_joined_again_has_its_address_once() {
     again["Status"] = json!({ "State": "down", "Addr": "10.1.0.11" });
     let nodes = json!([again, node("n1", "m1", "manager")]).to_string();
     let (original, problems) = read(SourceId::default(), &nodes);
-    assert_eq!(problems.len(), 1);
+    assert!(problems.is_empty(), "{problems:?}");
     let again = cluster(&inventory(&original, "here"));
     let addresses: Vec<_> = again.nodes.iter().map(|it| it.value.address.value.as_str()).collect();
     assert_eq!(addresses, ["", "10.1.0.11"]);

@@ -30,7 +30,7 @@ impl Converter<'_, '_> {
     pub(super) fn read_project(&mut self) -> Result<Project, Invalid> {
         let exported = self.request.variables.clone();
         let paths = self.find_files(&exported)?;
-        self.project_directory = paths[0].parent().unwrap_or(&paths[0]).to_owned();
+        paths[0].parent().unwrap_or(&paths[0]).clone_into(&mut self.project_directory);
         self.read_dotenv(&self.project_directory.clone())?;
         let files = paths.iter().map(|it| self.read(it, None)).collect::<Result<Vec<_>, _>>()?;
         let request = project::Request {

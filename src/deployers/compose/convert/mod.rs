@@ -166,8 +166,13 @@ impl Converter<'_, '_> {
             self.image(entry)?;
             let service = &mut entry.node;
             self.limits(service);
-            self.restart(service, awaited.contains(&place));
-            self.one_shot(service, awaited.contains(&place));
+            let is_awaited = awaited.contains(&place);
+            let is_repeated =
+                matches!(&*self.value(service.get("restart")), "always" | "unless-stopped");
+            self.restart(service, is_awaited);
+            if is_awaited || !is_repeated {
+                self.one_shot(service, is_awaited);
+            }
             self.start_order(service);
             self.commands(service);
             self.env_files(service)?;

@@ -177,12 +177,11 @@ impl Runner<'_, '_> {
                 !named.is_empty()
                     || state.folders.iter().any(|at| path::join(at, &default_env_file) == path)
             };
-            match found.into_iter().find(|it| is_near(&it.path)) {
-                Some(it) => printed.env_files.push(it.path),
-                None => {
-                    printed.others |= !named.is_empty() || self.has_example(&state, &it);
-                    pipeline.absent_env_files.extend(state.absent_env_file(&it));
-                }
+            if let Some(file) = found.into_iter().find(|it| is_near(&it.path)) {
+                printed.env_files.push(file.path);
+            } else {
+                printed.others |= !named.is_empty() || self.has_example(&state, &it);
+                pipeline.absent_env_files.extend(state.absent_env_file(&it));
             }
         }
         printed.processing.compose = Some(Box::new(pipeline));

@@ -2,11 +2,12 @@
 //!
 //! ## Why
 //!
-//! Docker prints a warning for some of these keys, but not for all. The service runs without them,
-//! even if they are important for security, such as `security_opt`.
+//! Docker prints a warning for some of these keys, but not for all. The service runs without them, even if they
+//! are important for security, such as `security_opt`.
 //!
-//! If the repository deploys the stack, `depends_on` and `no-new-privileges` are info, unless a change
-//! adds them. A key is also info if a mount or a port does its job, as a mount of `/` does for `pid: host`.
+//! - If the repository deploys the stack, `depends_on` and `no-new-privileges` are info, unless a change adds
+//!   them.
+//! - A key is also info if a mount or a port does its job, as a mount of `/` does for `pid: host`.
 //!
 //! ## Example
 //!

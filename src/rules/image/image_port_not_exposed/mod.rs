@@ -3,11 +3,12 @@
 //! ## Why
 //!
 //! If the program does not listen on the port, Traefik answers with "Bad Gateway", and calls are refused. A
-//! common cause is the published port in place of the port inside the container.
+//! common cause is the published port instead of the port inside the container.
 //!
-//! This is a warning for the programs whose ports are known, and for a change that moves the port in the command,
-//! a variable or the health check, but not in the route. It is info if only `EXPOSE` lacks the port, since the
-//! program can listen on others. That needs `--images`, or a Dockerfile with `EXPOSE`.
+//! - This is a warning for the programs whose ports are known, and for a change that moves the port in the
+//!   command, a variable or the health check, but not in the route.
+//! - It is info if only `EXPOSE` lacks the port, since the program can listen on others. That needs `--images`,
+//!   or a Dockerfile with `EXPOSE`.
 //!
 //! ## Example
 //!

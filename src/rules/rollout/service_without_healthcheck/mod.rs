@@ -2,12 +2,13 @@
 //!
 //! ## Why
 //!
-//! Without a health check, Swarm treats a task as healthy as soon as its process starts. With
-//! `start-first` it then stops the old task, even if the new one cannot answer yet. It never rolls
-//! back a version that starts but does not work.
+//! Without a health check, Swarm treats a task as healthy as soon as its process starts. With `start-first` it
+//! then stops the old task, even if the new one cannot answer yet. It never rolls back a version that starts but
+//! does not work.
 //!
-//! This is a warning if an update relies on the check, and the Dockerfile or the registry shows that your own image
-//! has none. For a stock image it is info.
+//! - This is a warning if an update relies on the check, and the Dockerfile or the registry shows that your own
+//!   image has none.
+//! - For a stock image it is info.
 //!
 //! ## Example
 //!
