@@ -21,10 +21,10 @@ function copy(fixture, name) {
   return join(work, name);
 }
 
-/** Writes the files of the tutorial as they are before the text `end`, or at its end. Returns their directory. */
-function tutorial(end) {
+/** Writes the files of the tutorial as they are at its end. Returns their directory. */
+function tutorial() {
   const directory = mkdtempSync(join(work, "tutorial-"));
-  const [page] = readFileSync(join(here, "../tutorial.md"), "utf8").split(end);
+  const page = readFileSync(join(here, "../tutorial.md"), "utf8");
   // `tests/manual/examples.rs` describes the blocks.
   for (const [, language, name, text] of page.matchAll(/^```(\w+) (\S+)\n([^]*?)^```$/gm)) {
     const file = join(directory, name);
@@ -70,15 +70,23 @@ const switches = ["--disable-gpu", "--disable-quic", "--no-first-run", "--disabl
 const browser = await chromium.launch({ executablePath: "/usr/bin/chromium", args: switches });
 const page = await browser.newPage({ viewport: { width: 1100, height: 900 }, deviceScaleFactor: 1.5 });
 
-async function terminal(name, directory, ...args) {
-  const output = `\x1b[2m$\x1b[0m swarm-plan ${args.join(" ")}\n${run(directory, ...args, "--color", "always")}`;
+/** Keeps the paragraphs of a report that match `wanted`, and puts one `…` in each gap. */
+function shorten(report, wanted) {
+  const paragraphs = report.split("\n\n").map((it) => (wanted.test(it) ? it : "…"));
+  return paragraphs.filter((it, index) => it !== paragraphs[index - 1]).join("\n\n");
+}
+
+async function terminal(name, directory, command, wanted = /^/) {
+  const report = shorten(run(directory, ...command.split(" "), "--color", "always"), wanted);
+  const output = `\x1b[2m$\x1b[0m swarm-plan ${command}\n${report}`;
   const style = "display:inline-block;margin:0;padding:16px 20px;min-width:80ch;background:#0d1117;color:#e6edf3;font:14px/1.35 'DejaVu Sans Mono',monospace";
   await page.setContent(`<pre style="${style}">${ansiToHtml(output.trimEnd())}</pre>`);
   await page.locator("pre").screenshot({ path: join(here, `${name}.png`) });
 }
 
 const pictures = {
-  check: () => terminal("check", tutorial("$ swarm-plan check"), "check"),
+  check: () => terminal("check", join(here, "../.."), "check fixtures/readme/first/stack.yml", /`front`|amd64/),
+  updates: () => terminal("updates", tutorial(), "plan --show updates", /tasks can run|SERVICE|start-first/),
   diff() {
     const shop = copy("readme/upgrade", "shop");
     const git = (...args) => execFileSync("git", ["-c", "user.name=test", "-c", "user.email=test@example.org", ...args], { cwd: shop });
@@ -88,16 +96,10 @@ const pictures = {
     git("add", "deploy.sh", "nodes.yml", "stack.yml");
     git("commit", "--quiet", "--message", "first");
     renameSync(join(shop, "new.yml"), join(shop, "stack.yml"));
-    return terminal("diff", shop, "diff", "--git", "main");
-  },
-  // The top of the page, down to the end of the map.
-  async plan() {
-    await page.setContent(run(tutorial(), "plan", "--format", "html"));
-    const height = await page.locator("#map").evaluate((it) => it.getBoundingClientRect().bottom + scrollY + 16);
-    await page.screenshot({ path: join(here, "plan.png"), fullPage: true, clip: { x: 0, y: 0, width: 1100, height } });
+    return terminal("diff", shop, "diff main");
   },
   async map() {
-    // The scripts of a page cannot run twice in one window.
+    // The page of a terminal picture can still be open.
     await page.goto("about:blank");
     await page.setContent(run(tutorial(), "plan", "--format", "html"));
     const failure = page.locator("#map option", { hasText: /\bw1\b/ }).first();

@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
 # Redraws the pictures in this directory from the real output of the program.
 #
-# Usage: make.sh PROGRAM [NAME…], with the names check, diff, plan, map and editor. The default is all but
-# editor, which installs and starts VS Code. check, plan and map show the stack of the tutorial.
+# Usage: make.sh PROGRAM [NAME…], with the names check, diff, updates, map and editor. The default is all but
+# editor, which installs and starts VS Code. updates and map show the stack of the tutorial.
 # Needs Chromium and npm.
 set -euo pipefail
 program=$(realpath "$1")
 shift
-[ $# -gt 0 ] || set -- check diff plan map
+[ $# -gt 0 ] || set -- check diff updates map
 here=$(cd "$(dirname "$0")" && pwd)
 project=$(cd "$here/../.." && pwd)
 tools="$project/target/tools/browser"
