@@ -41,12 +41,16 @@ fn a_converted_project_runs() {
     let states = || -> Vec<String> {
         let format = "{{.Name}} {{.CurrentState}}";
         let tasks = swarm.docker(&["stack", "ps", "--format", format, "moved"]).unwrap();
-        let state = |line: &str| line.split(' ').take(2).collect::<Vec<_>>().join(" ");
+        // The task of a job has the ID of its node in its name, and not a slot.
+        let state = |line: &str| {
+            let (name, rest) = line.split_once(' ').unwrap();
+            format!("{} {}", name.split('.').next().unwrap(), rest.split(' ').next().unwrap())
+        };
         let mut states: Vec<_> = tasks.lines().map(state).collect();
         states.sort();
         states
     };
-    let expected = ["moved_app.1 Running", "moved_fetch.1 Complete", "moved_site.1 Running"];
+    let expected = ["moved_app Running", "moved_fetch Complete", "moved_site Running"];
     for _ in 0..120 {
         if states() == expected {
             break;

@@ -27,12 +27,17 @@ const STACKS: [(&str, &str, &[&str]); 5] = [
     (
         "same",
         "volumes: [{type: tmpfs, target: /file}]\n    configs: [file]",
-        &["not a directory", "a directory on one side", "Next: docker service ps"],
+        &[
+            "not a directory",
+            "a directory on one side",
+            "Next: docker -H tcp://",
+            "service ps --no-trunc",
+        ],
     ),
     (
         "above",
         "volumes: [{type: tmpfs, target: /file/below}]\n    configs: [file]",
-        &["not a directory", "Next: docker service ps"],
+        &["not a directory", "Next: docker -H tcp://", "service ps --no-trunc"],
     ),
 ];
 

@@ -152,13 +152,21 @@ fn snapshots_and_inventories_match_the_running_swarm() {
     }
 
     // A snapshot gives the same diff as the running swarm, except that it cannot look up images.
-    let saved = at("swarm.json", &text(&run(&["snapshot", "-H", &host])));
     let diff =
         ["diff", "-s", "placed", "--images=false", "--format", "json", stack.to_str().unwrap()];
-    let live = run(&[&diff[..], &["--live", "-H", &host]].concat()).stdout;
+    let live =
+        || String::from_utf8(run(&[&diff[..], &["--live", "-H", &host]].concat()).stdout).unwrap();
+    // Tasks may still be starting, so take the snapshot while the swarm does not change.
+    let attempt = |_| {
+        let before = live();
+        let saved = at("swarm.json", &text(&run(&["snapshot", "-H", &host])));
+        (live() == before).then_some((before, saved))
+    };
+    let (live, saved) = (0..30).find_map(attempt).expect("the swarm settles");
     let then = run(&[&diff[..], &["--snapshot", saved.to_str().unwrap()]].concat()).stdout;
     let then = String::from_utf8(then).unwrap().replace(saved.to_str().unwrap(), &host);
-    assert_eq!(then, String::from_utf8(live).unwrap());
+    // Only commands for a running swarm name its address.
+    assert_eq!(then, live.replace(&format!("docker -H {host} "), "docker "));
 
     // A later change to a node is reported as drift.
     swarm.docker(&["node", "update", "--label-add", "zone=z", "n5"]).unwrap();
