@@ -331,7 +331,7 @@ const tests = {
 
   async "the page opens with the verdict and the map, and leads to the problems"() {
     const folder = mkdtempSync(join(work, "order-"));
-    const db = { image: "postgres:16", volumes: ["data:/var/lib/postgresql/data"], deploy: { update_config: { order: "start-first" } } };
+    const db = { image: "postgres:16", environment: { POSTGRES_HOST_AUTH_METHOD: "trust" }, volumes: ["data:/var/lib/postgresql/data"], deploy: { update_config: { order: "start-first" } } };
     const others = Array.from({ length: 20 }, (_, at) => [`web${at}`, { image: "web:1", environment: { DB_HOST: "db" } }]);
     writeFileSync(join(folder, "nodes.yml"), "nodes: {m1: {role: manager}, w1: {}}\n");
     writeFileSync(join(folder, "stack.yml"), JSON.stringify({ services: { db, ...Object.fromEntries(others) }, volumes: { data: {} } }));
