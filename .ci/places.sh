@@ -52,7 +52,7 @@ YAML
     cat > .pre-commit-config.yaml << YAML
 repos:
   - repo: local
-    hooks: [{id: swarm-plan, name: swarm-plan, language: system, require_serial: true, always_run: true, entry: $entry}]
+    hooks: [{id: swarm-plan, name: swarm-plan, language: system, require_serial: true, always_run: true, verbose: true, entry: $entry}]
 YAML
     "$tools/pre-commit" install > /dev/null
     echo "read me" > readme.txt
