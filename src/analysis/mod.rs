@@ -140,7 +140,7 @@ pub fn analyze_all<'a>(subjects: impl IntoIterator<Item = Subject<'a>>) -> Vec<A
     analyses
 }
 
-/// What is kept of a deploy after its rules have run.
+/// The stack, specs and findings of an analyzed deploy.
 #[derive(Debug, Default)]
 pub(crate) struct Analyzed {
     pub stack: Stack,

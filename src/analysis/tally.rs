@@ -20,7 +20,7 @@ struct Earlier {
     rule: &'static str,
     subject: Option<Subject>,
     severity: Severity,
-    /// A hash of the text that it marks, which tells several findings with one subject apart.
+    /// A hash of the text at its span. It distinguishes findings with the same subject.
     text: u64,
 }
 
@@ -52,7 +52,7 @@ impl Tally {
     }
 
     /// Marks the findings of a stack as new that the earlier state lacks, or has at a lower level. `has_service`
-    /// tells whether the stack still has a service. Returns the errors and warnings that are gone.
+    /// returns whether the stack still has the service of a name. Returns the errors and warnings that are gone.
     pub(crate) fn mark_new(
         &self,
         findings: &mut [Finding],

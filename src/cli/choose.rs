@@ -116,8 +116,8 @@ pub(super) fn is_file(word: &Path) -> bool {
     deploy::is_stdin(word) || !word.is_dir() && (disk::is_yaml(word) || word.exists())
 }
 
-/// Returns the stacks called `name` below the current directory. If there are none, and no path has that
-/// name, returns those that have the word in their labels.
+/// Returns the stacks called `name` below the current directory. If no stack or path has that name, returns the
+/// stacks whose labels contain it as a word.
 pub(super) fn named(name: &Path, projects: &mut Projects) -> Result<Vec<StackDeploy>, Error> {
     let Some(word) = name.to_str().filter(|it| !it.contains(['/', '\\']) || it.ends_with(')'))
     else {

@@ -1,4 +1,4 @@
-//! For `--changed` and `--new`: tells the findings that a change adds from those that it keeps or repairs.
+//! For `--changed` and `--new`: classifies findings as added, kept or repaired by a change.
 
 use std::sync::Arc;
 

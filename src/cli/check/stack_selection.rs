@@ -43,7 +43,7 @@ pub(super) struct StackSelection {
     pub left_out: Vec<LeftOut>,
     /// The scripts and deploy commands that the search did not follow.
     pub given_up: NotChecked,
-    /// With `--changed` or `--new`, what the change does to each of `deploys`.
+    /// With `--changed` or `--new`, how the change affects each of `deploys`.
     pub touched: Option<Touched>,
     /// The stacks that were already added, to avoid checking one twice.
     added: FxHashSet<StackKey>,

@@ -8,26 +8,25 @@ use swarm_plan_core::parallel::in_parallel;
 use crate::analysis::not_checked::NotChecked;
 use crate::cli::args::Global;
 use crate::cli::check::arguments::Arguments;
-use crate::repository::project::LeftOut;
-
 use crate::cli::error::Error;
 use crate::cli::project::Projects;
+use crate::cli::terminal;
 use crate::deploy::change::{Change, Reads};
 use crate::deploy::{StackDeploy, Workspace};
 use crate::repository::disk::history::{self, Staged};
 use crate::repository::disk::{self, Disk};
-use crate::repository::project::{Origin, root_of};
+use crate::repository::project::{LeftOut, Origin, root_of};
 
-/// What a change does to the selected stacks.
+/// The change, and its relation to each selected stack.
 #[derive(Default)]
 pub(super) struct Touched {
-    /// `None` if there is no commit to compare with, so that everything is new.
+    /// `None` if there is no base commit. All findings then count as new.
     pub change: Option<Change>,
-    /// The past of each selected stack, in their order.
+    /// The earlier version of each selected stack, in the same order.
     pub pasts: Vec<Past>,
     /// Whether the change can take something away that other stacks rely on, or edits an inventory.
     pub moves_neighbors: bool,
-    /// What the change lacks.
+    /// The needed files that are untracked, and the removed files that a script still deploys.
     pub gaps: NotChecked,
 }
 
@@ -38,7 +37,7 @@ pub(super) struct Past {
     pub relation: Relation,
 }
 
-/// What a change has to do with a stack.
+/// How a change affects a stack.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Relation {
     Touched,
@@ -73,7 +72,7 @@ fn given_paths(
     Ok(paths)
 }
 
-/// Removes the `deploys` and the skipped files that the change has nothing to do with.
+/// Removes the `deploys` and the skipped files that the change does not affect.
 ///
 /// # Errors
 ///
@@ -97,17 +96,24 @@ pub(super) fn narrow(
     let reads = in_parallel(deploys.iter().collect(), |it: &StackDeploy| Reads::of(it, &workspace));
     let uses_given = |it: &Reads| given.as_ref().is_some_and(|given| it.has_any(given));
     let base = base.filter(|_| may_deploy_differ || reads.iter().any(uses_given));
-    let mut change = match base.map(|it| Change::since(&root, &it, projects.named_settings.clone()))
-    {
-        Some(Err(error)) if args.new.as_ref().is_some_and(|it| !it.is_empty()) => {
-            return Err(error.into());
-        }
-        opened => opened.and_then(Result::ok),
-    };
     let names_stacks = !(args.changed || args.paths.is_empty() && args.stack.files.is_empty());
-    let olds = change
-        .as_mut()
-        .and_then(|it| it.versions_of(deploys, names_stacks, &args.stack.env_files).ok());
+    let open = |base: String| {
+        let mut change = Change::since(&root, &base, projects.named_settings.clone())?;
+        let olds = change.versions_of(deploys, names_stacks, &args.stack.env_files)?;
+        Ok::<_, Error>((change, olds))
+    };
+    let (change, olds) = match base.map(open).transpose() {
+        Ok(opened) => opened.unzip(),
+        Err(error) if args.new.as_ref().is_some_and(|it| !it.is_empty()) => return Err(error),
+        Err(error) => {
+            if args.new.is_some() && !global.quiet && !history::is_unborn(&root) {
+                terminal::complain(&format!(
+                    "cannot compare with the last commit, so all findings count: {error}"
+                ));
+            }
+            (None, None)
+        }
+    };
     let olds = olds.unwrap_or_else(|| vec![None; reads.len()]);
     let mut touched = Touched { change, ..Touched::default() };
     let judge = Judge { args, global, given: given.as_ref(), may_deploy_differ, workspace };
@@ -136,7 +142,7 @@ pub(super) fn narrow(
     Ok(touched)
 }
 
-/// Decides what a change has to do with each stack.
+/// Decides how a change affects each stack.
 struct Judge<'a> {
     args: &'a Arguments,
     global: &'a Global,
@@ -147,7 +153,8 @@ struct Judge<'a> {
 }
 
 impl Judge<'_> {
-    /// Returns the past of a stack, and adds to `touched` what the stack's change means for the whole.
+    /// Returns the earlier version of a stack and its relation to the change. Also updates the gaps and
+    /// `moves_neighbors` of `touched`.
     fn past(
         &self,
         new: &StackDeploy,
@@ -194,7 +201,7 @@ impl Judge<'_> {
         }
     }
 
-    /// Whether a stack can belong to the change. A draft that Git does not have is no part of a commit.
+    /// Returns `false` for a stack that no script deploys and whose files have only unstaged changes.
     fn is_part_of_change(&self, new: &StackDeploy, change: &Change) -> bool {
         let files =
             new.files.iter().filter_map(|it| disk::absolute(it).ok()).map(|it| disk::clean(&it));

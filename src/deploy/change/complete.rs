@@ -1,4 +1,4 @@
-//! Finds what a change lacks: files that Git does not have, and commands that deploy a removed file.
+//! Finds the untracked files that a changed stack needs, and the commands that deploy a removed file.
 
 use std::path::Path;
 
@@ -12,15 +12,12 @@ use crate::repository::disk::{self, Disk};
 impl Change {
     /// Returns the files that a stack needs, and that Git neither has nor ignores. No clone can deploy it.
     pub(crate) fn untracked_files(&self, reads: &Reads) -> NotChecked {
-        let is_added = |path: &Path| {
-            let root = path.ancestors().skip(1).find(|it| it.join(".git").exists());
-            root.is_some_and(|it| disk::is_in_index(it, path))
-        };
+        let is_added = disk::is_in_index;
         let files = reads.needed.iter().filter(|it| it.starts_with(&self.root) && it.is_file());
         let (added, others): (Vec<_>, Vec<_>) =
             files.partition(|it| is_added(it) || it.canonicalize().is_ok_and(|it| is_added(&it)));
         let mut gaps = NotChecked::default();
-        // A stack of which Git has nothing is no part of the commit.
+        // If none of its files is tracked, the stack is not part of the commit.
         let others = others.into_iter().filter(|it| !added.is_empty() && !Disk.is_ignored(it));
         gaps.add(Kind::UntrackedFiles, others.map(|it| relative(it.clone()).display().to_string()));
         gaps

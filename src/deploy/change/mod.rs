@@ -14,6 +14,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use swarm_plan_core::parallel::in_parallel;
 use swarm_plan_core::stack::Stack;
 
 use crate::deploy::earlier::EarlierProject;
@@ -21,7 +22,6 @@ use crate::deploy::{Error, Inputs, StackDeploy, Texts, Workspace, neighbors, rel
 use crate::repository::disk::revision::Revision;
 use crate::repository::disk::{self, Recorded};
 use crate::rules::framework::diagnostic::Severity;
-use swarm_plan_core::parallel::in_parallel;
 
 /// The difference between a commit and the work tree.
 pub(crate) struct Change {
@@ -162,13 +162,14 @@ impl Change {
         nodes: &[StackDeploy],
         workspace: &Workspace,
     ) {
-        let key = |it: &StackDeploy| (it.files.clone(), it.from.clone());
-        let known: Vec<_> = olds.iter().map(key).collect();
+        let key = |it: &StackDeploy| (it.files.clone(), it.about().from);
+        let known: BTreeSet<_> = olds.iter().map(key).collect();
         let mut others: Vec<_> =
             self.base.deploys().into_iter().map(|it| it.map_paths(relative)).collect();
         others.retain(|it| !known.contains(&key(it)));
+        let by_files: BTreeMap<_, _> = nodes.iter().rev().map(|it| (&it.files, it)).collect();
         for other in &mut others {
-            let today = nodes.iter().find(|it| it.files == other.files).or(nodes.first());
+            let today = by_files.get(&other.files).copied().or(nodes.first());
             other.nodes = today.and_then(|it| it.nodes.clone());
         }
         let mut inventories: BTreeSet<_> =

@@ -110,8 +110,9 @@ pub(super) fn answer(root: &Path, args: &[&str]) -> Option<String> {
     Some(String::from_utf8_lossy(&output.stdout).trim_end_matches('\n').to_owned())
 }
 
-/// Returns whether the index of the repository at `root` has a file, also if a filter stores it.
-pub(crate) fn is_in_index(root: &Path, path: &Path) -> bool {
+/// Returns whether the index of the repository around a file has it, also if a filter stores it.
+pub(crate) fn is_in_index(path: &Path) -> bool {
+    let Some(root) = path.parent().and_then(root_of) else { return false };
     path.strip_prefix(root).ok().and_then(slashed).is_some_and(|it| lists(root, it.as_bytes()))
 }
 

@@ -80,6 +80,11 @@ pub(crate) fn merge_base(root: &Path, name: &str) -> Result<String, String> {
     })
 }
 
+/// Returns whether Git can read the repository at `root`, and it has no commit yet.
+pub(crate) fn is_unborn(root: &Path) -> bool {
+    answer(root, &["rev-parse", "--git-dir"]).is_some() && commit_of(root, "HEAD").is_none()
+}
+
 const UNSHALLOW: &str = "run `git fetch --unshallow`";
 
 fn is_shallow(root: &Path) -> bool {
