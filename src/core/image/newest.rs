@@ -1,16 +1,6 @@
 //! The major versions that tags such as `latest` currently point to.
 
-use crate::image::{name_and_tag, without_registry};
-
-/// Each image, its tags other than `latest` that follow the newest version, and the newest major
-/// version.
-///
-/// Checked on 2026-08-22 against <https://github.com/docker-library/official-images>.
-const NEWEST: &[(&str, &[&str], u32)] = &[
-    ("postgres", &["alpine", "bookworm", "trixie"], 18),
-    ("solr", &["slim"], 10),
-    ("traefik", &[], 3),
-];
+use crate::image::{name_and_tag, table, without_registry};
 
 /// Returns the newest major version of an image if its tag follows that version. Returns `None` if
 /// it is pinned by a digest.
@@ -22,9 +12,11 @@ pub fn newest(image: &str) -> Option<u32> {
 /// Like [`newest`], for callers that already have the [`repository`](crate::image::repository) and
 /// the tag.
 pub(super) fn newest_of(image: &str, name: &str, tag: Option<&str>) -> Option<u32> {
-    let (_, tags, major) = NEWEST.iter().find(|it| it.0 == name)?;
-    let is_followed = tag.is_none_or(|it| it == "latest" || tags.contains(&it));
-    (is_followed && !image.contains('@')).then_some(*major)
+    let program = table::named(name)?.1.program;
+    let newest = program.newest.as_ref().filter(|_| program.names[0] == name)?;
+    let is_followed =
+        tag.is_none_or(|tag| tag == "latest" || newest.tags.iter().any(|it| it == tag));
+    (is_followed && !image.contains('@')).then_some(newest.major)
 }
 
 #[cfg(test)]

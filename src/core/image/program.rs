@@ -63,6 +63,22 @@ pub struct Program {
     /// The typical duration of the first start in seconds, or 0 if it is short.
     #[serde(default)]
     pub boot: u32,
+    /// The files and directories from which it reads settings. The first is the usual place.
+    #[serde(default)]
+    pub config: Vec<Config>,
+    /// The arguments that start a variant of it that rewrites its config file.
+    #[serde(default)]
+    pub rewrites_config: Vec<String>,
+    /// The options that open a port without a login.
+    #[serde(default)]
+    pub admin_options: Vec<AdminOption>,
+    /// Its SQLite database.
+    pub sqlite: Option<Sqlite>,
+    /// The variables that name a file which it reads with its final newline. `*` stands for any text.
+    #[serde(default)]
+    pub keeps_newline: Vec<String>,
+    /// The release that `latest` points to.
+    pub newest: Option<Newest>,
     /// The names that get no more updates, each with its successor.
     #[serde(default)]
     pub moved: BTreeMap<String, String>,
@@ -126,6 +142,61 @@ pub enum Role {
     Haproxy,
     /// A runtime whose servers accept only IPv4 when they listen on `0.0.0.0`.
     Ipv4Runtime,
+    /// An agent whose tasks pass requests on to each other, so that each answers for all nodes.
+    Relay,
+    /// Refuses an address whose host contains `_`.
+    StrictClient,
+    /// Refuses an HTTP request whose `Host` contains `_`.
+    StrictServer,
+}
+
+/// A place from which a program reads settings.
+#[derive(Debug, Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct Config {
+    /// The file or the directory. Empty if the command has to name the file.
+    pub path: String,
+    /// For a file, the names by which people know it. Empty if it can have any.
+    pub names: Vec<String>,
+    /// For a directory, the suffixes of the files that are read.
+    pub suffixes: Vec<String>,
+    /// Whether these files are scripts that run only if they are executable.
+    pub executable: bool,
+}
+
+/// An option that opens a port without a login.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct AdminOption {
+    /// Its spellings, without dashes.
+    pub names: Vec<String>,
+    /// The only major version that has it.
+    pub major: Option<u32>,
+    pub port: u32,
+    /// What it does, as the end of a sentence that starts with the option.
+    pub effect: String,
+    /// Prefixes of options that protect the port or change its number.
+    pub unless: Vec<String>,
+}
+
+/// An SQLite database.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Sqlite {
+    /// Its directory.
+    pub path: String,
+    /// The prefix of the variables that select another database.
+    pub unless: Option<String>,
+}
+
+/// The newest release of the first image of a row.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Newest {
+    pub major: u32,
+    /// The tags other than `latest` that follow it.
+    #[serde(default)]
+    pub tags: Vec<String>,
 }
 
 /// A port inside the container.

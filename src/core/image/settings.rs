@@ -1,66 +1,11 @@
-//! The config files and startup scripts that images read. Checked on 2026-12-23 against their
-//! Dockerfiles, entrypoint scripts and manuals.
+//! The config files and startup scripts that images read, according to the table of programs.
 
-use crate::image::repository;
+use crate::image::product::program;
+use crate::image::program::Config;
 
-/// A config file and the paths at which an image reads it.
-struct Reads {
-    images: &'static [&'static str],
-    /// The file names that identify this config file.
-    names: &'static [&'static str],
-    /// The default paths. Empty if the image only reads a file that its command names.
-    paths: &'static [&'static str],
+fn places(image: &str) -> &'static [Config] {
+    program(image).map_or(&[], |it| &it.config)
 }
-
-const READS: &[Reads] = &[
-    Reads {
-        images: &["prom/prometheus"],
-        names: &["prometheus.yml", "prometheus.yaml"],
-        paths: &["/etc/prometheus/prometheus.yml"],
-    },
-    Reads {
-        images: &["prom/alertmanager"],
-        names: &["alertmanager.yml", "alertmanager.yaml"],
-        paths: &["/etc/alertmanager/alertmanager.yml"],
-    },
-    Reads {
-        images: &["haproxy"],
-        names: &["haproxy.cfg"],
-        paths: &["/usr/local/etc/haproxy/haproxy.cfg"],
-    },
-    Reads {
-        images: &["eclipse-mosquitto"],
-        names: &["mosquitto.conf"],
-        paths: &["/mosquitto/config/mosquitto.conf"],
-    },
-    Reads { images: &["caddy"], names: &["Caddyfile"], paths: &["/etc/caddy/Caddyfile"] },
-    Reads {
-        images: &["redis", "valkey/valkey"],
-        names: &["redis.conf", "valkey.conf"],
-        paths: &[],
-    },
-];
-
-/// A config directory and the file name suffixes that an image reads from it.
-struct Directory {
-    images: &'static [&'static str],
-    path: &'static str,
-    ends: &'static [&'static str],
-}
-
-const DIRECTORIES: &[Directory] = &[
-    Directory {
-        images: &["mariadb", "mysql", "percona"],
-        path: "/etc/mysql/conf.d",
-        ends: &[".cnf"],
-    },
-    Directory { images: &["nginx"], path: "/etc/nginx/conf.d", ends: &[".conf"] },
-    Directory {
-        images: &["postgres", "mariadb", "mysql"],
-        path: "/docker-entrypoint-initdb.d",
-        ends: &[".sh", ".sql", ".sql.gz", ".sql.xz", ".sql.zst", ".sql.bz2"],
-    },
-];
 
 /// The change that makes an image read a config file that it currently ignores.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -76,65 +21,37 @@ pub enum Unread {
 /// Returns why an image ignores the config file at `path`, or `None` if it reads it or this is
 /// unknown. The caller must check whether the command names the file.
 pub fn unread(image: &str, path: &str) -> Option<Unread> {
-    let image = repository(image);
     let (folder, name) = path.rsplit_once('/')?;
-    let mut directories = DIRECTORIES.iter().filter(|it| it.images.contains(&image));
-    if let Some(it) = directories.find(|it| it.path == folder) {
-        let is_read = it.ends.iter().any(|end| name.ends_with(end));
-        return (!is_read).then(|| Unread::End(it.ends[0]));
+    let places = places(image).iter().filter(|it| !it.executable);
+    if let Some(it) = places.clone().find(|it| it.path == folder) {
+        let is_read = it.suffixes.iter().any(|it| name.ends_with(it));
+        return it.suffixes.first().filter(|_| !is_read).map(|it| Unread::End(it));
     }
-    let file = READS.iter().find(|it| it.images.contains(&image) && it.names.contains(&name))?;
-    match file.paths {
-        [] => Some(Unread::Command),
-        paths if paths.contains(&path) => None,
-        [first, ..] => Some(Unread::Path(first)),
+    let file = places.into_iter().find(|it| it.names.iter().any(|it| it == name))?;
+    match file.path.as_str() {
+        "" => Some(Unread::Command),
+        usual => (usual != path).then_some(Unread::Path(usual)),
     }
 }
 
 /// Returns the file or directory from which an image reads its settings, if it is known that the image
 /// reads no file in `/`. The result is empty if the command has to name the file.
 pub fn config_location(image: &str) -> Option<&'static str> {
-    let image = repository(image);
-    let file = READS.iter().find(|it| it.images.contains(&image));
-    let directory = DIRECTORIES.iter().find(|it| it.images.contains(&image));
-    let other = LOCATIONS.iter().find(|it| it.0 == image).map(|it| it.1);
-    file.map(|it| it.paths.first().copied().unwrap_or_default())
-        .or(directory.map(|it| it.path))
-        .or(other)
+    places(image).first().map(|it| it.path.as_str())
 }
-
-/// More images, with the usual place of their settings.
-const LOCATIONS: &[(&str, &str)] = &[
-    ("grafana/grafana", "/etc/grafana/grafana.ini"),
-    ("httpd", "/usr/local/apache2/conf/httpd.conf"),
-    ("mongo", ""),
-    ("nginxinc/nginx-unprivileged", "/etc/nginx/conf.d"),
-    ("rabbitmq", "/etc/rabbitmq/conf.d"),
-    ("telegraf", "/etc/telegraf/telegraf.conf"),
-];
-
-/// Images that run only executable startup scripts, with the directory and the suffixes of those
-/// scripts.
-const EXECUTED: &[(&[&str], &str, &[&str])] =
-    &[(&["nginx", "nginxinc/nginx-unprivileged"], "/docker-entrypoint.d/", &[".sh", ".envsh"])];
 
 /// Whether the image skips the startup script at `path` unless it is executable.
 pub fn wants_executable(image: &str, path: &str) -> bool {
-    let image = repository(image);
-    EXECUTED.iter().any(|(images, folder, ends)| {
-        let is_script = ends.iter().any(|it| path.ends_with(it));
-        images.contains(&image) && path.starts_with(folder) && is_script
+    places(image).iter().any(|it| {
+        it.executable
+            && path.strip_prefix(&it.path).is_some_and(|it| it.starts_with('/'))
+            && it.suffixes.iter().any(|it| path.ends_with(it))
     })
 }
 
-/// Images, and the arguments that start a program that rewrites its own config file.
-const WRITERS: &[(&[&str], &[&str])] =
-    &[(&["redis", "valkey/valkey"], &["redis-sentinel", "valkey-sentinel", "--sentinel"])];
-
 /// Whether the command argument `word` starts a program that rewrites its config file.
 pub fn writes_settings(image: &str, word: &str) -> bool {
-    let image = repository(image);
-    WRITERS.iter().any(|(images, words)| images.contains(&image) && words.contains(&word))
+    program(image).is_some_and(|it| it.rewrites_config.iter().any(|it| it == word))
 }
 
 #[cfg(test)]

@@ -36,9 +36,8 @@
 //!
 //! Reported in docker/cli#3364, minio/minio#5759, minio/sidekick#69 and dgraph-io/dgraph#3748.
 
-use swarm_plan_core::image::quirks::{
-    refuses_underscore_in_address, refuses_underscore_in_request,
-};
+use swarm_plan_core::image::has_role;
+use swarm_plan_core::image::program::Role;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
@@ -60,7 +59,7 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    let is_strict = image(service).is_some_and(|it| refuses_underscore_in_address(&it.value));
+    let is_strict = image(service).is_some_and(|it| has_role(&it.value, Role::StrictClient));
     for call in found.calls_of(service).iter().filter(|it| it.host.contains('_')) {
         if call.is_guess && call.port.is_none() {
             continue;
@@ -68,7 +67,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         // A proxy sends the host of its client's request.
         let sends_host = call.file.is_none() && matches!(&*call.scheme, "" | "http" | "https");
         let server = call.target().and_then(|it| it.service.find(stack)).filter(|server| {
-            sends_host && image(server).is_some_and(|it| refuses_underscore_in_request(&it.value))
+            sends_host && image(server).is_some_and(|it| has_role(&it.value, Role::StrictServer))
         });
         let Some(refuser) = is_strict.then_some(service).or(server) else { continue };
         let (name, host) = (named(refuser), code(&call.host));

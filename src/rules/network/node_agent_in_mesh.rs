@@ -32,7 +32,8 @@
 //!
 //! Docker manual, "Use Swarm mode routing mesh".
 
-use swarm_plan_core::image::quirks::relays_to_other_nodes;
+use swarm_plan_core::image::has_role;
+use swarm_plan_core::image::program::Role;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::nodes::Holds;
@@ -60,7 +61,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let is_mixed = |(port, target)| Some((port, speaks_for_node(service, Some(target))?));
     let Some((port, mount)) = mesh_ports(service).find_map(is_mixed) else { return };
     let moves = stack.surroundings.nodes.let_move(service);
-    if moves == Holds::No || Field::of(&service.image).may_be(|it| relays_to_other_nodes(it)) {
+    if moves == Holds::No || Field::of(&service.image).may_be(|it| has_role(it, Role::Relay)) {
         return;
     }
     let message =

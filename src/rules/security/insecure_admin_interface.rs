@@ -34,8 +34,8 @@
 //!
 //! The manuals of the programs.
 
-use swarm_plan_core::image::program::Role;
-use swarm_plan_core::image::{has_role, is_node_agent, page_port, repository, tag, version};
+use swarm_plan_core::image::program::{AdminOption, Role};
+use swarm_plan_core::image::{has_role, is_node_agent, page_port, program, tag, version};
 use swarm_plan_core::source::{Named, Place};
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
@@ -79,40 +79,6 @@ const APIS: &[(&str, &[u32])] = &[("KONG_ADMIN_LISTEN", &[8001, 8444])];
 
 /// The port on which Traefik serves its dashboard without authentication.
 const TRAEFIK: u32 = 8080;
-
-/// An option that opens an unauthenticated port, which is dangerous if that port is published.
-struct PortOption {
-    image: &'static str,
-    /// The major version that has the option, or `None` for all versions.
-    major: Option<u32>,
-    option: &'static str,
-    port: u32,
-    what: &'static str,
-    /// Prefixes of options that protect the port or change its number.
-    unless: &'static [&'static str],
-}
-
-const DASHBOARD: PortOption = PortOption {
-    image: "traefik",
-    major: Some(1),
-    option: "api",
-    port: 8080,
-    what: "opens the Traefik dashboard without a password",
-    unless: &["api.entrypoint", "web.address", "web.auth", "entrypoints=name:traefik"],
-};
-
-const PORT_OPTIONS: &[PortOption] = &[
-    DASHBOARD,
-    PortOption { option: "web", ..DASHBOARD },
-    PortOption {
-        image: "prom/prometheus",
-        major: None,
-        option: "web.enable-admin-api",
-        port: 9090,
-        what: "lets everyone delete the data of Prometheus",
-        unless: &["web.config.file", "web.listen-address"],
-    },
-];
 
 pub(crate) const RULE: Rule = Rule {
     id: "insecure-admin-interface",
@@ -166,7 +132,10 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         let always = always.map(|it| (it.1, format!("remove {setting}, and {}", it.2)));
         let opened = || {
             let it = opening(service, name)?;
-            Some((it.what, format!("remove {setting}, or do not publish port {}", it.port)))
+            Some((
+                it.effect.as_str(),
+                format!("remove {setting}, or do not publish port {}", it.port),
+            ))
         };
         if let Some((what, help)) = always.or_else(opened) {
             let place = texts::word(written, found);
@@ -235,10 +204,11 @@ fn is_published(service: &Service, port: u32) -> bool {
 }
 
 /// Returns the entry for an option if the port that it opens is published and unprotected.
-fn opening(service: &Service, option: &str) -> Option<&'static PortOption> {
+fn opening(service: &Service, option: &str) -> Option<&'static AdminOption> {
     let image = &image(service)?.value;
-    let (name, version) = (repository(image), version(tag(image).unwrap_or_default()));
-    let it = PORT_OPTIONS.iter().find(|it| it.option == option && it.image == name)?;
+    let it =
+        program(image)?.admin_options.iter().find(|it| it.names.iter().any(|it| it == option))?;
+    let version = version(tag(image).unwrap_or_default());
     let is_version = it.major.is_none() || it.major == version.first().copied();
     let mut targets = service.ports.iter().filter_map(|it| it.target.as_ref());
     let closes = |option: &str| it.unless.iter().any(|start| option.starts_with(start));
