@@ -226,7 +226,7 @@ impl<'a> Trial<'a, '_> {
         identify(&mut findings, stack, sources, environment);
         let unlisted = findings.iter().filter(|it| it.unlisted.is_some());
         let unlisted = unlisted.map(Finding::as_unlisted).collect();
-        let findings = collected::joined(collected::listed(findings), rules::ONE_CAUSE);
+        let findings = collected::listed(findings, rules::ONE_CAUSE);
         Report { findings, unlisted, silenced }
     }
 }
@@ -270,7 +270,7 @@ fn identify(findings: &mut [Finding], stack: &Stack, sources: &Sources, environm
         let span = finding.span;
         let subject = if rules::ONE_CAUSE.contains(&finding.rule) {
             let name = sources.get(span.source).text.get(span.range()).unwrap_or_default();
-            Subject::Named(step(0, name.trim_matches(['"', '\'', '$', '{', '}'])))
+            Subject::named(name.trim_matches(['"', '\'']))
         } else {
             paths.subject(span, finding.service.as_deref(), sources)
         };

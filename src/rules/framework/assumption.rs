@@ -117,9 +117,9 @@ impl Assumption {
             }
             Self::WeakStack => "This assumes that the stack runs next to the deployed ones.",
             Self::BaseRuns if stops == Stops::Deploy => {
-                "This stops the deploy if the last commit is what runs."
+                "This stops the deploy if the previous version is what runs."
             }
-            Self::BaseRuns => "This applies if the last commit is what runs.",
+            Self::BaseRuns => "This applies if the previous version is what runs.",
             Self::NoPlaceholder => "This looks like a placeholder, which the deploy may replace.",
             Self::NoBaseFile | Self::StandIn | Self::UnreadLinesDoNotMatter => return None,
         };

@@ -68,11 +68,15 @@ impl Finding {
     }
 }
 
-/// Returns the findings sorted by location, with duplicates merged. The unlisted ones become one summary for each
-/// rule and file.
-pub(crate) fn listed(findings: Vec<Finding>) -> Vec<Finding> {
-    let (unlisted, mut listed): (Vec<_>, Vec<_>) =
+/// Returns the findings sorted by location, with duplicates merged, and those of the rules in `with_one_cause`
+/// [`joined`]. The unlisted ones become one summary for each rule and file.
+pub(crate) fn listed(findings: Vec<Finding>, with_one_cause: &[&str]) -> Vec<Finding> {
+    let (unlisted, listed): (Vec<_>, Vec<_>) =
         findings.into_iter().partition(|it| it.unlisted.is_some());
+    let mut listed = joined(merged(listed), with_one_cause);
+    if unlisted.is_empty() {
+        return listed;
+    }
     let summaries = found::summaries(unlisted.iter().map(Finding::as_unlisted).collect());
     listed.extend(summaries.into_iter().filter_map(|diagnostic| {
         let is_first = |it: &&Finding| (it.rule, it.span) == (diagnostic.rule, diagnostic.span);
@@ -112,7 +116,7 @@ fn share_fix(first: &mut Diagnostic, other: &Diagnostic) {
     }
 }
 
-/// Combines the findings of `rules` that say the same and have no fix. The first one is kept, with the locations
+/// Combines the findings of `rules` that have the same subject and no fix. The first one is kept, with the locations
 /// of the others as labels.
 pub(crate) fn joined(findings: Vec<Finding>, rules: &[&str]) -> Vec<Finding> {
     let mut first = FxHashMap::default();
@@ -122,7 +126,7 @@ pub(crate) fn joined(findings: Vec<Finding>, rules: &[&str]) -> Vec<Finding> {
             joined.push(finding);
             continue;
         }
-        match first.entry((finding.rule, finding.message.clone())) {
+        match first.entry((finding.rule, finding.subjects.first().cloned())) {
             Entry::Vacant(entry) => {
                 entry.insert(joined.len());
                 joined.push(finding);

@@ -8,6 +8,7 @@ use swarm_plan_core::source::Span;
 use crate::rules::framework::collected;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::Finding;
+use crate::rules::framework::subject::Subject;
 
 #[expect(deprecated, reason = "part of the released API")]
 pub use crate::compat::Untold;
@@ -126,7 +127,13 @@ impl Found {
 /// Combines the findings of `rules` that have the same message and no fix. The first one is kept,
 /// with the locations of the others as labels.
 pub fn joined(diagnostics: Vec<Diagnostic>, rules: &[&str]) -> Vec<Diagnostic> {
-    as_findings(diagnostics, |it| collected::joined(it, rules))
+    as_findings(diagnostics, |mut findings| {
+        // A `Diagnostic` has no subject.
+        for finding in &mut findings {
+            finding.subjects.push(Subject::Named(digest(finding.message())));
+        }
+        collected::joined(findings, rules)
+    })
 }
 
 fn merged(diagnostics: Vec<Diagnostic>) -> Vec<Diagnostic> {

@@ -21,6 +21,11 @@ pub(crate) enum Subject {
 }
 
 impl Subject {
+    /// Returns the subject of something that several keys can name.
+    pub(crate) fn named(name: &str) -> Self {
+        Self::Named(step(0, name))
+    }
+
     /// Returns the subject of a conflict between stacks. `claim` tells it from their other conflicts of the rule.
     pub(crate) fn shared<'a>(claim: String, stacks: impl IntoIterator<Item = &'a str>) -> Self {
         Self::Shared { claim, stacks: stacks.into_iter().map(str::to_owned).collect() }

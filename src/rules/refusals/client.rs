@@ -11,6 +11,7 @@ use crate::rules::fixes::drop_version;
 use crate::rules::framework::diagnostic::{Edit, Fix};
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
+use crate::rules::framework::subject::Subject;
 use crate::rules::refusals::schema::choice;
 use crate::rules::refusals::table;
 use crate::rules::refusals::{
@@ -96,7 +97,7 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
             interpolation::expression(span, expression, found)
         }),
         Fact::RequiredVariable { name, .. } => {
-            reporter.emit_with(&table::REQUIRED_VARIABLE_MISSING, |_| required(name));
+            reporter.emit_with(&table::REQUIRED_VARIABLE_MISSING, |_| Words { subject: Some(Subject::named(name)), ..required(name) });
         }
         Fact::Cast { wanted, empty, variable, .. } => reporter.emit_with(&table::VARIABLE_TYPE, |_| {
             let name = code(variable);

@@ -10,6 +10,7 @@ use crate::deployers::convert::{CPU_PERIOD, MOVED_KEYS};
 use crate::rules::framework::diagnostic::Fix;
 use crate::rules::framework::edit::{New, Patch, Site};
 use crate::rules::framework::rule::Findings;
+use crate::rules::framework::subject::Subject;
 use crate::rules::near;
 use crate::rules::part::is_part;
 use crate::rules::refusals::specification::Instead;
@@ -161,10 +162,11 @@ pub(super) fn no_image(problem: &Problem, found: &Findings) -> Option<Words> {
         return None;
     }
     if is_part(found.tops().map(|it| it.node())) {
-        return Some(words(
+        let words = words(
             "no service has an `image`, so another file has to complete this one",
             "pass both files, such as `-c stack.yml -c stack.staging.yml`",
-        ));
+        );
+        return Some(Words { subject: Some(Subject::named("")), ..words });
     }
     let service = problem.service.as_deref().unwrap_or_default();
     let message = format!("service {} has no `image`", code(service));

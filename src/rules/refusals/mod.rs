@@ -31,6 +31,7 @@ use crate::rules::entry::Page;
 use crate::rules::framework::diagnostic::{Fix, Severity};
 use crate::rules::framework::rule::Group::{Compose, References, Swarm, Variables, Yaml};
 use crate::rules::framework::rule::{Findings, Group};
+use crate::rules::framework::subject::Subject;
 use crate::rules::words::code;
 use crate::rules::{self, Entry};
 
@@ -92,9 +93,10 @@ impl ProblemReporter<'_, '_, '_> {
     }
 
     fn report(&mut self, words: Words) {
+        let draft = self.found.draft().about(words.subject);
         let finding = match words.at {
-            Some(span) => self.found.report(span, words.message),
-            None => self.found.report(self.problem, words.message),
+            Some(span) => draft.report(span, words.message),
+            None => draft.report(self.problem, words.message),
         };
         finding.help(words.help).fix(words.fix).at_most(words.severity);
         if let Some(note) = words.note {
@@ -121,6 +123,8 @@ struct Words {
     note: Option<&'static str>,
     /// The location, if it differs from that of the problem.
     at: Option<Span>,
+    /// What the finding is about, if that does not follow from its location.
+    subject: Option<Subject>,
     related: Option<(Span, String)>,
     fix: Option<Fix>,
     severity: Severity,
@@ -133,6 +137,7 @@ fn words(message: impl Into<Sentence>, help: impl Into<Sentence>) -> Words {
         help,
         note: None,
         at: None,
+        subject: None,
         related: None,
         fix: None,
         severity: Severity::Error,

@@ -48,6 +48,7 @@ use crate::rules::dollars::is_meant_for_container;
 use crate::rules::framework::diagnostic::{ALSO_HERE, Severity};
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::subject::Subject;
 use crate::rules::words::{change_to, code, guess};
 
 pub(crate) const RULE: Rule = Rule {
@@ -92,8 +93,10 @@ fn check(stack: &Stack, found: &mut Findings) {
         let at = Place { span: shown.span, ..shown.place };
         let meant = meant(name, stack);
         let patch = meant.and_then(|it| found.corrected(shown.place.span, name, it));
-        let finding =
-            found.report(at, format!("variable {} is not set and has no default", code(name)));
+        let finding = found
+            .draft()
+            .about(Subject::named(name))
+            .report(at, format!("variable {} is not set and has no default", code(name)));
         match docker {
             Some(docker) => finding.note(format!(
                 "Docker uses an empty string instead, and then refuses the result. Docker's error: {}",
@@ -127,6 +130,8 @@ fn report_misspelled(
     let Some((variable, meant)) = misspelled.next() else { return };
     let name = &variable.name;
     found
+        .draft()
+        .about(Subject::named(name))
         .report(
             Place { span: variable.span, ..variable.place },
             format!("nothing sets variable {}, but {} is set", code(name), code(meant)),
