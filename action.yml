@@ -77,8 +77,7 @@ runs:
         python=$(command -v python3 || command -v python)
         check() { "$python" "$SWARM_PLAN_SOURCE/.github/isolated.py" "$SWARM_PLAN_PROGRAM" check "$@"; }
         code=0
-        new=$("$python" -B "$SWARM_PLAN_SOURCE/.github/changes.py" --new)
-        check ${new:+"$new"} --format github || code=$?
+        "$python" -B "$SWARM_PLAN_SOURCE/.github/changes.py" --annotate "$SWARM_PLAN_PROGRAM" || code=$?
         if [ -n "$SWARM_PLAN_SARIF" ] && [ "$code" -lt 2 ]; then
           # The checkout can have a link with this name.
           rm -f "$SWARM_PLAN_SARIF"

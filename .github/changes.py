@@ -2,7 +2,7 @@
 """Fails if a deploy of the stacks that a pull request changes would fail.
 
 Usage: changes.py SWARM-PLAN [ARGUMENTS OF CHECK...], in a GitHub Actions step. Other events have no base, and pass.
-`changes.py --new` prints the option of `check` that the input `only-new` asks for.
+`changes.py --annotate SWARM-PLAN` runs `check` for annotations, and prints those first that the change adds.
 """
 import json
 import os
@@ -90,16 +90,25 @@ def diff_commands(commit, args):
     return [["diff", "--git", commit, "--changed", *options, *path] for path in paths or [[]]]
 
 
-def new_option():
-    """Returns the option that limits `check` to what a pull request or a push adds, or "" if all findings count."""
-    if not is_only_new():
-        return ""
-    before = event().get("before", "")
-    pull = pull_request() or before.strip("0") and {"base": {"sha": before}}
+def annotate(program):
+    """Prints the annotations, and returns the exit code of `check`. GitHub shows only the first ten of each level."""
+    def check(commit, **options):
+        args = arguments([*([f"--new={commit}"] if commit else []), "--format", "github"])
+        return subprocess.run([program, "check", *args], stdout=subprocess.PIPE, env=environment(), **options)
+
+    pull, before = pull_request(), event().get("before", "")
+    if is_only_new() and not pull and before.strip("0"):
+        pull = {"base": {"sha": before}}
     commit = pull and base(pull)
-    if not commit:
-        print("::warning::swarm-plan has no commit to compare with, so all findings count", file=sys.stderr)
-    return f"--new={commit}" if commit else ""
+    if is_only_new() and not commit:
+        print("::warning::swarm-plan has no commit to compare with, so all findings count", flush=True)
+    done = check(commit if is_only_new() else None)
+    lines = done.stdout.splitlines(keepends=True)
+    if lines and commit and not is_only_new():
+        new = set(check(commit, stderr=subprocess.DEVNULL).stdout.splitlines(keepends=True))
+        lines.sort(key=lambda it: it not in new)
+    sys.stdout.buffer.writelines(lines)
+    return done.returncode
 
 
 def added(program, commit, args):
@@ -110,9 +119,8 @@ def added(program, commit, args):
 
 
 def main():
-    if sys.argv[1:] == ["--new"]:
-        print(new_option())
-        return 0
+    if sys.argv[1] == "--annotate":
+        return annotate(sys.argv[2])
     program, *args = sys.argv[1:]
     pull = pull_request()
     if not pull:

@@ -488,6 +488,24 @@ fn gates_for_what_is_new(job: &Job, only_new: &str) -> [i32; 2] {
 }
 
 #[test]
+fn the_annotations_start_with_what_the_pull_request_adds() {
+    let job = Job::new();
+    let old = "services:\n  web: {image: 'nginx:1.26', restrat: always}\n";
+    fs::write(job.path("stack.yml"), old).unwrap();
+    job.git("git commit -qam old; git branch -m base; git checkout -qb work");
+    job.set_event("base", "work");
+    fs::write(job.path("stack.yml"), format!("{old}  api: {{image: 'nginx:1.26', prots: []}}\n"))
+        .unwrap();
+    let mut python = Command::new("python3");
+    python.arg("-B").arg(root().join(".github/changes.py"));
+    python.args(["--annotate", env!("CARGO_BIN_EXE_swarm-plan")]).current_dir(job.folder.path());
+    let done = python.env("GITHUB_EVENT_PATH", job.path(".git/event.json")).output().unwrap();
+    let out = String::from_utf8(done.stdout).unwrap();
+    assert_eq!(done.status.code(), Some(1));
+    assert!(out.find("`prots`").unwrap() < out.find("`restrat`").unwrap(), "{out}");
+}
+
+#[test]
 fn the_jobs_can_fail_only_for_what_is_new() {
     let job = Job::new();
     let old = "services:\n  web: {image: 'nginx:1.26', restrat: always}\n";
