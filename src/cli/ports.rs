@@ -259,7 +259,8 @@ fn list(
         } else {
             (!refused.is_empty()).then_some("the list lacks the stacks that Docker refuses")
         };
-        let extras = PortsExtras { gaps, assumed: source.assumed(), problem, objections };
+        let labels = Some(planned.labels()).filter(|it| *it != names).unwrap_or_default();
+        let extras = PortsExtras { gaps, assumed: source.assumed(), problem, objections, labels };
         format.write_with(&matrix, &view, &extras, out)?;
     }
     Ok(matrix.is_open() && refused.is_empty() && !has_conflict)

@@ -103,6 +103,11 @@ impl EarlierProject {
         (0..self.project.stacks.len()).filter_map(|it| self.deploy(it).ok()).collect()
     }
 
+    /// The files of all stacks of the revision, as paths from the root.
+    pub(super) fn stack_files(&self) -> impl Iterator<Item = &String> {
+        self.project.stacks.iter().flat_map(|it| &it.files)
+    }
+
     /// The deploy of a stack that had one of the files of `new`.
     pub(super) fn sharing_a_file(&mut self, new: &StackDeploy) -> Option<StackDeploy> {
         let files = self.old_paths(new);

@@ -39,6 +39,7 @@ pub(crate) use memory::Memory;
 pub(crate) use paths::{make_names_relative, relative};
 pub(crate) use read::{Texts, Workspace, directory_of, is_stdin, read_text};
 pub(crate) use swarm::LiveSwarm;
+pub(crate) use variables::ChangedVariable;
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;

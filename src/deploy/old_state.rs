@@ -9,6 +9,7 @@ use swarm_plan_core::cluster::running::Running;
 use swarm_plan_core::hidden::Hidden;
 use swarm_plan_core::source::Files;
 use swarm_plan_core::source::Sources;
+use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::swarm::facts::SpecFacts;
 use swarm_plan_core::swarm::spec::Specs;
 
@@ -47,6 +48,11 @@ impl OldStack {
     /// The files among which the stack was read; `None` if it did not exist.
     pub(super) fn files(&self) -> Option<&dyn Files> {
         Some(&*self.inputs.as_ref()?.disk.0)
+    }
+
+    /// The variables of the deploy; `None` if the stack did not exist.
+    pub(crate) fn environment(&self) -> Option<&Environment> {
+        Some(&self.inputs.as_ref()?.environment)
     }
 
     pub(super) fn findings(&self) -> &Tally {

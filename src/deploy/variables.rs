@@ -8,10 +8,13 @@ use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 
 use swarm_plan_core::source::Files;
+use swarm_plan_core::source::Span;
+use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::stack::unknown::Unknown;
 
 use crate::analysis::not_checked::GivenUp;
+use crate::deploy::Inputs;
 use crate::deploy::{Error, StackDeploy, Workspace};
 use crate::deployers::env_file::{self, Dialect};
 use crate::repository::disk::decode::decode;
@@ -40,6 +43,55 @@ pub(super) fn of_deploy(
     environment = environment.with_unknown(strict.unwrap_or_else(|| deploy.unknown.clone()));
     let environment = environment.with(deploy.given.clone());
     Ok((deploy.method.environment(environment, &deploy.root, name), given_up))
+}
+
+/// The line of an env file that gives a changed value to a variable of the stack.
+#[derive(Clone, Debug)]
+pub(crate) struct ChangedVariable {
+    /// Where the stack uses the variable.
+    pub used_at: Span,
+    pub file: String,
+    /// Starts at 1.
+    pub line: usize,
+}
+
+impl Inputs {
+    /// Returns the uses of variables whose value differs from that in `old`, and comes from an env file.
+    pub(crate) fn changed_variables(
+        &self,
+        stack: &Stack,
+        old: &Environment,
+    ) -> Vec<ChangedVariable> {
+        let changed =
+            stack.variables.iter().filter(|it| self.environment.get(&it.name) != old.get(&it.name));
+        let changed: Vec<_> = changed.collect();
+        let mut lines = BTreeMap::new();
+        for path in
+            self.deploy.sourced.iter().chain(&self.deploy.env_files).filter(|_| !changed.is_empty())
+        {
+            let text = text(path, &*self.disk.0).unwrap_or_default();
+            let dialect = if self.deploy.method.pipeline.is_some() {
+                Dialect::Compose
+            } else {
+                Dialect::Shell
+            };
+            for it in env_file::parse(&text, dialect).assignments {
+                lines.insert(it.name, (path, it.line));
+            }
+        }
+        let located =
+            changed.into_iter().filter(|it| !self.deploy.method.variables.contains_key(&it.name));
+        located
+            .filter_map(|it| {
+                let (path, line) = lines.get(&it.name)?;
+                Some(ChangedVariable {
+                    used_at: it.span,
+                    file: self.shown_path((*path).clone()),
+                    line: *line,
+                })
+            })
+            .collect()
+    }
 }
 
 /// The variables of this process.

@@ -19,9 +19,16 @@ pub(crate) struct Mark {
     pub conflict: Option<String>,
     /// The names of the stacks that have it.
     pub stacks: Vec<String>,
+    /// The list of these names, if other stacks use its file without having it.
+    pub only_in: Option<String>,
 }
 
 impl Mark {
+    /// Returns the note for a finding that only these stacks have.
+    pub(crate) fn note(stacks: &str) -> String {
+        format!("This applies to {stacks}.")
+    }
+
     /// Returns the facts about a finding that these stacks have.
     pub(crate) fn of(finding: &Finding, stacks: Vec<String>) -> Self {
         let conflict = finding.conflict().map(|it| fingerprint::of_conflict(finding.rule, it));
@@ -31,6 +38,7 @@ impl Mark {
             is_new: finding.is_new,
             conflict,
             stacks,
+            only_in: None,
         }
     }
 }
@@ -44,11 +52,16 @@ pub(super) struct Ranked<'a> {
     pub finding: &'a Diagnostic,
     pub harm: Harm,
     pub is_new: bool,
+    /// See [`Mark::only_in`].
+    pub only_in: Option<&'a str>,
 }
 
 /// Returns all findings of a report, the worst first: errors and warnings before the others, those that a change
 /// adds before older ones, and then by harm and by level.
-pub(super) fn ranked<'a>(report: CheckView<'a>, extras: Option<CheckExtras>) -> Vec<Ranked<'a>> {
+pub(super) fn ranked<'a>(
+    report: CheckView<'a>,
+    extras: Option<CheckExtras<'a>>,
+) -> Vec<Ranked<'a>> {
     let mut all = Vec::new();
     for (index, stack) in report.stacks.iter().enumerate() {
         let marks = extras.and_then(|it| it.marks.get(index).copied()).unwrap_or_default();
@@ -56,7 +69,8 @@ pub(super) fn ranked<'a>(report: CheckView<'a>, extras: Option<CheckExtras>) -> 
             let of_rule = || rules::traits(finding.rule).usual_harm();
             let harm = marks.get(at).map_or_else(of_rule, |it| it.harm);
             let is_new = marks.get(at).is_some_and(|it| it.is_new);
-            Ranked { stack, at: (index, at), finding, harm, is_new }
+            let only_in = marks.get(at).and_then(|it| it.only_in.as_deref());
+            Ranked { stack, at: (index, at), finding, harm, is_new, only_in }
         }));
     }
     all.sort_by_key(|it| {

@@ -116,9 +116,9 @@ impl CheckedStack {
         self.findings.sort_by(|a, b| place(a).cmp(&place(b)));
     }
 
-    /// Adds a finding to the report, with the names of the stacks that have it.
-    pub(super) fn list(&mut self, finding: Finding, stacks: Vec<String>) {
-        self.marks.push(Mark::of(&finding, stacks));
+    /// Adds a finding to the report.
+    pub(super) fn list(&mut self, finding: Finding, mark: Mark) {
+        self.marks.push(mark);
         self.diagnostics.push(finding.diagnostic);
     }
 

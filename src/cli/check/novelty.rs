@@ -10,6 +10,8 @@ use crate::analysis::tally::Repaired;
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::checked_stack::CheckedStack;
 use crate::cli::check::touched::{Relation, Touched};
+use crate::cli::error::Error;
+use crate::cli::terminal;
 use crate::deploy::change::{Change, Earlier, consequences};
 use crate::deploy::old_state::OldState;
 use crate::deploy::{StackDeploy, Workspace};
@@ -58,7 +60,11 @@ pub(super) fn mark(
     let repaired = in_parallel(jobs.into_iter().zip(olds).collect(), |(job, old): (Job, _)| {
         job.run(old, &base, &change)
     });
-    let repaired: FxHashSet<Repaired> = repaired.into_iter().flatten().collect();
+    for message in repaired.iter().filter_map(|it| it.as_ref().err()).filter(|_| args.new.is_some())
+    {
+        terminal::complain(message);
+    }
+    let repaired: FxHashSet<Repaired> = repaired.into_iter().flatten().flatten().collect();
     let mut kinds = relations.iter();
     checked.retain_mut(|stack| {
         if kinds.next() != Some(&Relation::Bystander) {
@@ -81,9 +87,20 @@ struct Job<'a> {
 }
 
 impl Job<'_> {
-    fn run(self, old: StackDeploy, base: &Workspace, change: &Change) -> Vec<Repaired> {
+    /// Returns the findings that the change repairs, or a message if the earlier version cannot be read.
+    fn run(
+        self,
+        old: StackDeploy,
+        base: &Workspace,
+        change: &Change,
+    ) -> Result<Vec<Repaired>, String> {
         let Self { stack, new, relation, args } = self;
-        let Ok(inputs) = old.read_from(base) else { return Vec::new() };
+        let inputs = old.read_from(base).map_err(Error::from).map_err(|error| {
+            format!(
+                "cannot read the previous version of {}, so all its findings count: {error}",
+                stack.label
+            )
+        })?;
         let earlier = (relation != Relation::Named).then(|| Earlier::of(&inputs));
         let mut repaired = Vec::new();
         if let Some(earlier) = earlier {
@@ -110,7 +127,7 @@ impl Job<'_> {
             found.retain(|it| it.origin == Origin::Change || is_added(it));
             stack.add(found);
         }
-        if relation == Relation::Added { Vec::new() } else { repaired }
+        Ok(if relation == Relation::Added { Vec::new() } else { repaired })
     }
 }
 

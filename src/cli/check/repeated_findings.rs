@@ -3,7 +3,7 @@
 use rustc_hash::FxHashMap;
 
 use crate::cli::check::checked_stack::CheckedStack;
-use crate::output::few;
+use crate::output::{Mark, few};
 use crate::rules::framework::copies::first_holders;
 use crate::rules::framework::finding::Origin;
 
@@ -35,10 +35,11 @@ pub(super) fn list_once(stacks: &mut [CheckedStack]) {
         let mut names: Vec<_> = having.iter().map(|it| stacks[*it].label.clone()).collect();
         names.dedup();
         let users = users.get(stacks[at].file_of(finding.span)).copied().unwrap_or_default();
-        if having.len() < users && copies.conflict.is_none() {
-            let labels: Vec<_> = having.iter().map(|it| &stacks[*it].label).collect();
-            finding.note(format!("This applies to {}.", few(&labels)));
+        let only_in = (having.len() < users && copies.conflict.is_none()).then(|| few(&names));
+        if let Some(stacks) = &only_in {
+            finding.note(Mark::note(stacks));
         }
-        stacks[at].list(finding, names);
+        let mark = Mark { only_in, ..Mark::of(&finding, names) };
+        stacks[at].list(finding, mark);
     }
 }

@@ -9,7 +9,7 @@ use crate::analysis::not_checked::NotChecked;
 use crate::cli::args::Global;
 use crate::cli::check::arguments::Arguments;
 use crate::cli::error::Error;
-use crate::cli::project::Projects;
+use crate::cli::project::{Projects, Reach};
 use crate::cli::terminal;
 use crate::deploy::change::{Change, Reads};
 use crate::deploy::{StackDeploy, Workspace};
@@ -85,7 +85,8 @@ pub(super) fn narrow(
     projects: &mut Projects,
 ) -> Result<Touched, Error> {
     let first = deploys.first().filter(|_| !args.changed).and_then(|it| it.directory().ok());
-    let root = root_of(first.as_ref().unwrap_or(&projects.here), &Disk);
+    let directory = first.unwrap_or_else(|| projects.here.clone());
+    let root = root_of(&directory, &Disk);
     let base = base(args, &root)?;
     let given = args.changed.then(|| given_paths(args, &root, base.as_deref())).transpose()?;
     // The deploy commands are the same unless the search for stacks has read a changed file.
@@ -123,7 +124,8 @@ pub(super) fn narrow(
         stacks.push((new, past));
     }
     if let Some(change) = touched.change.as_mut() {
-        touched.gaps.extend(&change.removed_files());
+        let reach = if names_stacks { Reach::Near } else { Reach::Whole };
+        touched.gaps.extend(&change.removed_files(projects.around(&directory, reach)?));
         touched.moves_neighbors |=
             !names_stacks && change.removed(&root).is_ok_and(|it| !it.is_empty());
     }

@@ -222,7 +222,7 @@ fn at_revision(
         let mut skipped = projects.left_out(&directory)?;
         skipped.retain(|it| !check::is_minor_file(it) && change.has(Path::new(&it.path)));
         gaps = check::skipped_files(&skipped);
-        gaps.extend(&change.removed_files());
+        gaps.extend(&change.removed_files(projects.around(&directory, Reach::Whole)?));
     }
     let mut affected = change.bystanders(&versions, &Workspace::of(projects.texts.clone()));
     let pair = |(at, (old, new)): (usize, (Option<StackDeploy>, _))| {

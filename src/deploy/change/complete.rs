@@ -1,13 +1,12 @@
 //! Finds the untracked files that a changed stack needs, and the commands that deploy a removed file.
 
-use std::path::Path;
-
 use swarm_plan_core::source::Files;
 
-use crate::analysis::not_checked::{Gap, Kind, NotChecked};
+use crate::analysis::not_checked::{Kind, NotChecked};
 use crate::deploy::change::{Change, Reads};
-use crate::deploy::{StackDeploy, relative};
+use crate::deploy::relative;
 use crate::repository::disk::{self, Disk};
+use crate::repository::project::Project;
 
 impl Change {
     /// Returns the files that a stack needs, and that Git neither has nor ignores. No clone can deploy it.
@@ -23,27 +22,19 @@ impl Change {
         gaps
     }
 
-    /// Returns the stack files that the change removes, although the script that deployed them still names them.
-    pub(crate) fn removed_files(&mut self) -> NotChecked {
+    /// Returns the stack files that the change removes, although a command of today's `project` still deploys them.
+    pub(crate) fn removed_files(&self, project: &Project) -> NotChecked {
+        let removed = self.base.stack_files().filter(|it| {
+            let path = self.root.join(it);
+            !path.exists() && !Disk.is_ignored(&path)
+        });
+        let shown = |path: &str| relative(self.root.join(path)).display().to_string();
+        let deployed = removed.filter_map(|file| {
+            let command = project.absent.iter().find(|it| it.is(file))?;
+            Some(format!("{} ({}:{})", shown(file), shown(&command.script), command.line))
+        });
         let mut gaps = NotChecked::default();
-        for old in self.base.deploys() {
-            let removed = old.files.iter().filter(|it| !it.exists() && !Disk.is_ignored(it));
-            gaps.add(Kind::RemovedFiles, removed.filter_map(|it| self.still_deployed(&old, it)));
-        }
+        gaps.add(Kind::RemovedFiles, deployed);
         gaps
-    }
-
-    fn still_deployed(&self, old: &StackDeploy, file: &Path) -> Option<Gap> {
-        let script = self.root.join(old.script()?);
-        let text = String::from_utf8(Disk.read(&script).ok()?).ok()?;
-        let paths = [script.parent()?, &self.root].map(|it| file.strip_prefix(it).ok()?.to_str());
-        let names_it = |line: &str| {
-            let mut words = line.split(|it: char| it.is_whitespace() || "\"'=;()".contains(it));
-            !line.trim_start().starts_with('#')
-                && words.any(|it| paths.contains(&Some(it.trim_start_matches("./"))))
-        };
-        let line = text.lines().position(names_it)? + 1;
-        let (file, script) = (relative(file.to_owned()), relative(script.clone()));
-        Some(format!("{} ({}:{line})", file.display(), script.display()).into())
     }
 }

@@ -24,6 +24,9 @@ use swarm_plan_core::value::image;
 pub(super) struct Answer {
     pub(super) sign: Sign,
     pub(super) stack: String,
+    /// The name of the stack, and what tells its deploy from others of that name.
+    pub(super) name: String,
+    pub(super) qualifier: Option<String>,
     /// The headline, which follows the name of the stack.
     pub(super) verdict: String,
     /// An extra sentence below the headline.
@@ -77,7 +80,7 @@ pub(super) struct Entry {
 
 impl Answer {
     pub(super) fn of(reviewed: &Reviewed, document: &Document, veil: &SecretFilter) -> Self {
-        Self::new(reviewed, document, veil, has_files(document))
+        Self::new(reviewed, document, veil, has_files(document, reviewed))
     }
 
     /// Like [`Self::of`]. With `has_files`, each location names its file.
@@ -93,6 +96,8 @@ impl Answer {
         let mut answer = Self {
             sign: reviewed.sign().into(),
             stack: reviewed.review.label.as_deref().unwrap_or(diff.name).to_owned(),
+            name: diff.name.to_owned(),
+            qualifier: reviewed.review.qualifier.clone(),
             verdict: document.summary.text.clone(),
             remark: remark(reviewed),
             findings: reviewed.shown().map(|it| veil.concern(it)).collect(),
@@ -219,12 +224,12 @@ pub(super) const POSSIBLE: &str = "These may be done before the deploy stops:";
 /// The title of the changes that the deploy does not reach.
 pub(super) const AHEAD: &str = "Not reached:";
 
-/// Returns whether the changes are in more than one file, so that locations need a file name.
-fn has_files(document: &Document) -> bool {
+/// Returns whether a change is outside the first stack file, so that locations need a file name.
+fn has_files(document: &Document, reviewed: &Reviewed) -> bool {
     let changes = || document.steps.iter().flat_map(|it| &it.changes);
     let fields = changes().flat_map(|it| &it.fields).filter_map(|it| it.place.as_ref());
     let mut files = changes().filter_map(|it| it.place.as_ref()).chain(fields).map(|it| it.file);
-    let first = files.next();
+    let first = reviewed.sources.all().next().map(|it| it.1.name.as_str());
     files.any(|it| Some(it) != first)
 }
 
@@ -496,8 +501,15 @@ fn part(what: &str, value: &Value, unit: Unit) -> String {
     match written(value, unit) {
         // The field's name already has the port numbers, and `ingress` is the default mode.
         text if text == "ingress" => what.to_owned(),
+        _ if is_plain_attachment(value) => what.to_owned(),
         text => format!("{what}: {text}"),
     }
+}
+
+/// Returns whether a value only joins a network, under the name of the service. The field's name has the network.
+fn is_plain_attachment(value: &Value) -> bool {
+    let aliases = value.get("Aliases").and_then(Value::as_array);
+    aliases.is_some_and(|it| it.len() == 1) && value.get("DriverOpts").is_none()
 }
 
 /// Returns whether a value is completely masked.

@@ -38,6 +38,11 @@ pub(super) struct Document<'a> {
     version: &'static str,
     /// The name of the stack.
     stack: &'a str,
+    /// The name, and what tells it from other stacks of that name, such as `shop (production)`. Absent if it is just
+    /// the name.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, schemars(with = "String", transform = schema::may_be_absent))]
+    label: Option<&'a str>,
     /// The old side of the comparison: a file, a revision or a swarm.
     old: &'a str,
     pub(super) summary: Summary,
@@ -193,7 +198,7 @@ pub(super) struct Field<'a> {
     pub(super) is_explained: bool,
 }
 
-/// The location in the stack file.
+/// The location in the stack file, or in the env file that has the changed value.
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(super) struct Place<'a> {
@@ -238,6 +243,7 @@ impl<'a> Document<'a> {
             schema: SCHEMA,
             version: env!("CARGO_PKG_VERSION"),
             stack: diff.name,
+            label: it.review.label.as_deref().filter(|it| *it != diff.name),
             old: &diff.running.name,
             summary: Summary {
                 verdict: verdict_word(it.sign().into()),
@@ -355,12 +361,19 @@ impl<'a> StepBuilder<'_, 'a> {
             order: it.is_order,
             outcome: it.outcome,
             note,
-            place: self.place(it.span),
+            place: self.place_of_variable(it.span).or_else(|| self.place(it.span)),
             unit: it.unit,
             is_explained: it.note.is_some(),
             old,
             new,
         }
+    }
+
+    /// Returns the line of the env file that has changed a variable in this span.
+    fn place_of_variable(&self, span: Option<Span>) -> Option<Place<'a>> {
+        let (span, review) = (span?, self.comparison.review);
+        let it = review.variables.iter().find(|it| span.contains(it.used_at))?;
+        Some(Place { file: &it.file, line: it.line, column: 1 })
     }
 
     fn place(&self, span: Option<Span>) -> Option<Place<'a>> {

@@ -3,6 +3,7 @@
 
 use std::io::{self, Write as _};
 
+use indexmap::IndexMap;
 use serde::Serialize;
 use serde_json::Value;
 use termcolor::{Buffer, ColorSpec, WriteColor};
@@ -377,6 +378,23 @@ fn needs(stacks: usize) -> String {
     format!("{stacks} {}", if stacks == 1 { "needs" } else { "need" })
 }
 
+/// Returns the stacks that get a line, each with the labels that it stands for. A file that Docker refuses shows its
+/// finding once, however many stacks use it.
+fn with_labels<'a>(stacks: &[&'a StackChange]) -> Vec<(&'a StackChange, String)> {
+    let mut lines: IndexMap<_, Vec<&StackChange>> = IndexMap::new();
+    for (at, it) in stacks.iter().enumerate() {
+        lines
+            .entry((&it.verdict, (it.state != State::Refused).then_some(at)))
+            .or_default()
+            .push(it);
+    }
+    let labels = |all: &[&StackChange]| few(&all.iter().map(|it| &it.label).collect::<Vec<_>>());
+    lines.into_values().map(|it| (it[0], labels(&it))).collect()
+}
+
+/// Longer labels do not widen their column.
+const LONGEST_LABEL: usize = 40;
+
 /// With more sections than this, the details are shown only on request.
 const MAX_DETAILED: usize = 3;
 
@@ -468,10 +486,11 @@ impl Overview<'_> {
     fn untouched(&self) -> Option<(Sign, String)> {
         let stacks: Vec<_> = self.remarkable().into_iter().filter(|it| it.is_untouched).collect();
         let worst = stacks.first()?;
-        let (shown, others) = stacks.split_at(stacks.len().min(MAX_DETAILED));
+        let lines = with_labels(&stacks);
+        let (shown, others) = lines.split_at(lines.len().min(MAX_DETAILED));
         let mut parts: Vec<_> =
-            shown.iter().map(|it| format!("{}: {}", it.label, it.verdict)).collect();
-        let names: Vec<_> = others.iter().map(|it| &it.label).collect();
+            shown.iter().map(|(it, labels)| format!("{labels}: {}", it.verdict)).collect();
+        let names: Vec<_> = others.iter().map(|it| &it.1).collect();
         parts.extend((!names.is_empty()).then(|| format!("also {}", few(&names))));
         let text = parts.join("; ");
         Some(if worst.state <= State::Fails {
@@ -605,12 +624,12 @@ impl Overview<'_> {
         comment: &mut Comment,
     ) -> io::Result<()> {
         comment.close("\n| | | |\n|---|---|---|\n");
-        let row = |it: &&StackChange| {
+        let row = |(it, labels): (&StackChange, String)| {
             let sign = plain(it.sign.sign());
-            let (word, name) = (it.state.word(), code(&it.label));
+            let (word, name) = (it.state.word(), code(&labels));
             format!("| {sign} {word} | {name} | {} |\n", with_code(&it.verdict))
         };
-        let rows: Vec<String> = changed.iter().map(row).collect();
+        let rows: Vec<String> = with_labels(changed).into_iter().map(row).collect();
         comment.add_all(&rows, |count| format!("| | | and {count} more |\n"));
         for section in sections {
             let (title, body) = (section.title(), section.markdown(view)?);
@@ -642,9 +661,11 @@ impl Overview<'_> {
         if has_table {
             Self::table(&changed, view, out)?;
         } else if changed.len() > 1 {
-            for it in changed.iter().filter(|it| it.details.is_none()) {
+            for (it, labels) in
+                with_labels(&changed).into_iter().filter(|it| it.0.details.is_none())
+            {
                 writeln!(out)?;
-                Self::stack_line(it, view, out)?;
+                headline(it.sign, &format!("{labels}: {}", it.verdict), view, out)?;
             }
         }
         if has_table && sections.len() > MAX_DETAILED && !is_all {
@@ -680,17 +701,19 @@ impl Overview<'_> {
         headline(stack.sign, &format!("{}: {}", stack.label, stack.verdict), view, out)
     }
 
-    /// Writes a row for each stack.
+    /// Writes a row for each stack. Those that Docker refuses for the same finding share one.
     fn table(changed: &[&StackChange], view: View, out: &mut dyn WriteColor) -> io::Result<()> {
         writeln!(out)?;
-        let widths = changed.iter().map(|it| escaped(&it.label).chars().count());
-        let width = widths.max().unwrap_or(0);
-        for it in changed {
+        let rows = with_labels(changed);
+        let widths = rows.iter().map(|it| escaped(&it.1).chars().count());
+        let width = widths.filter(|it| *it <= LONGEST_LABEL).max().unwrap_or(0);
+        for (it, labels) in &rows {
             let word = padded(it.state.word(), "refused".len());
             it.sign.color_text(&format!("{} {word}", it.sign.sign()), out)?;
-            let name = padded(&escaped(&it.label), width);
-            let column = "x refused  ".len() + width + 2;
-            let verdict = wrap(&escaped(&it.verdict), column, column, view.width);
+            let name = padded(&escaped(labels), width);
+            let indent = "x refused  ".len() + width + 2;
+            let column = indent - width + name.chars().count();
+            let verdict = wrap(&escaped(&it.verdict), column, indent, view.width);
             writeln!(out, "  {name}  {verdict}")?;
         }
         Ok(())

@@ -8,6 +8,7 @@ use swarm_plan_core::plan::{Cause, Problem};
 use crate::analysis::not_checked::Kind;
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::outcome::{self, DeploySign};
+use crate::deploy::ChangedVariable;
 use crate::output::changes::{Comparison, words};
 use crate::output::text::few;
 use crate::output::{Connections, ShownConcern, counted};
@@ -20,6 +21,10 @@ use crate::rules::framework::rule::Stops;
 pub(crate) struct Review {
     /// The label of the deploy, which replaces the name of the stack in text.
     pub label: Option<String>,
+    /// The part of the label that tells the deploy from others of the same name.
+    pub qualifier: Option<String>,
+    /// The values that the change gives to variables in env files.
+    pub variables: Vec<ChangedVariable>,
     /// The findings that affect the verdict, errors first.
     pub concerns: Vec<ShownConcern>,
     /// Why an image changes although the file does not, by the name of the service in the swarm.

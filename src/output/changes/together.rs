@@ -1,6 +1,6 @@
 //! Joins the reports of stacks that share a file, so that a change in that file is printed once.
 
-use indexmap::IndexMap;
+use indexmap::{IndexMap, IndexSet};
 
 use crate::output::changes::answer::{Answer, Entry, Row};
 use crate::output::text::{column, few};
@@ -26,10 +26,14 @@ fn is_same_change(one: &Row, other: &Row) -> bool {
 }
 
 /// Returns one report for several stacks. What only some of them have is marked with their names.
-pub(super) fn join(first: &Answer, others: &[&Answer]) -> Answer {
-    let all: Vec<&Answer> = [first].into_iter().chain(others.iter().copied()).collect();
-    let halts = distinct(all.iter().map(|it| (it.stack.as_str(), [&it.halt])), |it| *it);
-    let findings = all.iter().map(|it| (it.stack.as_str(), &it.findings));
+pub(super) fn join<'a>(first: &'a Answer, others: &[&'a Answer]) -> Answer {
+    let has_one_name = others.iter().all(|it| it.name == first.name);
+    let label =
+        |it: &'a Answer| it.qualifier.as_deref().filter(|_| has_one_name).unwrap_or(&it.stack);
+    let all: Vec<(&str, &Answer)> =
+        [first].into_iter().chain(others.iter().copied()).map(|it| (label(it), it)).collect();
+    let halts = distinct(all.iter().map(|(stack, it)| (*stack, [&it.halt])), |it| *it);
+    let findings = all.iter().map(|(stack, it)| (*stack, &it.findings));
     let findings = distinct(findings, |it| (it.is_new, &it.copies.in_file));
     let findings = findings.into_iter().map(|(finding, stacks)| {
         let mut finding = finding.clone();
@@ -42,8 +46,8 @@ pub(super) fn join(first: &Answer, others: &[&Answer]) -> Answer {
         ahead: rows(&all, |it| &it.ahead),
         halt: halts.into_iter().map(labeled).collect::<Vec<_>>().join(" "),
         findings: findings.collect(),
-        unread: all.iter().flat_map(|it| &it.unread).cloned().collect(),
-        left: all.iter().flat_map(|it| &it.left).cloned().collect(),
+        unread: all.iter().flat_map(|it| &it.1.unread).cloned().collect(),
+        left: all.iter().flat_map(|it| &it.1.left).cloned().collect(),
         remark: first.remark.filter(|_| others.iter().all(|it| it.remark == first.remark)),
         ..first.clone()
     };
@@ -76,27 +80,35 @@ fn labeled((text, stacks): (&String, Option<String>)) -> String {
 }
 
 /// Joins the rows of one section of the reports.
-fn rows(answers: &[&Answer], section: fn(&Answer) -> &[Row]) -> Vec<Row> {
+fn rows(answers: &[(&str, &Answer)], section: fn(&Answer) -> &[Row]) -> Vec<Row> {
     let mut by_key: IndexMap<&str, Vec<Vec<(&str, &Row)>>> = IndexMap::new();
-    for answer in answers {
+    for (stack, answer) in answers {
         for row in section(answer) {
             let groups = by_key.entry(&row.key).or_default();
             match groups.iter_mut().find(|it| is_same_change(it[0].1, row)) {
-                Some(group) => group.push((&answer.stack, row)),
-                None => groups.push(vec![(&answer.stack, row)]),
+                Some(group) => group.push((stack, row)),
+                None => groups.push(vec![(stack, row)]),
             }
         }
     }
-    by_key.into_values().flatten().map(|it| row(&it)).collect()
+    by_key.into_values().flatten().map(|it| row(&it, answers)).collect()
 }
 
 /// Joins the rows of one object. Stacks in which the effect differs get a line of their own.
-fn row(group: &[(&str, &Row)]) -> Row {
-    let mut effects: IndexMap<&str, Vec<&str>> = IndexMap::new();
-    for (_, row) in group {
-        effects.entry(&row.text).or_default().push(&row.name);
+fn row(group: &[(&str, &Row)], answers: &[(&str, &Answer)]) -> Row {
+    let mut effects: IndexMap<&str, (IndexSet<&str>, Vec<&str>)> = IndexMap::new();
+    for (stack, row) in group {
+        let (names, stacks) = effects.entry(&row.text).or_default();
+        names.insert(&row.name);
+        stacks.push(stack);
     }
-    let mut effects = effects.into_iter().map(|(text, names)| (column(&names), text.to_owned()));
+    // Objects of deploys with the same name have equal names too.
+    let has_namesakes = answers.iter().any(|it| it.1.qualifier.is_some());
+    let mut effects = effects.into_iter().map(|(text, (names, stacks))| {
+        let only_in = (has_namesakes && stacks.len() < answers.len())
+            .then(|| format!(" (in {})", few(&stacks)));
+        (column(&Vec::from_iter(names)), format!("{text}{}", only_in.unwrap_or_default()))
+    });
     let (name, text) = effects.next().unwrap_or_default();
     let fields = distinct(group.iter().map(|(stack, row)| (*stack, &row.fields)), |it| *it);
     let field = |(entry, stacks): (&Entry, Option<String>)| {

@@ -81,7 +81,8 @@ pub(super) fn write(
         // Findings that read the same share an entry.
         let (mut listed, mut counted) = (IndexMap::<_, Vec<Ranked>>::new(), Vec::new());
         for it in found {
-            let key = (it.finding.rule, it.finding.severity, it.finding.message.as_str());
+            let key =
+                (it.finding.rule, it.finding.severity, it.finding.message.as_str(), it.only_in);
             if is_quoted(it.harm, it.finding.severity)
                 && (listed.len() < MOST_LISTED || listed.contains_key(&key))
             {
@@ -121,6 +122,7 @@ fn message(report: CheckView, found: &[Ranked], out: &mut dyn WriteColor) -> io:
     let Diagnostic { severity, rule, .. } = it.finding;
     let places =
         locations(report, &found.iter().map(|it| (it.at.0, it.finding)).collect::<Vec<_>>());
+    let only_in = it.only_in.map(|it| format!(" in {it}")).unwrap_or_default();
     let text = format!("{severity}: {}", it.finding.message());
     let text = words::wrapped("  ", &text, report.text_width());
     let (level, rest) = text.split_at("  ".len() + severity.word().len());
@@ -130,7 +132,11 @@ fn message(report: CheckView, found: &[Ranked], out: &mut dyn WriteColor) -> io:
     writeln!(
         out,
         "{rest}\n{}",
-        words::wrapped("      ", &format!("{places}  {rule}"), report.text_width().min(WIDTHS.1))
+        words::wrapped(
+            "      ",
+            &format!("{places}{only_in}  {rule}"),
+            report.text_width().min(WIDTHS.1)
+        )
     )
 }
 

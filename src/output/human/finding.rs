@@ -16,7 +16,7 @@ use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
 use crate::output::excerpt::{self, Line};
 use crate::output::human::{FindingGroup, repeated, words};
 use crate::output::uri::encoded;
-use crate::output::{CheckView, Checked, escaped, place};
+use crate::output::{CheckView, Checked, Mark, escaped, place};
 use crate::rules;
 use crate::rules::framework::diagnostic::{ALSO_HERE, Label, Severity};
 
@@ -29,14 +29,14 @@ const PLACES: usize = 3;
 /// The maximum width of a source line, even on a wider terminal.
 const LONGEST: usize = 160;
 
-/// Writes a finding and the lines of its repetitions. Omits the notes if `is_brief` is set.
+/// Writes a finding and the lines of its repetitions. If it `is_brief`, its only note names its stacks.
 pub(super) fn write(
     report: CheckView,
     group: &FindingGroup,
     is_brief: bool,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
-    let FindingGroup { stack, diagnostic: it, others } = group;
+    let FindingGroup { stack, diagnostic: it, others, only_in } = group;
     let links = Some(report.folder).filter(|_| out.supports_hyperlinks());
     let labels: Vec<&Label> =
         it.related.iter().filter(|it| it.text() != ALSO_HERE).take(PLACES).collect();
@@ -87,6 +87,9 @@ pub(super) fn write(
     }
     for note in it.remarks().filter(|_| !is_brief) {
         layout.remark(note, "note: ", out)?;
+    }
+    if let Some(stacks) = only_in.filter(|_| is_brief) {
+        layout.remark(&Mark::note(stacks), "note: ", out)?;
     }
     it.advice().into_iter().try_for_each(|help| layout.remark(help, "help: ", out))
 }

@@ -62,6 +62,8 @@ struct FindingGroup<'a> {
     stack: &'a Checked<'a>,
     diagnostic: &'a Diagnostic,
     others: Vec<usize>,
+    /// The stacks that have it, unless all users of its file do.
+    only_in: Option<&'a str>,
 }
 
 /// Writes every visible finding, the worst first.
@@ -76,7 +78,7 @@ pub(super) fn findings(
         if report.whole {
             vec![Some(Vec::new()); all.len()]
         } else {
-            repeated::groups_by_age(all, marks)
+            repeated::groups_with_marks(all, marks)
         }
     };
     let mut groups: Vec<_> = report.stacks.iter().enumerate().map(groups).collect();
@@ -84,7 +86,7 @@ pub(super) fn findings(
         ranked(report, extras).into_iter().filter(|it| it.finding.severity >= report.least);
     let finding_groups = visible.filter_map(|it| {
         let others = groups[it.at.0][it.at.1].take()?;
-        Some(FindingGroup { stack: it.stack, diagnostic: it.finding, others })
+        Some(FindingGroup { stack: it.stack, diagnostic: it.finding, others, only_in: it.only_in })
     });
     let is_brief = is_brief(report);
     for group in finding_groups {

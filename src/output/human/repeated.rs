@@ -15,18 +15,18 @@ use crate::rules::framework::diagnostic::{ALSO_HERE, Diagnostic};
 /// Returns one entry per finding: the indexes of the rest of its group if it is the first,
 /// otherwise `None`.
 pub(super) fn groups(diagnostics: &[Diagnostic]) -> Vec<Option<Vec<usize>>> {
-    groups_by_age(diagnostics, &[])
+    groups_with_marks(diagnostics, &[])
 }
 
-/// Like [`groups`], but keeps the findings that a change adds apart from the older ones.
-pub(super) fn groups_by_age(diagnostics: &[Diagnostic], marks: &[Mark]) -> Vec<Option<Vec<usize>>> {
+/// Like [`groups`], but keeps the findings apart that differ in their age or in the stacks that have them.
+pub(super) fn groups_with_marks(
+    diagnostics: &[Diagnostic],
+    marks: &[Mark],
+) -> Vec<Option<Vec<usize>>> {
     let mut kinds: BTreeMap<_, Vec<usize>> = BTreeMap::new();
     for (at, it) in diagnostics.iter().enumerate() {
-        let is_new = marks.get(at).is_some_and(|it| it.is_new);
-        kinds
-            .entry((it.span.source, it.rule, it.severity, is_new, advice(it)))
-            .or_default()
-            .push(at);
+        let mark = marks.get(at).map(|it| (it.is_new, &it.only_in));
+        kinds.entry((it.span.source, it.rule, it.severity, mark, advice(it))).or_default().push(at);
     }
     let mut groups = vec![Some(Vec::new()); diagnostics.len()];
     for mut kind in kinds.into_values() {

@@ -143,6 +143,11 @@ impl<'a> PlanExtras<'a> {
         }
     }
 
+    /// Returns the labels of the deploys, unless each is just the name of its stack.
+    fn telling_labels(self, plan: &Plan) -> &'a [&'a str] {
+        if self.labels == self.stacks || self.labels == [plan.stack] { &[] } else { self.labels }
+    }
+
     /// Returns the calls and routes that lead to each service.
     fn dependents(extras: Option<Self>) -> Dependents<'a> {
         extras.map(|it| it.connections.dependents()).unwrap_or_default()

@@ -21,7 +21,7 @@ pub(super) fn write(
     let PortsExtras { assumed, problem, .. } = *extras;
     let is_complete = extras.gaps.iter().next().is_none();
     let page = &mut Page { out, width: view.width };
-    let what = matrix.stack.unwrap_or("the swarm");
+    let what = extras.title(matrix);
     let has_firewall = matrix.cluster.nodes.iter().any(|it| it.firewall.is_some());
     let groups = words::groups(matrix);
     let table = words::table(matrix, &groups, extras);

@@ -28,6 +28,9 @@ struct Document<'a> {
     version: &'static str,
     /// The name of the stack; null without a stack.
     stack: Option<&'a str>,
+    /// The label of each deploy, such as `shop (production)`. Absent if each label is just the name of its stack.
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    labels: &'a [&'a str],
     /// Whether the firewalls in the inventory allow all needed ports. If so, the exit code is 0.
     open: bool,
     nodes: Vec<Node<'a>>,
@@ -134,6 +137,7 @@ pub(super) fn write(
         schema: SCHEMA,
         version: env!("CARGO_PKG_VERSION"),
         stack: matrix.stack,
+        labels: &extras.labels,
         open: matrix.is_open(),
         nodes: nodes.collect(),
         needs: matrix.rows.iter().map(|it| need(matrix, it, extras)).collect(),

@@ -10,7 +10,7 @@ use crate::output::ports::{PortsExtras, words};
 
 pub(super) fn write(matrix: &Matrix, extras: &PortsExtras, out: &mut dyn Write) -> io::Result<()> {
     let PortsExtras { assumed, problem, .. } = *extras;
-    let what = matrix.stack.unwrap_or("the swarm");
+    let what = extras.title(matrix);
     writeln!(out, "### Ports of {}\n", plain(what))?;
     if let Some(nodes) = assumed {
         writeln!(out, "Assumed {nodes}.\n")?;

@@ -64,6 +64,18 @@ pub(crate) struct PortsExtras<'a> {
     /// A clause about the stacks that fails the command, although no firewall is in the way.
     pub problem: Option<&'a str>,
     pub objections: Objections,
+    /// The label of each deploy, if one differs from the name of its stack.
+    pub labels: Vec<&'a str>,
+}
+
+impl<'a> PortsExtras<'a> {
+    /// Returns what the ports belong to.
+    fn title(&self, matrix: &Matrix<'a>) -> &'a str {
+        match self.labels[..] {
+            [only] => only,
+            _ => matrix.stack.unwrap_or("the swarm"),
+        }
+    }
 }
 
 impl PortsFormat {

@@ -8,8 +8,8 @@ use crate::analysis::Scope;
 use crate::analysis::not_checked::Kind;
 use crate::analysis::{Judgment, PlanRequest};
 use crate::deploy::compare::{Refused, judge_after, judge_unchanged, not_checked};
-use crate::deploy::old_state::OldState;
-use crate::deploy::{Inputs, digests};
+use crate::deploy::old_state::{OldStack, OldState};
+use crate::deploy::{Inputs, digests, make_names_relative};
 use crate::output::views::{concerns, connections};
 use crate::output::{Checked, Comparison, Review, Reviewed};
 use crate::rules::framework::diagnostic::Severity;
@@ -47,10 +47,19 @@ pub(crate) fn compare<T>(
         }
         let is_masked = !options.show_secrets;
         let (plan, secrets) = (outcome.plan.as_ref(), is_masked.then_some(secrets.as_slice()));
-        let comparison = Comparison { diff, plan, sources, hidden: secrets };
+        let mut named = sources.clone();
+        if !inputs.in_editor {
+            make_names_relative(&mut named);
+        }
+        let comparison = Comparison { diff, plan, sources: &named, hidden: secrets };
+        let old_variables = old.stack.as_ref().and_then(OldStack::environment);
         let gaps = not_checked(inputs, old, &prepared.stack, sources, diff, plan.is_some());
         let review = Review {
             label: Some(inputs.deploy.label()),
+            qualifier: inputs.deploy.qualifier.clone(),
+            variables: old_variables
+                .map(|it| inputs.changed_variables(&prepared.stack, it))
+                .unwrap_or_default(),
             concerns: concerns::describe(outcome, sources, is_masked.then_some(&hidden), inputs),
             connections: connections::describe(
                 prepared,

@@ -6,7 +6,7 @@ use std::path::Path;
 use rustc_hash::FxHashMap;
 
 use crate::repository::project::words::{GENERIC, spelled_out, words};
-use crate::repository::project::{DeployFacts, Deployment, Origin, Route, name_of, path};
+use crate::repository::project::{DeployFacts, Deployment, Evidence, Origin, Route, name_of, path};
 
 /// Identifies a deploy in its repository, whichever part of that was searched.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -26,7 +26,7 @@ const PROPERTIES: [Property; 8] = [
     |stack, facts| telling_words(facts.sourced.iter().chain(&stack.env_files)),
     |_, facts| facts.routes.iter().find_map(Route::destination).into_iter().collect(),
     |_, facts| telling_words(facts.entry.iter().flat_map(|it| &it.deploy.nodes)),
-    |_, facts| telling_words(facts.routes.first().map(|it| &it.run)),
+    run_words,
     |_, facts| facts.routes.first().map(Route::choices).unwrap_or_default(),
     |stack, _| stack.files.last().map(|it| path::name(it).to_owned()).into_iter().collect(),
     |stack, _| match &stack.from {
@@ -38,13 +38,23 @@ const PROPERTIES: [Property; 8] = [
 ];
 
 /// The extensions of files, and the words that nearly every such file has in its name.
-const FILLERS: [&str; 7] = ["yml", "yaml", "env", "sh", "nodes", "github", "workflows"];
+const FILLERS: [&str; 8] = ["yml", "yaml", "env", "sh", "nodes", "github", "workflows", "makefile"];
 
 /// Returns the words of some paths that can tell deploys apart, each once.
 pub(super) fn telling_words<'a>(paths: impl IntoIterator<Item = &'a String>) -> Vec<String> {
     let all = paths.into_iter().flat_map(|it| words(it));
     let telling = all.filter(|it| !GENERIC.iter().chain(&FILLERS).any(|word| word == it));
     telling.collect::<indexmap::IndexSet<_>>().into_iter().collect()
+}
+
+/// Returns the words of the script, target or job that deploys a stack. The place of a command in a document says
+/// nothing about the deploy.
+fn run_words(stack: &Deployment, facts: &DeployFacts) -> Vec<String> {
+    let route = facts.routes.first().filter(|_| facts.evidence == Evidence::Deployed);
+    let own: Vec<_> = stack.name.iter().flat_map(|it| words(it)).collect();
+    let mut found = telling_words(route.map(|it| &it.run));
+    found.retain(|it| !own.contains(it));
+    found
 }
 
 /// Gives each deploy its identity, and a qualifier if another has the same name.

@@ -14,6 +14,7 @@
 //!
 //! [`Project`] combines the result with the settings.
 
+mod absent;
 mod builds;
 mod deployment;
 mod earlier;
@@ -51,6 +52,7 @@ mod world;
 mod writes;
 
 pub use crate::compat::WithMade;
+pub(crate) use absent::AbsentFile;
 pub use deployment::{Deployment, Found, LeftOut, Origin, Reason};
 pub use earlier::name_of;
 pub(crate) use evidence::Evidence;
@@ -97,6 +99,7 @@ struct Discovery {
     has_second_node: bool,
     /// The scripts and deploy commands that are not followed.
     given_up: Vec<GivenUp>,
+    absent: Vec<AbsentFile>,
 }
 
 fn discover(tree: &Tree) -> Discovery {
@@ -144,7 +147,7 @@ fn discover(tree: &Tree) -> Discovery {
         it.kind != Kind::Document && it.text.contains("swarm join") && !evidence::is_test(&it.path)
     };
     let has_second_node = world.stack_files.iter().any(is_sign) || all_scripts.iter().any(joins);
-    Discovery { stacks, left_out, has_second_node, given_up }
+    Discovery { stacks, left_out, has_second_node, given_up, absent: absent::find(&world, &facts) }
 }
 
 /// Returns the contents of the shell scripts and Makefiles that deploy, remove or edit a stack, build an image,

@@ -14,6 +14,7 @@ use globset::GlobSet;
 use crate::analysis::not_checked::GivenUp;
 use crate::analysis::settings::StackSetting;
 use crate::repository::disk::{base, below, clean, is_tidy, stack_name};
+use crate::repository::project::absent::AbsentFile;
 use crate::repository::project::facts::{Discovered, ListedEntry};
 use crate::repository::project::settings::{
     Configuration, NAME, SettingsCache, SettingsFile, Unreadable, is_repository,
@@ -39,6 +40,8 @@ pub struct Project {
     pub(crate) has_second_node: bool,
     /// The scripts and deploy commands that are not followed.
     pub(crate) given_up: Vec<GivenUp>,
+    /// The files that deploy commands name in vain.
+    pub(crate) absent: Vec<AbsentFile>,
     settings: SettingsCache,
     /// The directories that were searched, relative to the root. Empty if all were searched.
     asked: BTreeSet<String>,
@@ -105,9 +108,11 @@ impl Project {
                 listed.push(found);
             }
         }
-        let Discovery { stacks: found, left_out, has_second_node, given_up } = discover(tree);
+        let Discovery { stacks: found, left_out, has_second_node, given_up, absent } =
+            discover(tree);
         project.has_second_node = has_second_node;
         project.given_up = given_up;
+        project.absent = absent;
         project.left_out = left_out;
         let entries: Vec<_> = listed.iter().flat_map(|it| project.entries(it)).collect();
         let (named, unlisted) = listed::describe(tree, &entries, &found);

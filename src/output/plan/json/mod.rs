@@ -194,9 +194,7 @@ pub(super) fn write(
         assumed_nodes: extras.is_some_and(|it| it.assumed_nodes.is_some()),
         other_swarms: &[],
         stacks: extras.map(|it| it.stacks).unwrap_or_default(),
-        labels: (extras.filter(|it| it.labels != it.stacks && it.labels != [plan.stack]))
-            .map(|it| it.labels)
-            .unwrap_or_default(),
+        labels: extras.map(|it| it.telling_labels(plan)).unwrap_or_default(),
         not_checked: extras.map(|it| it.not_checked),
         findings: extras.map(|it| it.concerns).unwrap_or_default(),
     };

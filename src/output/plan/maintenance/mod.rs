@@ -34,6 +34,9 @@ pub(crate) struct MaintenanceReport<'a> {
     schema: &'static str,
     /// The name of the stack, or the number of several.
     stack: &'a str,
+    /// The label of each deploy, such as `shop (production)`. Absent if each label is just the name of its stack.
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    labels: &'a [&'a str],
     /// `risk` if a service or the quorum is down for a time. `fails` if a task does not return or leaves
     /// its volume behind, or if the deploy itself fails; the exit code is then 1.
     #[cfg_attr(test, schemars(extend("enum" = ["works", "risk", "fails"])))]
@@ -113,6 +116,7 @@ impl<'a> MaintenanceReport<'a> {
         Self {
             schema: SCHEMA,
             stack: plan.stack,
+            labels: extras.telling_labels(plan),
             verdict: match sign {
                 DeploySign::Works => "works",
                 DeploySign::Risk => "risk",

@@ -1,0 +1,61 @@
+//! The files that deploy commands name, and that the repository does not have.
+
+use crate::repository::project::script_facts::{ScriptFacts, Wanted};
+use crate::repository::project::shell::Source;
+use crate::repository::project::world::World;
+use crate::repository::project::{path, placeholder};
+
+/// A file that a command would deploy if it existed. Paths are relative to the root.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct AbsentFile {
+    /// The script that has the command.
+    pub script: String,
+    /// The one-based line of the deploy.
+    pub line: usize,
+    /// The path from each directory in which the command may run.
+    paths: Vec<String>,
+}
+
+impl AbsentFile {
+    /// Whether the command means this file, or its copy in a checkout on a server.
+    pub(crate) fn is(&self, file: &str) -> bool {
+        let is_copy = |it: &str| it.starts_with(['/', '~']) && it.ends_with(&format!("/{file}"));
+        self.paths.iter().any(|it| it == file || is_copy(it))
+    }
+}
+
+/// Returns the absent files of all deploy commands, and those from which their scripts generate a file.
+pub(super) fn find(world: &World, facts: &ScriptFacts) -> Vec<AbsentFile> {
+    let mut absent = Vec::new();
+    for deploy in &facts.deploys {
+        let paths = |source: &Source| {
+            let written = placeholder::settled(&source.path)?;
+            let folders = source
+                .folders
+                .iter()
+                .map(String::as_str)
+                .chain(source.folders.is_empty().then_some(""));
+            Some(folders.map(|it| path::join(it, &written)).collect::<Vec<_>>())
+        };
+        let own = deploy.files.iter().flat_map(|it| match it {
+            Wanted::File(source) => vec![paths(source)],
+            Wanted::Printed(output) => output.sources.iter().map(paths).collect(),
+            Wanted::Exact(path) => vec![Some(vec![path.clone()])],
+        });
+        let is_deployed = |name: &str| deploy.paths().any(|it| path::name(it) == name);
+        let made = facts
+            .made
+            .iter()
+            .filter(|it| it.by == deploy.path && is_deployed(path::name(&it.file.path)));
+        let all = own.chain(made.flat_map(|it| &it.from.sources).map(paths)).flatten();
+        let missing = all.filter(|paths| !paths.iter().any(|it| world.has_file(it)));
+        absent.extend(missing.map(|paths| AbsentFile {
+            script: deploy.path.clone(),
+            line: deploy.line,
+            paths,
+        }));
+    }
+    absent.sort();
+    absent.dedup();
+    absent
+}
