@@ -229,8 +229,11 @@ fn tables_about_images_have_a_date() {
     let others = others.into_iter().chain([
         "agent.rs",
         "build.rs",
+        "newest.rs",
         "open.rs",
         "program.rs",
+        "quirks.rs",
+        "settings.rs",
         "table.rs",
         "official.txt",
         "file_variables.tsv",
