@@ -10,6 +10,9 @@ use std::collections::BTreeMap;
 impl Run<'_> {
     /// Checks the tasks of an active node against constraints and reservations. Ports, platforms
     /// and the limit per node are not checked again. Swarm visits the tasks in random order.
+    ///
+    /// Tasks that have ended, such as those of a completed job, are ignored. Engines before 29.6 count
+    /// them.
     pub(super) fn enforce(&mut self, node: u32) {
         let Some(machine) = self.world.node(node) else { return };
         if machine.availability.value != Availability::Active {
@@ -19,8 +22,8 @@ impl Run<'_> {
         let mut rejected = Vec::new();
         for (task, record) in (0..).zip(&self.world.tasks) {
             let desired = TaskState::Assigned..=TaskState::Complete;
-            if record.node != Some(node) || record.is_deleted || !desired.contains(&record.desired)
-            {
+            let is_live = !record.is_deleted && !record.is_over();
+            if record.node != Some(node) || !is_live || !desired.contains(&record.desired) {
                 continue;
             }
             let version = self.world.services[record.service as usize].version;

@@ -386,3 +386,37 @@ fn a_global_task_on_an_ineligible_node_is_not_replaced() {
     let course = timeline.course("web").unwrap();
     assert_eq!((course.max_running, course.end_running, course.tasks_created), (2, 1, 2));
 }
+
+#[test]
+fn a_node_update_ignores_the_completed_tasks_of_a_job() {
+    let mut job = serde_json::to_value(spec(&json!({ "TaskTemplate": {
+        "ContainerSpec": { "Image": "complete" },
+        "Resources": { "Reservations": { "NanoCPUs": 2 * SECOND } },
+        "Placement": { "Constraints": ["node.labels.disk!=hdd"] },
+    } })))
+    .unwrap();
+    job["Mode"] = json!({ "ReplicatedJob": { "MaxConcurrent": 1, "TotalCompletions": 2 } });
+    let job: ServiceSpec = serde_json::from_value(job).unwrap();
+    let (cluster, networks) = (cluster(1), NetworkDrivers::new());
+    // First while the second task needs the CPUs of the first, then after both have completed.
+    for (at, disk) in [(5_000, "ssd"), (30_000, "hdd")] {
+        let mut labeled = ready(0);
+        labeled.value.labels.insert("disk".to_owned(), disk.to_owned());
+        let timeline = play(&Scenario {
+            cluster: &cluster,
+            services: vec![],
+            tasks: vec![],
+            others: Vec::new(),
+            networks: &networks,
+            containers: images(),
+            steps: vec![
+                Step { at: 0, action: Action::Create(&job) },
+                Step { at, action: Action::Node(Box::new(labeled)) },
+            ],
+            until: 60_000,
+        });
+        let course = timeline.course("web").unwrap();
+        let states: Vec<_> = course.left.iter().map(|it| it.state).collect();
+        assert_eq!((course.tasks_created, states), (2, vec![TaskState::Complete; 2]), "{disk}");
+    }
+}
