@@ -23,6 +23,10 @@ fn deep_nesting_does_not_overflow_the_stack() {
         let brackets = |depth: usize| format!("a: {}{}\n", "[".repeat(depth), "]".repeat(depth));
         assert_eq!(docker(&brackets(500)), None);
         assert_eq!(docker(&brackets(10_001)).as_deref(), Some("yaml: exceeded max depth of 10000"));
+        for opener in ["- ", "? ", "{a: "] {
+            let error = docker(&opener.repeat(100_000));
+            assert_eq!(error.as_deref(), Some("yaml: exceeded max depth of 10000"), "{opener}");
+        }
         // Docker accepts these. This parser truncates the tree and reports its own limit.
         assert_eq!(docker(&brackets(9_999)).as_deref(), Some(""));
         let pairs = format!("{}{}", "[a: ".repeat(9_999), "]".repeat(9_999));
@@ -201,6 +205,12 @@ const BITS: &[&str] = &[
     "12",
     "~",
     "2001-01-01",
+    "%YAML 1.1\n",
+    "%TAG !x! ",
+    "!<",
+    "%C3",
+    "|2+",
+    "\\x",
 ];
 
 proptest! {

@@ -264,6 +264,61 @@ proptest! {
         };
         prop_assert!(words.is_empty() || words.starts_with("template: expansion:"), "{words}");
     }
+
+    /// Random pieces rarely form an action that is evaluated.
+    #[test]
+    fn evaluation_never_panics(actions in proptest::collection::vec(action(), 1..4), ends in 0..3_usize) {
+        let text = format!("{{{{$a := .Node}}}}{}{}", actions.concat(), "{{end}}".repeat(ends));
+        if let Err(fault) = expand(&text) {
+            prop_assert!(fault.to_string().starts_with("template: expansion:"), "{fault}");
+        }
+    }
+}
+
+/// Generates an action whose words and parentheses are valid.
+fn action() -> impl Strategy<Value = String> {
+    let starts = vec![
+        "",
+        "",
+        "",
+        "",
+        "$a = ",
+        "$b := ",
+        "if ",
+        "else if ",
+        "with ",
+        "range $i, $b := ",
+        "template \"t\" ",
+        "block \"t\" ",
+    ];
+    let terms = vec![
+        ".",
+        "$",
+        "$a",
+        "$a.ID",
+        ".Task",
+        ".Task.Slot",
+        ".Service.Labels",
+        ".é",
+        "nil",
+        "1",
+        "'é'",
+        "\"é\\n\"",
+        "index",
+        "join",
+        "print",
+        "or",
+        "len",
+    ];
+    let term = proptest::sample::select(terms).prop_map(str::to_owned);
+    let pipeline = term.prop_recursive(3, 8, 2, |inner| {
+        prop_oneof![
+            (inner.clone(), "( | \\| |\n)", inner.clone()).prop_map(|(a, gap, b)| a + &gap + &b),
+            (inner, "(\\.ID)?").prop_map(|(inside, field)| format!("({inside}){field}")),
+        ]
+    });
+    (proptest::sample::select(starts), pipeline)
+        .prop_map(|(start, pipeline)| format!("é{{{{{start}{pipeline}}}}}"))
 }
 
 fn piece() -> impl Strategy<Value = String> {
