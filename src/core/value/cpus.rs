@@ -9,6 +9,10 @@ pub use crate::compat::parse_cpus as parse;
 
 /// The maximum input length. No real value is longer, and big-number arithmetic would be slow.
 const MAX_LENGTH: usize = 1 << 16;
+/// Docker rejects a number whose digits are multiplied or divided by a higher power of 2.
+const MAX_TWOS: i128 = 10_000_000;
+/// Docker rejects a number whose digits are multiplied or divided by a higher power of 5.
+const MAX_FIVES: i128 = 1_000_000;
 
 /// The reason why a CPU amount is invalid.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -24,168 +28,114 @@ pub enum Reason {
 ///
 /// The conversion is exact and accepts negative numbers. As in Docker, the result wraps at 64 bits.
 pub fn read(text: &str) -> Result<i64, Misfit<Reason>> {
-    let refuse = |reason| Misfit::new(reason, 0..text.len());
-    let number = if text.len() > MAX_LENGTH { None } else { Number::read(text) };
-    let Some(number) = number else {
-        return Err(refuse(Reason::Number { text: text.to_owned() }));
-    };
-    let Some(low_bits) = number.to_billionths() else {
-        return Err(refuse(Reason::TooPrecise));
-    };
-    let nano_cpus = low_bits as i64;
-    Ok(if number.negative { nano_cpus.wrapping_neg() } else { nano_cpus })
+    let misfit = |reason| Misfit::new(reason, 0..text.len());
+    let (is_negative, unsigned) = split_sign(text);
+    let amount = if text.len() > MAX_LENGTH { None } else { Amount::read(unsigned) };
+    let amount = amount.ok_or_else(|| misfit(Reason::Number { text: text.to_owned() }))?;
+    let billionths = amount.billionths().ok_or_else(|| misfit(Reason::TooPrecise))? as i64;
+    Ok(if is_negative { billionths.wrapping_neg() } else { billionths })
 }
 
-/// The value `numerator / denominator × 2^twos × 5^fives`.
-struct Number {
-    negative: bool,
-    numerator: BigUint,
-    denominator: BigUint,
-    twos: i64,
-    fives: i64,
+/// The exact value of a number without its sign.
+enum Amount {
+    /// The value `dividend / divisor`. The divisor is not 0.
+    Quotient { dividend: BigUint, divisor: BigUint },
+    /// The value `digits × 2^twos × 5^fives`. The powers can be too large to compute.
+    Scaled { digits: BigUint, twos: i32, fives: i32 },
 }
 
-impl Number {
-    /// Go's `big.Rat.SetString`.
+impl Amount {
+    /// Returns `None` if `text` is not a number, or if its exponent is beyond the limits.
     fn read(text: &str) -> Option<Self> {
-        let negative = text.starts_with('-');
-        let unsigned = text.strip_prefix(['+', '-']).unwrap_or(text);
-        let whole = BigUint::from(1u8);
-        if let Some((numerator_digits, denominator_digits)) = unsigned.split_once('/') {
-            let (numerator_digits, denominator_digits) =
-                (Digits::read(numerator_digits, false)?, Digits::read(denominator_digits, false)?);
-            let complete = numerator_digits.rest.is_empty() && denominator_digits.rest.is_empty();
-            let (numerator, denominator) = (numerator_digits.value()?, denominator_digits.value()?);
-            return (complete && denominator != BigUint::ZERO).then_some(Self {
-                negative,
-                numerator,
-                denominator,
-                twos: 0,
-                fives: 0,
-            });
-        }
-        let digits = Digits::read(unsigned, true)?;
-        let (base, exponent) = exponent(digits.rest)?;
-        let numerator = digits.value()?;
-        if numerator == BigUint::ZERO {
-            return Some(Self { negative, numerator, denominator: whole, twos: 0, fives: 0 });
-        }
-        let scale = -(digits.fraction_length as i64);
-        let (mut twos, mut fives) = match digits.radix {
-            2 => (scale, 0),
-            8 => (scale * 3, 0),
-            16 => (scale * 4, 0),
-            _ => (scale, scale),
-        };
-        twos = twos.wrapping_add(exponent);
-        fives = if base == 10 { fives.wrapping_add(exponent) } else { fives };
-        // These are the limits of Go's `big.Rat`.
-        (fives.unsigned_abs() <= 1_000_000 && twos.unsigned_abs() <= 10_000_000).then_some(Self {
-            negative,
-            numerator,
-            denominator: whole,
-            twos,
-            fives,
-        })
+        let text = text.to_ascii_lowercase();
+        let Some((dividend, divisor)) = text.split_once('/') else { return Self::scaled(&text) };
+        let divisor = integer(divisor).filter(|it| *it != BigUint::ZERO)?;
+        Some(Self::Quotient { dividend: integer(dividend)?, divisor })
     }
 
-    /// Returns the low 64 bits of the number times a billion, or `None` if that is not an integer.
-    fn to_billionths(&self) -> Option<u64> {
-        if self.numerator == BigUint::ZERO {
-            return Some(0);
+    /// Reads a number that can have a point and an exponent, such as `1.5e3` or `0x.8p1`.
+    fn scaled(text: &str) -> Option<Self> {
+        let (radix, text) = split_prefix(text).unwrap_or((10, text));
+        let is_marker = |it: char| matches!(it, 'e' | 'p') && !it.is_digit(radix);
+        let (mantissa, suffix) = text.split_at(text.find(is_marker).unwrap_or(text.len()));
+        let power = if suffix.is_empty() { 0 } else { i128::from(exponent(&suffix[1..])?) };
+        let (whole, fraction) = mantissa.split_once('.').unwrap_or((mantissa, ""));
+        let (whole, fraction) = (plain_digits(whole, radix)?, plain_digits(fraction, radix)?);
+        let digits = BigUint::parse_bytes((whole + &fraction).as_bytes(), radix)?;
+        if digits == BigUint::ZERO {
+            return Some(Self::Scaled { digits, twos: 0, fives: 0 });
         }
-        // A billion is 2^9 × 5^9.
-        let (twos, fives) = (self.twos + 9, self.fives + 9);
-        let factor = 5u64.wrapping_pow(u32::try_from(fives.max(0)).unwrap_or_default());
-        let mut number = self.numerator.clone();
-        if fives < 0 {
-            number = exact_quotient(&number, &power_of_five(fives.unsigned_abs(), number.bits())?)?;
-        }
-        if self.denominator != BigUint::from(1u8) {
-            number = exact_quotient(&(number * 1_000_000_000u32), &self.denominator)?;
-            return number.iter_u64_digits().next().or(Some(0));
-        }
-        if twos < 0 {
-            if number.trailing_zeros().unwrap_or_default() < twos.unsigned_abs() {
-                return None;
+        // Each digit after the point divides by the radix, which is 2 × 5 or a power of 2.
+        let places = fraction.len() as i128;
+        let twos = power - places * i128::from(radix.trailing_zeros());
+        let fives = power * i128::from(suffix.starts_with('e')) - places * i128::from(radix == 10);
+        let is_in_range = twos.abs() <= MAX_TWOS && fives.abs() <= MAX_FIVES;
+        is_in_range.then_some(Self::Scaled { digits, twos: twos as i32, fives: fives as i32 })
+    }
+
+    /// Returns the value times 10^9, modulo 2^64, or `None` if that is not a whole number.
+    fn billionths(self) -> Option<u64> {
+        let mut factor = 1_u64;
+        let whole = match self {
+            Self::Quotient { dividend, divisor } => {
+                divide_exactly(&(dividend * 1_000_000_000_u32), &divisor)?
             }
-            number >>= twos.unsigned_abs();
-        }
-        let low = number.iter_u64_digits().next().unwrap_or_default();
-        let shift = u32::try_from(twos.max(0)).unwrap_or(u32::MAX);
-        Some(low.wrapping_mul(factor).checked_shl(shift).unwrap_or_default())
-    }
-}
-
-/// Returns `5^power`, or `None` if it is too large to divide a number with `bits` bits.
-fn power_of_five(power: u64, bits: u64) -> Option<BigUint> {
-    let power = u32::try_from(power).ok().filter(|it| u64::from(*it) * 2 < bits)?;
-    Some(BigUint::from(5u8).pow(power))
-}
-
-fn exact_quotient(number: &BigUint, divisor: &BigUint) -> Option<BigUint> {
-    let quotient = number / divisor;
-    (&quotient * divisor == *number).then_some(quotient)
-}
-
-/// The leading digits of a number, without underscores or the decimal point.
-struct Digits<'a> {
-    values: Vec<u8>,
-    radix: u32,
-    fraction_length: usize,
-    rest: &'a str,
-}
-
-impl<'a> Digits<'a> {
-    /// Go's `nat.scan` in base 0. The prefixes `0x`, `0o` and `0b` select the radix, and a leading
-    /// `0` selects octal unless `fraction` is set. Underscores are allowed between digits.
-    fn read(text: &'a str, fraction: bool) -> Option<Self> {
-        let bytes = text.as_bytes();
-        let zero = bytes.first() == Some(&b'0');
-        let (radix, prefix) = match (zero, bytes.get(1).map(|it| it | 0x20)) {
-            (true, Some(b'x')) => (16, 2),
-            (true, Some(b'o')) => (8, 2),
-            (true, Some(b'b')) => (2, 2),
-            (true, Some(_)) if !fraction => (8, 0),
-            _ => (10, 0),
+            Self::Scaled { mut digits, twos, fives } => {
+                for (prime, power) in [(2_u64, twos + 9), (5, fives + 9)] {
+                    let count = power.unsigned_abs();
+                    if power >= 0 {
+                        factor = factor.wrapping_mul(prime.wrapping_pow(count));
+                    } else if u64::from(count * prime.ilog2()) < digits.bits() {
+                        digits = divide_exactly(&digits, &BigUint::from(prime).pow(count))?;
+                    } else {
+                        // The divisor would be larger than the digits.
+                        return None;
+                    }
+                }
+                digits
+            }
         };
-        let split = |text: &'a str| {
-            text.split_at(text.find(|c: char| c != '_' && !c.is_digit(radix)).unwrap_or(text.len()))
-        };
-        let (whole, rest) = split(&text[prefix..]);
-        let (part, rest) = rest.strip_prefix('.').filter(|_| fraction).map_or(("", rest), split);
-        // An underscore stands between two digits, or between the prefix and a digit.
-        let whole =
-            whole.strip_prefix('_').filter(|it| prefix > 0 && !it.is_empty()).unwrap_or(whole);
-        let is_grouped = |run: &str| run.is_empty() || !run.split('_').any(str::is_empty);
-        let digits = whole.chars().chain(part.chars()).filter_map(|c| c.to_digit(radix));
-        let values: Vec<u8> = digits.map(|it| it as u8).collect();
-        let fraction_length = part.len() - part.matches('_').count();
-        let is_valid = is_grouped(whole) && is_grouped(part) && !values.is_empty();
-        is_valid.then_some(Self { values, radix, fraction_length, rest })
-    }
-
-    fn value(&self) -> Option<BigUint> {
-        BigUint::from_radix_be(&self.values, self.radix)
+        Some(whole.iter_u64_digits().next().unwrap_or(0).wrapping_mul(factor))
     }
 }
 
-/// Parses an optional exponent into `(base, power)`: `e3` has base 10, and `p-4` has base 2.
-fn exponent(text: &str) -> Option<(u32, i64)> {
-    let mut bytes = text.bytes();
-    let base = match bytes.next().map(|it| it | 0x20) {
-        None => return Some((10, 0)),
-        Some(b'e') => 10,
-        Some(b'p') => 2,
-        Some(_) => return None,
-    };
-    let number = text.get(1..)?;
-    let digits = number.strip_prefix(['+', '-']).unwrap_or(number);
-    let separated = digits.split('_').all(|it| !it.is_empty());
-    let plain = digits.bytes().all(|it| it.is_ascii_digit() || it == b'_');
-    (separated && plain).then_some(())?;
-    let number: String = number.chars().filter(|it| *it != '_').collect();
-    Some((base, number.parse().ok()?))
+/// Returns the quotient, or `None` if there is a remainder.
+fn divide_exactly(dividend: &BigUint, divisor: &BigUint) -> Option<BigUint> {
+    Some(dividend / divisor).filter(|it| it * divisor == *dividend)
+}
+
+/// Reads one side of a quotient, where a leading `0` means octal.
+fn integer(text: &str) -> Option<BigUint> {
+    let radix = if text.starts_with('0') { 8 } else { 10 };
+    let (radix, text) = split_prefix(text).unwrap_or((radix, text));
+    BigUint::parse_bytes(plain_digits(text, radix)?.as_bytes(), radix)
+}
+
+/// Reads the signed decimal number after `e` or `p`.
+fn exponent(text: &str) -> Option<i64> {
+    let (is_negative, unsigned) = split_sign(text);
+    let magnitude: i128 = plain_digits(unsigned, 10)?.parse().ok()?;
+    i64::try_from(if is_negative { -magnitude } else { magnitude }).ok()
+}
+
+/// Returns whether `text` starts with a minus sign, and the text after any sign.
+fn split_sign(text: &str) -> (bool, &str) {
+    (text.starts_with('-'), text.strip_prefix(['+', '-']).unwrap_or(text))
+}
+
+/// Returns the radix that a prefix such as `0x` or `0x_` names, and the text after it.
+fn split_prefix(text: &str) -> Option<(u32, &str)> {
+    let mut prefixes = [("0x", 16), ("0o", 8), ("0b", 2)].into_iter();
+    let (radix, rest) = prefixes.find_map(|(it, radix)| Some((radix, text.strip_prefix(it)?)))?;
+    let from_digit =
+        rest.strip_prefix('_').filter(|it| it.starts_with(|c: char| c.is_digit(radix)));
+    Some((radix, from_digit.unwrap_or(rest)))
+}
+
+/// Removes the single underscores between digits. Returns `None` if anything but digits remains.
+fn plain_digits(text: &str, radix: u32) -> Option<String> {
+    let is_group = |it: &str| !it.is_empty() && it.chars().all(|c| c.is_digit(radix));
+    (text.is_empty() || text.split('_').all(is_group)).then(|| text.replace('_', ""))
 }
 
 #[cfg(test)]
