@@ -82,7 +82,7 @@ pub enum Reason {
     Brackets { text: String, fault: &'static str },
 }
 
-/// Reads one item, such as `8080:80/udp` (`nat.ParsePortSpec` of go-connections).
+/// Reads one item, such as `8080:80/udp`.
 ///
 /// Errors match those of `docker run --publish`. For a stack, Docker reports only that the item
 /// does not match the format.
@@ -92,187 +92,160 @@ pub fn read(text: &str) -> Result<Ports, Misfit<Reason>> {
 
 /// Like [`read`], but with the behavior of a specific client release.
 pub fn read_as(text: &str, release: Release) -> Result<Ports, Misfit<Reason>> {
-    let (target, before) = last_section(text, text.len());
-    let (host, address) = match before {
-        Some(end) => {
-            let (host, before) = last_section(text, end);
-            (Some(host).filter(|it| !it.is_empty()), before.map(|end| Part::of(text, 0..end)))
+    let fields = Fields::of(text, release);
+    let address = fields.address()?;
+    let (targets, published) = fields.numbers(release)?;
+    let protocol = fields.protocol()?;
+
+    let mut ports = expand(protocol, targets.clone(), published.clone());
+    ports.sort_by_cached_key(|it| it.target.to_string());
+    let warnings = address.map_or_else(Vec::new, |address| {
+        let warn = |published: &str, target| warning(address, published, target, protocol);
+        match &published {
+            None => ports.iter().map(|it| warn("", it.target)).collect(),
+            Some(all) if all.len() > targets.len() => {
+                vec![warn(&format!("{}-{}", all.start(), all.end()), *targets.start())]
+            }
+            Some(_) => ports.iter().map(|it| warn(&it.published.to_string(), it.target)).collect(),
         }
-        None => (None, None),
-    };
-    let ip = match address.as_ref().filter(|it| !it.text.is_empty()) {
-        Some(part) => parse_address(part)?,
-        None => None,
-    };
-    let at = |range: Range<usize>| text.get(range).unwrap_or_default();
-    let (target, protocol) = split_protocol(text, target, release);
-    if target.is_empty() {
-        return Err(Misfit::new(Reason::NoPort { text: text.to_owned() }, target));
-    }
-    let targets = parse_range(at(target.clone()), release).ok_or_else(|| {
-        Misfit::new(Reason::Target { text: at(target.clone()).to_owned() }, target.clone())
-    })?;
-    let hosts = match &host {
-        Some(host) => Some(parse_range(at(host.clone()), release).ok_or_else(|| {
-            Misfit::new(Reason::Published { text: at(host.clone()).to_owned() }, host.clone())
-        })?),
-        None => None,
-    };
-    if let (Some(host), Some(hosts)) = (&host, &hosts)
-        && hosts.len() != targets.len()
-        && targets.len() > 1
-    {
-        let (targets, published) = (at(target.clone()).to_owned(), at(host.clone()).to_owned());
-        let reason = Reason::Ranges { targets, published };
-        return Err(Misfit::new(reason, host.start..target.end));
-    }
-    let name = at(protocol.clone());
-    let Some(protocol) = parse_protocol(name) else {
-        return Err(Misfit::new(Reason::Protocol { name: name.to_owned() }, protocol));
-    };
-    let ports = combine(protocol, &targets, hosts.as_ref());
-    let ignored = ip.filter(|it| !it.address.to_canonical().is_unspecified());
-    let warnings = ignored.as_ref().map(|it| it.warnings(protocol, &targets, hosts.as_ref()));
+    });
     Ok(Ports {
         ports,
-        ignored_address: address.filter(|_| ignored.is_some()),
-        warnings: warnings.unwrap_or_default(),
-        published_range: host,
-        target_range: target,
+        ignored_address: address.map(|_| Part::of(text, fields.address.clone())),
+        warnings,
+        published_range: published.map(|_| fields.published),
+        target_range: fields.target,
     })
 }
 
-/// Returns the range after the last colon before `end`, and the offset of that colon.
-fn last_section(text: &str, end: usize) -> (Range<usize>, Option<usize>) {
-    match text.get(..end).and_then(|it| it.rfind(':')) {
-        Some(colon) => (colon + 1..end, Some(colon)),
-        None => (0..end, None),
-    }
+/// The numbers of a port range, or the one number of a port.
+type Numbers = RangeInclusive<u16>;
+
+/// The byte ranges of an item's fields. An absent field is empty.
+struct Fields<'a> {
+    text: &'a str,
+    address: Range<usize>,
+    published: Range<usize>,
+    target: Range<usize>,
+    protocol: Range<usize>,
 }
 
-/// Splits a section into ports and protocol at the first slash. Client 28 ignores everything from a
-/// second slash on, while client 29 treats it as part of the protocol.
-fn split_protocol(
-    text: &str,
-    range: Range<usize>,
-    release: Release,
-) -> (Range<usize>, Range<usize>) {
-    let section = text.get(range.clone()).unwrap_or_default();
-    let mut slashes = section.match_indices('/').map(|(at, _)| range.start + at);
-    let Some(first) = slashes.next() else { return (range.clone(), range.end..range.end) };
-    {
-        let second = slashes.next().filter(|_| release == Release::V28);
-        (range.start..first, first + 1..second.unwrap_or(range.end))
-    }
-}
-
-fn parse_protocol(name: &str) -> Option<Protocol> {
-    let all = [Protocol::Tcp, Protocol::Udp, Protocol::Sctp];
-    let known = all.into_iter().find(|it| name.eq_ignore_ascii_case(it.as_str()));
-    if name.is_empty() { Some(Protocol::Tcp) } else { known }
-}
-
-/// `A` or `A-B`; client 28 ignores a third part.
-fn parse_range(text: &str, release: Release) -> Option<RangeInclusive<u16>> {
-    let mut parts = text.split('-').map(|it| parse_port(it, release));
-    let first = parts.next()??;
-    let last = parts.next().unwrap_or(Some(first))?;
-    let is_read = release == Release::V28 || parts.next().is_none();
-    (first <= last && is_read).then_some(first..=last)
-}
-
-/// Client 29 accepts a leading `+`, as Rust's parser does.
-fn parse_port(text: &str, release: Release) -> Option<u16> {
-    if release == Release::V28 && text.starts_with('+') { None } else { text.parse().ok() }
-}
-
-fn combine(
-    protocol: Protocol,
-    targets: &RangeInclusive<u16>,
-    hosts: Option<&RangeInclusive<u16>>,
-) -> Vec<Port> {
-    let Some(hosts) = hosts else {
-        let port = |target| Port { protocol, target, published: 0 };
-        return sorted(targets.clone().map(port).collect());
-    };
-    if targets.len() == 1 {
-        let target = *targets.start();
-        return hosts.clone().map(|published| Port { protocol, target, published }).collect();
-    }
-    let pairs = targets.clone().zip(hosts.clone());
-    sorted(pairs.map(|(target, published)| Port { protocol, target, published }).collect())
-}
-
-/// Docker sorts the targets as strings.
-fn sorted(mut ports: Vec<Port>) -> Vec<Port> {
-    ports.sort_by_cached_key(|it| it.target.to_string());
-    ports
-}
-
-struct Address {
-    text: String,
-    address: IpAddr,
-}
-
-impl Address {
-    fn warnings(
-        &self,
-        protocol: Protocol,
-        targets: &RangeInclusive<u16>,
-        hosts: Option<&RangeInclusive<u16>>,
-    ) -> Vec<String> {
-        let ip =
-            if self.text.contains(':') { format!("[{}]", self.text) } else { self.text.clone() };
-        let warning = |host: &str, target: u16| {
-            format!(
-                "ignoring IP-address ({ip}:{host}:{target}/{protocol}) service will listen on '0.0.0.0'"
-            )
+impl<'a> Fields<'a> {
+    fn of(text: &'a str, release: Release) -> Self {
+        // Only the address can contain colons, so the fields are counted from the right.
+        let cut_last = |end: usize| match text[..end].rfind(':') {
+            Some(colon) => (colon, colon + 1..end),
+            None => (0, 0..end),
         };
-        match hosts {
-            Some(hosts) if targets.len() == 1 && hosts.len() > 1 => {
-                vec![warning(&format!("{}-{}", hosts.start(), hosts.end()), *targets.start())]
+        let cut_at_slash = |it: Range<usize>| match text[it.clone()].find('/') {
+            Some(slash) => (it.start..it.start + slash, it.start + slash + 1..it.end),
+            None => (it.clone(), it.end..it.end),
+        };
+        let (end, last) = cut_last(text.len());
+        let (end, published) = cut_last(end);
+        let (target, rest) = cut_at_slash(last);
+        let protocol = match release {
+            Release::V28 => cut_at_slash(rest).0,
+            Release::V29 => rest,
+        };
+        Self { text, address: 0..end, published, target, protocol }
+    }
+
+    fn get(&self, field: &Range<usize>) -> &'a str {
+        &self.text[field.clone()]
+    }
+
+    /// Returns the address without its brackets, or `None` if it is absent or means all addresses.
+    fn address(&self) -> Result<Option<&'a str>, Misfit<Reason>> {
+        let misfit = |reason| Misfit::new(reason, self.address.clone());
+        let written = self.get(&self.address);
+        let bare = without_brackets(written)
+            .map_err(|fault| misfit(Reason::Brackets { text: written.to_owned(), fault }))?;
+        match bare.parse::<IpAddr>() {
+            Ok(it) => Ok((!it.to_canonical().is_unspecified()).then_some(bare)),
+            Err(_) if bare.is_empty() => Ok(None),
+            Err(_) => Err(misfit(Reason::Address { text: bare.to_owned() })),
+        }
+    }
+
+    /// Returns the target ports, and the published ports if there are any.
+    fn numbers(&self, release: Release) -> Result<(Numbers, Option<Numbers>), Misfit<Reason>> {
+        let (target, published) = (self.get(&self.target), self.get(&self.published));
+        let Some(targets) = read_numbers(target, release) else {
+            let reason = match target {
+                "" => Reason::NoPort { text: self.text.to_owned() },
+                _ => Reason::Target { text: target.to_owned() },
+            };
+            return Err(Misfit::new(reason, self.target.clone()));
+        };
+        match read_numbers(published, release) {
+            None if !published.is_empty() => {
+                let reason = Reason::Published { text: published.to_owned() };
+                Err(Misfit::new(reason, self.published.clone()))
             }
-            _ => combine(protocol, targets, hosts)
-                .into_iter()
-                .map(|port| {
-                    let host = hosts.map(|_| port.published.to_string()).unwrap_or_default();
-                    warning(&host, port.target)
-                })
-                .collect(),
+            Some(it) if targets.len() > 1 && targets.len() != it.len() => {
+                let reason =
+                    Reason::Ranges { targets: target.to_owned(), published: published.to_owned() };
+                Err(Misfit::new(reason, self.published.start..self.target.end))
+            }
+            numbers => Ok((targets, numbers)),
+        }
+    }
+
+    fn protocol(&self) -> Result<Protocol, Misfit<Reason>> {
+        let name = self.get(&self.protocol);
+        match name.to_ascii_lowercase().as_str() {
+            "" | "tcp" => Ok(Protocol::Tcp),
+            "udp" => Ok(Protocol::Udp),
+            "sctp" => Ok(Protocol::Sctp),
+            _ => {
+                Err(Misfit::new(Reason::Protocol { name: name.to_owned() }, self.protocol.clone()))
+            }
         }
     }
 }
 
-fn parse_address(part: &Part) -> Result<Option<Address>, Misfit<Reason>> {
-    let written = part.text.as_str();
-    let text = if written.starts_with('[') {
-        without_brackets(written).map_err(|reason| {
-            let reason = Reason::Brackets { text: written.to_owned(), fault: reason };
-            Misfit::new(reason, part.range.clone())
-        })?
-    } else {
-        written
-    };
-    if text.is_empty() {
-        return Ok(None);
-    }
-    match text.parse() {
-        Ok(address) => Ok(Some(Address { text: text.to_owned(), address })),
-        Err(_) => Err(Misfit::new(Reason::Address { text: text.to_owned() }, part.range.clone())),
+/// Removes the brackets around an address, if it has any. The error is Docker's text for the fault.
+fn without_brackets(address: &str) -> Result<&str, &'static str> {
+    let Some(rest) = address.strip_prefix('[') else { return Ok(address) };
+    match rest.split_once(']') {
+        Some((inside, "")) if inside.contains('[') => Err("unexpected '[' in address"),
+        Some((inside, "")) => Ok(inside),
+        Some((_, after)) if after.starts_with(':') => Err("too many colons in address"),
+        Some(_) => Err("missing port in address"),
+        None => Err("missing ']' in address"),
     }
 }
 
-/// Applies Go's `net.SplitHostPort` to `text` followed by a colon.
-fn without_brackets(text: &str) -> Result<&str, &'static str> {
-    let Some((host, rest)) = text.get(1..).and_then(|it| it.split_once(']')) else {
-        return Err("missing ']' in address");
+/// Reads `80` or `80-82`. Client 28 ignores a third number, and only client 29 allows a plus sign.
+fn read_numbers(text: &str, release: Release) -> Option<Numbers> {
+    let ends: Vec<&str> = match release {
+        Release::V28 => text.split('-').take(2).collect(),
+        Release::V29 => text.splitn(2, '-').collect(),
     };
-    match rest {
-        "" if host.contains('[') => Err("unexpected '[' in address"),
-        "" => Ok(host),
-        _ if rest.starts_with(':') => Err("too many colons in address"),
-        _ => Err("missing port in address"),
+    if release == Release::V28 && ends.iter().any(|it| it.starts_with('+')) {
+        return None;
     }
+    let numbers: Numbers = ends.first()?.parse().ok()?..=ends.last()?.parse().ok()?;
+    (!numbers.is_empty()).then_some(numbers)
+}
+
+/// Pairs the targets with the published ports. A single target is repeated for each of them.
+fn expand(protocol: Protocol, targets: Numbers, published: Option<Numbers>) -> Vec<Port> {
+    let port = |(target, published)| Port { protocol, target, published };
+    match published {
+        Some(published) => targets.cycle().zip(published).map(port).collect(),
+        None => targets.map(|it| port((it, 0))).collect(),
+    }
+}
+
+/// Returns Docker's warning that it ignores `address`, which is given without brackets.
+fn warning(address: &str, published: &str, target: u16, protocol: Protocol) -> String {
+    let (open, close) = if address.contains(':') { ("[", "]") } else { ("", "") };
+    format!(
+        "ignoring IP-address ({open}{address}{close}:{published}:{target}/{protocol}) \
+         service will listen on '0.0.0.0'"
+    )
 }
 
 #[cfg(test)]

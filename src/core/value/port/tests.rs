@@ -117,3 +117,16 @@ fn parts_have_byte_ranges() {
     assert_eq!((ports.published_range, ports.target_range), (Some(10..14), 15..17));
     assert_eq!(ports.ports, [Port { protocol: Protocol::Udp, target: 80, published: 8080 }]);
 }
+
+#[test]
+fn client_29_allows_a_plus_sign_and_ignores_nothing() {
+    let ports = read_as("+90-+91:+80", Release::V29).expect("a port");
+    assert_eq!(triples(&ports), [("tcp", 80, 90), ("tcp", 80, 91)]);
+    for (text, message) in [
+        ("++80", "invalid containerPort: ++80"),
+        ("80-81-82", "invalid containerPort: 80-81-82"),
+        ("80/tcp/udp", "invalid proto: tcp/udp"),
+    ] {
+        assert_eq!(read_as(text, Release::V29).expect_err(text).to_string(), message);
+    }
+}
