@@ -23,24 +23,22 @@ pub fn is_known(name: &str) -> bool {
 /// Returns the lists as Docker sends them: normalized, sorted and without duplicates. `ALL`
 /// replaces the rest of its list, and an added capability is never dropped.
 pub fn effective(add: &[&str], drop: &[&str]) -> (Vec<String>, Vec<String>) {
-    let (add, drop) = (reduced(add), reduced(drop));
-    let drop = drop.difference(&add).filter(|it| *it != RESET).cloned().collect();
-    let add = add.into_iter().filter(|it| it != RESET).collect();
-    (add, drop)
-}
-
-fn reduced(names: &[&str]) -> BTreeSet<String> {
-    let names: BTreeSet<String> = names.iter().map(|it| normalize(it)).collect();
-    if names.contains(ALL) { BTreeSet::from([ALL.to_owned()]) } else { names }
+    let [added, dropped] = [add, drop].map(|list| {
+        let names: BTreeSet<String> =
+            list.iter().map(|it| normalize(it)).filter(|it| it != RESET).collect();
+        if names.contains(ALL) { BTreeSet::from([ALL.to_owned()]) } else { names }
+    });
+    let dropped = dropped.difference(&added).cloned().collect();
+    (added.into_iter().collect(), dropped)
 }
 
 /// Converts a capability to upper case and adds its prefix: `net_admin` → `CAP_NET_ADMIN`.
 pub fn normalize(name: &str) -> String {
     let name: String = name.trim().chars().map(upper).collect();
-    if name == ALL || name == RESET || name.starts_with("CAP_") {
-        return name;
+    match name.as_str() {
+        ALL | RESET => name,
+        other => format!("CAP_{}", other.strip_prefix("CAP_").unwrap_or(other)),
     }
-    format!("CAP_{name}")
 }
 
 /// Converts to upper case as Go does, which never maps one character to several.

@@ -5,6 +5,9 @@ use crate::value::Misfit;
 #[expect(deprecated, reason = "part of the released API")]
 pub use crate::compat::check_digest as check;
 
+/// The supported algorithms, each with its number of hexadecimal digits.
+const ALGORITHMS: [(&str, usize); 3] = [("sha256", 64), ("sha384", 96), ("sha512", 128)];
+
 /// The reason why a digest is invalid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Reason {
@@ -19,46 +22,30 @@ pub enum Reason {
 /// Validates a digest as opencontainers/go-digest does: a known algorithm, a colon, and the right
 /// number of lowercase hexadecimal digits.
 pub fn verify(text: &str) -> Result<(), Misfit<Reason>> {
-    let refuse = |reason, from: usize| Err(Misfit::new(reason, from..text.len()));
-    let Some((algorithm, encoded)) = text.split_once(':') else {
-        return refuse(Reason::Format, 0);
+    let (name, rest) = text.split_once(':').unwrap_or((text, ""));
+    let digits = ALGORITHMS.iter().find(|it| it.0 == name).map(|it| it.1);
+    let (reason, start) = match digits {
+        _ if rest.is_empty() => (Reason::Format, 0),
+        Some(digits) if rest.len() != digits => (Reason::Length, name.len() + 1),
+        Some(_) if is_hexadecimal(rest) => return Ok(()),
+        Some(_) => (Reason::Format, name.len() + 1),
+        None if looks_like_digest(name, rest) => (Reason::Algorithm, 0),
+        None => (Reason::Format, 0),
     };
-    if algorithm.is_empty() || encoded.is_empty() {
-        return refuse(Reason::Format, 0);
-    }
-    let start = algorithm.len() + 1;
-    let length = match algorithm {
-        "sha256" => 64,
-        "sha384" => 96,
-        "sha512" => 128,
-        _ if is_algorithm(algorithm) && encoded.bytes().all(is_encoded) => {
-            return refuse(Reason::Algorithm, 0);
-        }
-        _ => return refuse(Reason::Format, 0),
-    };
-    if encoded.len() != length {
-        return refuse(Reason::Length, start);
-    }
-    if !is_hexadecimal(encoded) {
-        return refuse(Reason::Format, start);
-    }
-    Ok(())
+    Err(Misfit::new(reason, start..text.len()))
+}
+
+/// Whether `name:rest` could be the digest of some algorithm, such as `md5+b64:Ab0=`.
+fn looks_like_digest(name: &str, rest: &str) -> bool {
+    let is_word =
+        |it: &str| !it.is_empty() && it.bytes().all(|c| matches!(c, b'a'..=b'z' | b'0'..=b'9'));
+    name.split(['.', '+', '_', '-']).all(is_word)
+        && rest.bytes().all(|it| it.is_ascii_alphanumeric() || b"=_-".contains(&it))
 }
 
 /// Whether all characters are lower-case hexadecimal digits.
 pub(crate) fn is_hexadecimal(text: &str) -> bool {
     text.bytes().all(|it| matches!(it, b'0'..=b'9' | b'a'..=b'f'))
-}
-
-/// Letters and digits, in parts joined by single `.`, `+`, `_` or `-`.
-fn is_algorithm(text: &str) -> bool {
-    text.split(['.', '+', '_', '-']).all(|part| {
-        !part.is_empty() && part.bytes().all(|it| it.is_ascii_digit() || it.is_ascii_lowercase())
-    })
-}
-
-fn is_encoded(byte: u8) -> bool {
-    byte.is_ascii_alphanumeric() || matches!(byte, b'=' | b'_' | b'-')
 }
 
 #[cfg(test)]

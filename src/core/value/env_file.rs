@@ -87,43 +87,41 @@ pub fn within_limit(file: Vec<u8>) -> io::Result<Vec<u8>> {
 pub fn parse(file: &[u8]) -> Result<Vec<Variable>, BadLine> {
     let mut variables = Vec::new();
     let mut start = 0;
-    for (index, whole) in file.split(|it| *it == b'\n').enumerate() {
-        let line = index + 1;
-        let found = read_line(whole, start, line);
-        variables.extend(found.map_err(|it| BadLine::new(it, line))?);
-        start += whole.len() + 1;
+    for (bytes, line) in file.split(|it| *it == b'\n').zip(1..) {
+        variables.extend(read_line(bytes, line, start).map_err(|it| BadLine::new(it, line))?);
+        start += bytes.len() + 1;
     }
     Ok(variables)
 }
 
-fn read_line(whole: &[u8], start: usize, line: usize) -> Result<Option<Variable>, Misfit<Reason>> {
-    if whole.len() >= LONGEST_LINE {
-        return Err(Misfit::new(Reason::TooLong, start..start + whole.len()));
+/// Reads a line without its LF, which begins at byte `start` of the file. Returns `None` for a
+/// comment or a blank line.
+fn read_line(bytes: &[u8], line: usize, start: usize) -> Result<Option<Variable>, Misfit<Reason>> {
+    if bytes.len() >= LONGEST_LINE {
+        return Err(Misfit::new(Reason::TooLong, start..start + bytes.len()));
     }
-    let bytes = whole.strip_suffix(b"\r").unwrap_or(whole);
+    let bytes = bytes.strip_suffix(b"\r").unwrap_or(bytes);
     let end = start + bytes.len();
-    let Ok(text) = std::str::from_utf8(bytes) else {
-        let reason = Reason::NotUtf8 { line, bytes: numbers(bytes) };
-        return Err(Misfit::new(reason, start..end));
-    };
-    let text = if line == 1 { text.strip_prefix(BYTE_ORDER_MARK).unwrap_or(text) } else { text };
-    let text = text.trim_start();
-    let start = end - text.len();
-    if text.is_empty() || text.starts_with('#') {
-        return Ok(None);
+    let text = str::from_utf8(bytes)
+        .map_err(|_| Misfit::new(Reason::NotUtf8 { line, bytes: numbers(bytes) }, start..end))?;
+    let content =
+        text.strip_prefix(BYTE_ORDER_MARK).filter(|_| line == 1).unwrap_or(text).trim_start();
+    let range = end - content.len()..end;
+    let (name, value) = content.split_once('=').map_or((content, None), |it| (it.0, Some(it.1)));
+    match content.chars().next() {
+        None | Some('#') => Ok(None),
+        Some('=') => Err(Misfit::new(Reason::NoName { line: content.to_owned() }, range)),
+        _ if name.contains([' ', '\t']) => {
+            let reason = Reason::BlankInName { name: name.to_owned() };
+            Err(Misfit::new(reason, range.start..range.start + name.len()))
+        }
+        _ => Ok(Some(Variable {
+            name: name.to_owned(),
+            value: value.map(str::to_owned),
+            line,
+            range,
+        })),
     }
-    let (name, value) = match text.split_once('=') {
-        Some((name, value)) => (name, Some(value.to_owned())),
-        None => (text, None),
-    };
-    if name.is_empty() {
-        return Err(Misfit::new(Reason::NoName { line: text.to_owned() }, start..end));
-    }
-    if name.contains([' ', '\t']) {
-        let reason = Reason::BlankInName { name: name.to_owned() };
-        return Err(Misfit::new(reason, start..start + name.len()));
-    }
-    Ok(Some(Variable { name: name.to_owned(), value, line, range: start..end }))
 }
 
 /// Formats bytes as Go does: `[65 61 255]`.

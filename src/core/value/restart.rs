@@ -51,30 +51,27 @@ pub fn read(text: &str) -> Result<Policy, Misfit<Reason>> {
 
 /// Like [`read`], but with the behavior of a specific client release.
 pub fn read_as(text: &str, release: Release) -> Result<Policy, Misfit<Reason>> {
-    let name = text.split(':').next().unwrap_or_default();
-    let count = text.get(name.len() + 1..).unwrap_or_default();
-    if name.is_empty() && !text.is_empty() {
+    if text.starts_with(':') {
         return Err(Misfit::new(Reason::NoPolicy, 0..1));
     }
-    let refuse = |reason| Misfit::new(reason, name.len() + 1..text.len());
-    let count = if count.is_empty() { Ok(0) } else { read_integer(count) };
-    let count = count.map_err(|_| refuse(Reason::Count))?;
-    let (after_any, after_failure) = match release {
-        Release::V28 => (None, Some(count as u64)),
-        Release::V29 if count < 0 => return Err(refuse(Reason::NegativeCount)),
-        Release::V29 => {
-            let written = Some(count as u64).filter(|it| *it > 0);
-            (written, written)
-        }
+    let (name, count) = text.split_once(':').unwrap_or((text, ""));
+    let bad_count = |reason| Misfit::new(reason, text.len() - count.len()..text.len());
+    let count = match count {
+        "" => 0,
+        _ => read_integer(count).map_err(|_| bad_count(Reason::Count))?,
+    };
+    // The `max_attempts` that the client sends with each condition.
+    let (any, on_failure) = match (release, count) {
+        (Release::V28, _) => (None, Some(count as u64)),
+        (Release::V29, ..0) => return Err(bad_count(Reason::NegativeCount)),
+        (Release::V29, 0) => (None, None),
+        (Release::V29, 1..) => (Some(count as u64), Some(count as u64)),
     };
     match name {
         "" | "no" => Ok(Policy::Unsaid),
-        "always" | "unless-stopped" => Ok(Policy::Any { max_attempts: after_any }),
-        "on-failure" => Ok(Policy::OnFailure { max_attempts: after_failure }),
-        _ => {
-            let reason = Reason::Unknown { text: text.to_owned(), release };
-            Err(Misfit::new(reason, 0..name.len()))
-        }
+        "always" | "unless-stopped" => Ok(Policy::Any { max_attempts: any }),
+        "on-failure" => Ok(Policy::OnFailure { max_attempts: on_failure }),
+        _ => Err(Misfit::new(Reason::Unknown { text: text.to_owned(), release }, 0..name.len())),
     }
 }
 
