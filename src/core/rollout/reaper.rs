@@ -4,7 +4,9 @@
 
 use crate::cluster::TaskState;
 use crate::rollout::clock::Timer;
+use crate::rollout::restart::attempt_limit;
 use crate::rollout::run::Run;
+use crate::rollout::task::Task;
 use crate::rollout::timeline::Place;
 use std::collections::BTreeSet;
 
@@ -19,6 +21,27 @@ pub(super) struct Reaper {
     places: BTreeSet<(u32, Place)>,
     tasks: BTreeSet<u32>,
     turn: u64,
+}
+
+/// How far a task is on its way into the history of its place.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Stage {
+    /// It is meant to run, and has not ended.
+    Live,
+    /// It is meant to end, but still occupies its node.
+    Stopping,
+    /// It is only history, and can be deleted.
+    Spent,
+}
+
+impl Stage {
+    fn of(task: &Task) -> Self {
+        match task.desired {
+            it if it <= TaskState::Running && !task.is_over() => Self::Live,
+            _ if task.occupies() => Self::Stopping,
+            _ => Self::Spent,
+        }
+    }
 }
 
 impl Run<'_> {
@@ -55,30 +78,27 @@ impl Run<'_> {
         }
     }
 
+    /// Deletes the oldest spent tasks of a place that has more tasks than it may keep. Such a place
+    /// stays queued if it has several live tasks.
     fn reap_history(&mut self, service: u32, place: Place) {
-        let owner = &self.world.services[service as usize];
-        let policy = owner.spec.task_template.restart_policy.as_ref();
-        let attempts = policy.and_then(|it| it.max_attempts).unwrap_or_default();
-        let kept = if attempts > 0 { (attempts as usize).saturating_add(1) } else { HISTORY_LIMIT };
-        let tasks = owner.places.get(&place).cloned().unwrap_or_default();
-        if owner.is_removed || tasks.len() <= kept {
-            self.reaper.places.remove(&(service, place));
-            return;
-        }
-        let record = |task: u32| &self.world.tasks[task as usize];
-        let is_live =
-            |task: u32| !record(task).is_over() && record(task).desired <= TaskState::Running;
-        // A task that is still shutting down is kept.
-        let is_spent =
-            |&task: &u32| record(task).is_over() || !(is_live(task) || record(task).occupies());
-        let surplus = tasks.len() - kept;
-        let oldest: Vec<u32> = tasks.iter().copied().filter(is_spent).take(surplus).collect();
-        // The slot stays queued if several live tasks are older than the history that is left.
-        let older = tasks.iter().take_while(|it| Some(*it) != oldest.get(surplus - 1));
-        if older.filter(|&&it| is_live(it)).count() <= 1 {
+        let record = &self.world.services[service as usize];
+        let tasks = record.places.get(&place).map_or(&[][..], Vec::as_slice);
+        let policy = record.spec.task_template.restart_policy.as_ref();
+        let limit = policy.and_then(attempt_limit).map_or(HISTORY_LIMIT, |it| it.saturating_add(1));
+        let excess = if record.is_removed { 0 } else { tasks.len().saturating_sub(limit) };
+
+        let all = |stage| {
+            let records = &self.world.tasks;
+            tasks.iter().copied().filter(move |&it| Stage::of(&records[it as usize]) == stage)
+        };
+        let spent: Vec<u32> = all(Stage::Spent).take(excess).collect();
+        // If there are enough spent tasks, the live ones that are newer than those do not count.
+        let cutoff = spent.last().filter(|_| spent.len() == excess);
+        let live = all(Stage::Live).filter(|it| cutoff.is_none_or(|last| it < last));
+        if excess == 0 || live.count() < 2 {
             self.reaper.places.remove(&(service, place));
         }
-        for task in oldest {
+        for task in spent {
             self.world.delete(task);
         }
     }

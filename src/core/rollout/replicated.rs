@@ -78,18 +78,14 @@ impl Run<'_> {
     /// Returns the tasks that occupy a slot or node, out of all its `tasks`. Returns `None` if it
     /// is free.
     pub(super) fn updatable(&self, service: u32, tasks: &[u32]) -> Option<Vec<u32>> {
-        let state = |it: &u32| &self.world.tasks[*it as usize];
-        let wanted = |it: &&u32| state(it).desired <= TaskState::Running;
-        let live: Vec<u32> = tasks.iter().filter(wanted).copied().collect();
-        if !live.is_empty() {
-            return Some(live);
+        let mut occupants = tasks.to_vec();
+        occupants.retain(|&it| self.world.tasks[it as usize].desired <= TaskState::Running);
+        if !occupants.is_empty() {
+            return Some(occupants);
         }
-        let status = self.world.services[service as usize].status.as_ref();
-        if status.is_some_and(|it| it.state == UpdateState::RollbackStarted) {
-            return None;
-        }
-        // A task that will not be restarted keeps its slot.
-        let newest = tasks.last()?;
-        (!self.may_restart(*newest)).then(|| vec![*newest])
+        // A task that may not be restarted keeps its place, or a new task would undo the policy.
+        let newest = *tasks.last()?;
+        let is_rolling_back = self.update_state(service) == UpdateState::RollbackStarted;
+        (!is_rolling_back && !self.may_restart(newest)).then(|| vec![newest])
     }
 }

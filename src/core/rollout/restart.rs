@@ -6,6 +6,7 @@ use crate::cluster::{Availability, NodeStatus, TaskState};
 use crate::rollout::clock::{Timer, millis};
 use crate::rollout::dead_end::PATIENCE;
 use crate::rollout::run::Run;
+use crate::rollout::task::Task;
 use crate::rollout::timeline::Place;
 use crate::rollout::world::Change;
 use crate::swarm::spec::RestartPolicy;
@@ -22,7 +23,16 @@ pub(super) struct Restarts {
     pub(super) delays: BTreeMap<u32, Delay>,
     /// Maps a stopping task to the tasks that are waiting for it.
     waiters: BTreeMap<u32, Vec<u32>>,
-    history: FxHashMap<(u32, Place), History>,
+    /// The restarts that count toward `max_attempts`, by service and place.
+    charges: FxHashMap<(u32, Place), Charges>,
+}
+
+/// The restarts of one place. Only the version that was restarted last has any.
+#[derive(Debug, Default)]
+struct Charges {
+    version: u32,
+    /// The times at which the replacements were created, in milliseconds and in ascending order.
+    times: Vec<u64>,
 }
 
 /// The conditions that a task is waiting for before it starts.
@@ -36,27 +46,9 @@ pub(super) struct Delay {
     is_over: bool,
 }
 
-/// The restarts of a slot or node since it last got another version of the spec.
-#[derive(Debug, Default)]
-struct History {
-    version: u32,
-    /// The times of the restarts in milliseconds, in ascending order.
-    at: Vec<u64>,
-}
-
-impl History {
-    /// Counts the restarts of `version` that are later than `since`, or all of them.
-    fn count(&self, version: u32, since: Option<u64>) -> u64 {
-        let expired = self.at.partition_point(|&at| Some(at) <= since);
-        if self.version == version { (self.at.len() - expired) as u64 } else { 0 }
-    }
-
-    fn add(&mut self, version: u32, at: u64) {
-        if std::mem::replace(&mut self.version, version) != version {
-            self.at.clear();
-        }
-        self.at.push(at);
-    }
+/// Returns the `max_attempts` of a policy, or `None` if restarts are unlimited.
+pub(super) fn attempt_limit(policy: &RestartPolicy) -> Option<usize> {
+    policy.max_attempts.filter(|it| *it > 0).map(|it| usize::try_from(it).unwrap_or(usize::MAX))
 }
 
 impl Run<'_> {
@@ -66,49 +58,67 @@ impl Run<'_> {
             delay.is_over = true;
             return;
         }
-        let record = &self.world.tasks[task as usize];
-        let service = &self.world.services[record.service as usize];
-        if record.is_deleted || !record.is_wanted() || service.is_removed {
+        let old = &self.world.tasks[task as usize];
+        let (service, place) = (old.service, old.place);
+        if old.is_deleted || !old.is_wanted() || self.world.services[service as usize].is_removed {
             return;
         }
-        let (place, owner, was_over) = (record.place, record.service, record.is_over());
-        let node = record.node.and_then(|node| self.world.node(node));
+        self.world.want(task, TaskState::Shutdown);
+        if self.may_restart(task) {
+            let new = self.world.create(service, place, TaskState::Ready);
+            self.charge(new);
+            let (wait, waits_for_old) = self.handover(task);
+            self.delay(Some(task), new, wait, waits_for_old);
+        }
+    }
+
+    /// Returns the milliseconds for which the replacement of `old` is delayed, and whether it also
+    /// waits if `old` has not stopped by then.
+    fn handover(&self, old: u32) -> (u64, bool) {
+        let node = self.world.tasks[old as usize].node.and_then(|it| self.world.node(it));
         let is_drained = node.is_some_and(|it| it.availability.value == Availability::Drain);
         let is_down = node.is_some_and(|it| it.state.value == NodeStatus::Down);
-        self.world.want(task, TaskState::Shutdown);
-        if !self.may_restart(task) {
+        let delay = self.policy(old).and_then(|it| it.delay).map_or(DEFAULT_DELAY, millis);
+        (if is_drained { 0 } else { delay }, !is_down)
+    }
+
+    /// Counts the creation of `task` as a restart, if its policy limits them.
+    fn charge(&mut self, task: u32) {
+        if self.policy(task).and_then(attempt_limit).is_none() {
             return;
         }
-        let next = self.world.create(owner, place, TaskState::Ready);
-        self.record_restart(next);
-        let policy = self.world.spec_of(task).task_template.restart_policy.as_ref();
-        let delay = policy.and_then(|it| it.delay).map_or(DEFAULT_DELAY, millis);
-        let delay = if is_drained { 0 } else { delay };
-        self.delay(Some(task), next, delay, !is_down && !was_over);
+        let Task { service, place, version, created, .. } = self.world.tasks[task as usize];
+        let charges = self.restarts.charges.entry((service, place)).or_default();
+        if charges.version != version {
+            *charges = Charges { version, times: Vec::new() };
+        }
+        charges.times.push(created);
+    }
+
+    /// Returns the number of restarts that count against `task`. If `window` is above 0, those that
+    /// are at least so many milliseconds old have expired.
+    fn attempts(&self, task: u32, window: u64) -> usize {
+        let Task { service, place, version, .. } = self.world.tasks[task as usize];
+        let charges = self.restarts.charges.get(&(service, place));
+        let Some(Charges { times, .. }) = charges.filter(|it| it.version == version) else {
+            return 0;
+        };
+        let is_expired = |at: &u64| window > 0 && self.world.clock.now - at >= window;
+        times.len() - times.partition_point(is_expired)
+    }
+
+    /// Returns the restart policy of the spec from which `task` was created.
+    fn policy(&self, task: u32) -> Option<&RestartPolicy> {
+        self.world.spec_of(task).task_template.restart_policy.as_ref()
     }
 
     /// Whether the restart policy allows `task` to be replaced.
     pub(super) fn may_restart(&self, task: u32) -> bool {
-        let Some(policy) = &self.world.spec_of(task).task_template.restart_policy else {
-            return true;
-        };
-        let record = &self.world.tasks[task as usize];
-        let is_covered = match policy.condition.as_str() {
-            "on-failure" => record.state != TaskState::Complete,
-            condition => condition != "none",
-        };
-        let since = window(policy).and_then(|it| self.world.clock.now.checked_sub(it));
-        let history = self.restarts.history.get(&(record.service, record.place));
-        let used = history.map_or(0, |it| it.count(record.version, since));
-        is_covered && attempts(policy).is_none_or(|most| used < most)
-    }
-
-    fn record_restart(&mut self, task: u32) {
-        let policy = self.world.spec_of(task).task_template.restart_policy.as_ref();
-        if policy.and_then(attempts).is_some() {
-            let record = &self.world.tasks[task as usize];
-            let history = self.restarts.history.entry((record.service, record.place));
-            history.or_default().add(record.version, record.created);
+        let Some(policy) = self.policy(task) else { return true };
+        match (policy.condition.as_str(), self.world.tasks[task as usize].state) {
+            ("none", _) | ("on-failure", TaskState::Complete) => false,
+            _ => attempt_limit(policy)
+                .is_none_or(|limit| self.attempts(task, policy.window.map_or(0, millis)) < limit),
         }
     }
 
@@ -176,7 +186,7 @@ impl Run<'_> {
     }
 
     pub(super) fn forget_service(&mut self, service: u32) {
-        self.restarts.history.retain(|it, _| it.0 != service);
+        self.restarts.charges.retain(|it, _| it.0 != service);
     }
 
     fn start_if_due(&mut self, task: u32) {
@@ -195,13 +205,4 @@ impl Run<'_> {
             self.restart(task);
         }
     }
-}
-
-/// Returns the most restarts that the policy allows, or `None` if there is no limit.
-fn attempts(policy: &RestartPolicy) -> Option<u64> {
-    policy.max_attempts.filter(|it| *it > 0)
-}
-
-fn window(policy: &RestartPolicy) -> Option<u64> {
-    policy.window.map(millis).filter(|it| *it > 0)
 }

@@ -6,6 +6,7 @@ use crate::cluster::TaskState;
 use crate::rollout::clock::{Timer, millis};
 use crate::rollout::dead_end::is_start_first;
 use crate::rollout::run::Run;
+use crate::rollout::task::Service;
 use crate::rollout::timeline::{Place, Status, UpdateState};
 use crate::swarm::spec::{ServiceSpec, UpdateConfig};
 use rustc_hash::{FxHashMap, FxHashSet};
@@ -106,39 +107,39 @@ impl Run<'_> {
     }
 
     /// Starts an update, unless one to the same spec is already in progress.
-    pub(super) fn update(&mut self, service: u32, slots: Vec<Slot>) {
-        let record = &self.world.services[service as usize];
-        let (spec, version) = (record.spec, record.version);
-        let state = record.status.as_ref().map_or(UpdateState::None, |it| it.state);
+    pub(super) fn update(&mut self, service: u32, mut slots: Vec<Slot>) {
+        let Service { spec, version, .. } = self.world.services[service as usize];
         if self.updaters.get(&service).is_some_and(|it| it.spec == spec) {
             return;
         }
         self.updaters.remove(&service);
-        if matches!(state, UpdateState::Paused | UpdateState::RollbackPaused) {
-            return;
-        }
-        let is_dirty = |slot: &Slot| match slot.tasks.as_slice() {
-            [one] => self.is_dirty(one.id, version),
+        slots.retain(|slot| match slot.tasks[..] {
+            [only] => self.is_dirty(only.id, version),
             _ => true,
-        };
-        let dirty: Vec<Slot> = slots.into_iter().filter(is_dirty).collect();
-        if dirty.is_empty() {
-            if matches!(state, UpdateState::Updating | UpdateState::RollbackStarted) {
+        });
+        match (self.update_state(service), slots.is_empty()) {
+            (UpdateState::Updating | UpdateState::RollbackStarted, true) => {
                 self.conclude(service, Outcome::Completed, None);
             }
-            return;
+            (UpdateState::Paused | UpdateState::RollbackPaused, _) | (_, true) => {}
+            (state, false) => {
+                if state == UpdateState::None {
+                    let status = Status::new(UpdateState::Updating, "update in progress", None);
+                    self.world.report(service, Some(status));
+                }
+                let is_rollback = state == UpdateState::RollbackStarted;
+                let turn = self.world.clock.turn();
+                let updater = Updater::new(service, version, spec, is_rollback, slots, turn);
+                self.updaters.insert(service, Box::new(updater));
+                self.due.insert(service);
+            }
         }
-        if state == UpdateState::None {
-            let status = Status::new(UpdateState::Updating, "update in progress", None);
-            self.world.report(service, Some(status));
-        }
-        let is_rollback = state == UpdateState::RollbackStarted;
-        let turn = self.world.clock.turn();
-        self.updaters.insert(
-            service,
-            Box::new(Updater::new(service, version, spec, is_rollback, dirty, turn)),
-        );
-        self.due.insert(service);
+    }
+
+    /// Returns the state of a service's update, which is `None` if it has no status.
+    pub(super) fn update_state(&self, service: u32) -> UpdateState {
+        let status = self.world.services[service as usize].status.as_ref();
+        status.map_or(UpdateState::None, |it| it.state)
     }
 
     /// Notifies the updater of a task's service that the task has changed.
