@@ -1,5 +1,6 @@
 //! Turns go-yaml's syntax errors into precise locations, plain messages and advice.
 
+use crate::plural::count;
 use crate::source::{SourceId, Span};
 use crate::yaml::problem::{Failure, Problem, Stage};
 use crate::yaml::recover::{Cause, Fault};
@@ -63,7 +64,7 @@ fn correction(
         Cause::OpenQuote(_) => "close the quote".to_owned(),
         Cause::OpenBracket { .. } => "close the bracket".to_owned(),
         Cause::NeedsQuotes { .. } => "put the value in quotes".to_owned(),
-        Cause::Indentation { width } => format!("indent the line with {width} spaces"),
+        Cause::Indentation { width, lines, .. } => move_lines(width, lines),
         Cause::MissingSpace { .. } => "add a space after the colon".to_owned(),
     };
     let edits = fault.edits.iter().map(|(at, with)| (span(at.start, at.end), with.clone()));
@@ -121,13 +122,13 @@ fn by_cause(text: &str, failure: &Failure, cause: Cause) -> Option<Advice> {
             let help = Some("put the value in quotes".to_owned());
             Advice { start, end, message, help, related: None }
         }
-        Cause::Indentation { width } => {
-            let line = line(text, failure.at.at as usize);
-            let start = line.0 + indentation(text, line);
-            let (_, end) = word(text, start);
-            let message = "the indentation does not match any line above".to_owned();
-            let help = Some(format!("indent the line with {width} spaces, like the lines above"));
-            Advice { start, end, message, help, related: None }
+        Cause::Indentation { start, width, lines } => {
+            let indent = indentation(text, line(text, start));
+            let (start, end) = word(text, start + indent);
+            let side = if indent < width { "left" } else { "right" };
+            let distance = count(indent.abs_diff(width), "space");
+            let message = format!("wrong indentation: the line is {distance} too far {side}");
+            Advice { start, end, message, help: Some(move_lines(width, lines)), related: None }
         }
         Cause::MissingSpace { start, end } => {
             let (key, _) = text.get(start..end)?.split_once(':')?;
@@ -142,6 +143,19 @@ fn by_cause(text: &str, failure: &Failure, cause: Cause) -> Option<Advice> {
             Advice { start, end, message, help, related: None }
         }
     })
+}
+
+/// Says how to correct the indentation of a number of `lines`, the first of which needs `width` spaces.
+fn move_lines(width: usize, lines: usize) -> String {
+    let first = match width {
+        0 => "remove the spaces at the start of the line".to_owned(),
+        _ => format!("indent the line with {}", count(width, "space")),
+    };
+    match lines {
+        1 => first,
+        2 => format!("{first}, and move the next line with it"),
+        _ => format!("{first}, and move the next {} lines with it", lines - 1),
+    }
 }
 
 fn by_problem(text: &str, failure: &Failure) -> Option<Advice> {
@@ -203,12 +217,7 @@ fn by_problem(text: &str, failure: &Failure) -> Option<Advice> {
             let message = "a list cannot start on this line".to_owned();
             (at, at + 1, message, "put `-` on a separate line below the key".to_owned())
         }
-        Problem::NoValueHere => {
-            let message =
-                "a value without quotes cannot contain another colon and a space".to_owned();
-            let help = "put the value in quotes, or check the line above and the indentation";
-            (at, at + 1, message, help.to_owned())
-        }
+        Problem::NoValueHere => return Some(misplaced_colon(text, at)),
         Problem::OpenList | Problem::OpenMapping => {
             let (start, end) = word(text, at);
             let open = char_at(text, context);
@@ -231,7 +240,7 @@ fn by_problem(text: &str, failure: &Failure) -> Option<Advice> {
             let message = if char_at(text, at) == '-' {
                 "a list item is in the place of a key".to_owned()
             } else {
-                "the line does not match any line above".to_owned()
+                "the indentation does not match any line above".to_owned()
             };
             (start, end, message, "correct the indentation, or close the quote above".to_owned())
         }
@@ -242,6 +251,24 @@ fn by_problem(text: &str, failure: &Failure) -> Option<Advice> {
     };
     let help = Some(help).filter(|it| !it.is_empty());
     Some(Advice { start, end, message, help, related: None })
+}
+
+/// Explains a colon inside a value. If it is the first on its line, the value began on a line above.
+fn misplaced_colon(text: &str, at: usize) -> Advice {
+    let (start, _) = line(text, at);
+    let (message, help) = if text.get(start..at).is_some_and(|it| it.contains(": ")) {
+        (
+            "a value without quotes cannot contain another colon and a space",
+            "put the value in quotes",
+        )
+    } else {
+        (
+            "the indentation makes this line a part of the value above, which cannot contain a colon",
+            "align the line with the key above, or put the whole value in quotes",
+        )
+    };
+    let (message, help) = (message.to_owned(), Some(help.to_owned()));
+    Advice { start: at, end: at + 1, message, help, related: None }
 }
 
 fn char_at(text: &str, at: usize) -> char {

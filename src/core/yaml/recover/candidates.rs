@@ -1,11 +1,12 @@
 //! Proposes repairs for a syntax error, least destructive first.
 
 use super::Cause;
+use super::indentation;
 use super::lines::Line;
 use super::patch::Edit;
 use super::repairs::{
     Candidate, add_colon, add_space, blank_control_characters, blank_lines, blank_word,
-    close_bracket, close_quote, indent_like_neighbors, quote_item, quote_value, replace_tabs,
+    close_bracket, close_quote, quote_item, quote_value, replace_tabs,
 };
 use crate::yaml::compose::ParseEnd;
 use crate::yaml::problem::{Failure, Problem, Stage};
@@ -135,7 +136,7 @@ impl<'t> Suspects<'t> {
         let mut found: Vec<Candidate> = self.all().filter_map(add_space).collect();
         found.extend(self.first().filter_map(quote_value));
         found.extend(self.all().filter_map(add_colon));
-        found.extend(indent_like_neighbors(&self.line, 2 * LINES_ABOVE));
+        found.extend(indentation::moves(&self.line));
         found
     }
 

@@ -2,6 +2,7 @@
 //! finds further errors and keeps the rest of the tree.
 
 mod candidates;
+mod indentation;
 mod lines;
 mod patch;
 mod repairs;
@@ -75,9 +76,12 @@ pub(super) enum Cause {
         start: usize,
         end: usize,
     },
-    /// The line should be indented by `width` spaces.
+    /// The line that begins at `start` should be indented by `width` spaces.
     Indentation {
+        start: usize,
         width: usize,
+        /// The number of lines that have to move, including that one.
+        lines: usize,
     },
     /// There is no space between a key's colon and its value.
     MissingSpace {
@@ -133,6 +137,9 @@ impl Repair {
             self.faults.push(Fault { edits, ..original_fault(failure, cause, patch) });
         }
         self.changed.push(place..place);
+        if let Cause::Indentation { start, .. } = cause {
+            self.changed.push(patch.original(start)..patch.original(start));
+        }
         match repair {
             Some(Candidate { edits, .. }) => {
                 // Changing only the indentation loses no content.
@@ -198,7 +205,10 @@ fn original_fault(failure: &Failure, cause: Cause, patch: &Patch) -> Fault {
         Cause::MissingColon { start, end } => {
             Cause::MissingColon { start: original(start), end: original(end) }
         }
-        Cause::Unknown | Cause::Tab | Cause::Indentation { .. } => cause,
+        Cause::Indentation { start, width, lines } => {
+            Cause::Indentation { start: original(start), width, lines }
+        }
+        Cause::Unknown | Cause::Tab => cause,
     };
     let moved = |mark: Mark| Mark { at: original(mark.at as usize) as u32, ..mark };
     let failure =

@@ -156,23 +156,6 @@ pub(super) fn add_space(line: &Line) -> Option<Candidate> {
     (fits && !value.is_empty()).then(|| Candidate { edits: vec![Edit::insert(at, " ")], cause })
 }
 
-/// Indents a line like one of the `count` preceding lines.
-pub(super) fn indent_like_neighbors(line: &Line, count: usize) -> Vec<Candidate> {
-    let mut widths: Vec<usize> = Vec::new();
-    for above in line.above().take(count) {
-        if above.indent() != line.indent() && !widths.contains(&above.indent()) {
-            widths.push(above.indent());
-        }
-    }
-    widths.sort_by_key(|it| it.abs_diff(line.indent()));
-    let indent = |&width: &usize| {
-        let cause = Cause::Indentation { width };
-        let edits = vec![Edit::replace(line.start, line.content(), &" ".repeat(width))];
-        Candidate { edits, cause }
-    };
-    widths.iter().take(2).map(indent).collect()
-}
-
 /// Adds a colon to a lone word that has nested lines. If a sibling key follows instead, drops the
 /// word.
 pub(super) fn add_colon(line: &Line) -> Option<Candidate> {

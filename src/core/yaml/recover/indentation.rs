@@ -1,0 +1,213 @@
+//! Finds the line whose indentation causes a syntax error.
+//!
+//! Parsing often fails below that line, and moving either of the two lines can make the input valid. The best move is
+//! the one that leaves the indentation most regular.
+
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+use std::ops::Range;
+
+use super::Cause;
+use super::lines::Line;
+use super::patch::Edit;
+use super::repairs::Candidate;
+
+/// The number of lines that are considered above and below a failure.
+const CONTEXT: (usize, usize) = (200, 30);
+
+/// The maximum number of moves that are proposed.
+const MAX_MOVES: usize = 4;
+
+/// The number of spaces for each level, if the input does not show it.
+const USUAL_STEP: usize = 2;
+
+/// The shape of a line that has content.
+#[derive(Clone, Copy)]
+struct Row<'t> {
+    line: Line<'t>,
+    indent: usize,
+    /// The width of the `- ` of a list item, and otherwise 0.
+    dash: usize,
+    key: Option<&'t str>,
+    value: Value,
+}
+
+/// What follows the key or the dash on a line.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Value {
+    /// Nothing, so that a mapping or a list can follow.
+    Absent,
+    /// The `|` or `>` of a text on the following lines.
+    Text,
+    Present,
+}
+
+impl<'t> Row<'t> {
+    fn of(line: Line<'t>) -> Self {
+        let text = line.text().trim();
+        let text = text.split(" #").next().unwrap_or(text).trim_end();
+        let item = text.strip_prefix("- ").or((text == "-").then_some("")).map(str::trim_start);
+        let rest = item.unwrap_or(text);
+        let entry = rest.split_once(": ").or_else(|| Some((rest.strip_suffix(':')?, "")));
+        let entry = entry.filter(|it| !it.0.contains(' '));
+        let mut words = entry.map_or(rest, |it| it.1).split_whitespace();
+        let value = match words.find(|it| !it.starts_with(['&', '!'])) {
+            None => Value::Absent,
+            Some(word) if word.starts_with(['|', '>']) => Value::Text,
+            Some(_) => Value::Present,
+        };
+        let dash = item.map_or(0, |it| (text.len() - it.len()).max("- ".len()));
+        Self { line, indent: line.indent(), dash, key: entry.map(|it| it.0), value }
+    }
+
+    fn is_item(&self) -> bool {
+        self.dash > 0
+    }
+
+    /// Whether the line is a key or a list item, and not a part of a text.
+    fn is_entry(&self) -> bool {
+        self.is_item() || self.key.is_some()
+    }
+
+    /// Returns the column after the dash.
+    fn column(&self) -> usize {
+        self.indent + self.dash
+    }
+
+    /// Whether `other` is inside this line's block. A list can have the indentation of its key.
+    fn contains(&self, other: &Self) -> bool {
+        other.indent > self.indent
+            || other.indent == self.indent
+                && other.is_item()
+                && !self.is_item()
+                && self.value == Value::Absent
+    }
+}
+
+/// A shift of some rows, such that the first of them is indented by `width` spaces.
+struct Move {
+    rows: Range<usize>,
+    width: usize,
+}
+
+impl Move {
+    fn applied<'t>(&self, rows: &[Row<'t>]) -> Vec<Row<'t>> {
+        let (mut moved, old) = (rows.to_vec(), rows[self.rows.start].indent);
+        for row in &mut moved[self.rows.clone()] {
+            row.indent = row.indent - old + self.width;
+        }
+        moved
+    }
+
+    fn candidate(&self, rows: &[Row]) -> Candidate {
+        let moved = &self.applied(rows)[self.rows.clone()];
+        let edit =
+            |it: &Row| Edit::replace(it.line.start, it.line.content(), &" ".repeat(it.indent));
+        let start = moved[0].line.start;
+        let cause = Cause::Indentation { start, width: self.width, lines: moved.len() };
+        Candidate { edits: moved.iter().map(edit).collect(), cause }
+    }
+}
+
+/// Returns repairs that change the indentation of the line at which parsing failed, or of one above it. The most
+/// likely is first.
+pub(super) fn moves(failed: &Line) -> Vec<Candidate> {
+    let mut rows: Vec<Row> = failed.above().take(CONTEXT.0).map(Row::of).collect();
+    rows.reverse();
+    let at = rows.len();
+    rows.extend(std::iter::once(*failed).chain(failed.below().take(CONTEXT.1)).map(Row::of));
+    let step = step(&rows);
+    let before = irregularity(&rows, step);
+    let mut ranked = Vec::new();
+    for suspect in suspects(&rows, at) {
+        let row = &rows[suspect];
+        let run = rows[suspect..].iter().take_while(|it| it.indent >= row.indent).count();
+        for width in widths(&rows, suspect, step) {
+            let twins = rows.iter().filter(|it| it.key == row.key && it.indent == width).count();
+            for count in BTreeSet::from([1, run]) {
+                let shift = Move { rows: suspect..suspect + count, width };
+                let after = irregularity(&shift.applied(&rows), step);
+                if after < before || after == before && suspect == at && count == 1 {
+                    let distance = width.abs_diff(row.indent);
+                    let rank =
+                        (after, count, at - suspect, Reverse(twins), distance, Reverse(width));
+                    ranked.push((rank, shift));
+                }
+            }
+        }
+    }
+    ranked.sort_by_key(|it| it.0);
+    ranked.iter().take(MAX_MOVES).map(|it| it.1.candidate(&rows)).collect()
+}
+
+/// Returns the rows that can make parsing fail at the row `at`: itself, the one above, its parent, and the first one
+/// below that parent.
+fn suspects(rows: &[Row], at: usize) -> BTreeSet<usize> {
+    let parent = rows[..at].iter().rposition(|it| it.indent < rows[at].indent);
+    let first = parent.map_or(0, |it| it + 1);
+    let above = at.checked_sub(1).into_iter().chain(parent).chain([first]);
+    let mut all: BTreeSet<usize> = above.filter(|it| rows[*it].is_entry()).collect();
+    all.insert(at);
+    all.retain(|it| !rows[*it].line.text()[..rows[*it].indent].contains('\t'));
+    all
+}
+
+/// Returns the other indentations that a row could have: next to or inside the blocks that are open above it, and next
+/// to the row below.
+fn widths(rows: &[Row], at: usize, step: usize) -> BTreeSet<usize> {
+    let mut widths: BTreeSet<usize> = rows.get(at + 1).map(|it| it.indent).into_iter().collect();
+    let mut least = usize::MAX;
+    for above in rows[..at].iter().rev() {
+        if above.indent < least {
+            least = above.indent;
+            widths.extend([above.indent, above.column()]);
+            widths.extend((above.value != Value::Present).then_some(above.column() + step));
+        }
+    }
+    widths.remove(&rows[at].indent);
+    widths
+}
+
+/// Returns the most frequent number of spaces by which a mapping is indented below its key.
+fn step(rows: &[Row]) -> usize {
+    let opened = rows.windows(2).filter(|it| it[0].value == Value::Absent && !it[1].is_item());
+    let gaps = opened.map(|it| it[1].indent.saturating_sub(it[0].column()));
+    let mut gaps: Vec<usize> = gaps.filter(|it| *it > 0).collect();
+    gaps.sort_unstable();
+    let rank = |same: &&[usize]| (same.len(), same[0] == USUAL_STEP, Reverse(same[0]));
+    gaps.chunk_by(PartialEq::eq).max_by_key(rank).map_or(USUAL_STEP, |it| it[0])
+}
+
+/// Returns a measure of how much the rows differ from YAML that is indented by `step` spaces for each level.
+fn irregularity(rows: &[Row], step: usize) -> usize {
+    // The rows whose blocks are open, each with its first child.
+    let mut open: Vec<(&Row, Option<&Row>)> = Vec::new();
+    let mut sum = 0;
+    for row in rows {
+        while let Some((closed, child)) = open.pop_if(|it| !it.0.contains(row)) {
+            sum += usize::from(closed.value != Value::Present && child.is_none());
+        }
+        if let Some((parent, first)) = open.last_mut() {
+            sum += misfit(row, parent, first.get_or_insert(row), step);
+        }
+        open.push((row, None));
+    }
+    sum
+}
+
+/// Returns how badly a row fits below its parent and the `first` child of that. An error weighs more than a style.
+fn misfit(row: &Row, parent: &Row, first: &Row, step: usize) -> usize {
+    const STYLE: usize = 2;
+    const ERROR: usize = 3;
+    let continues_item = parent.is_item() && parent.key.is_some() && row.indent == parent.column();
+    match parent.value {
+        _ if continues_item => 0,
+        Value::Present => ERROR,
+        Value::Text if row.indent < first.indent => ERROR,
+        Value::Text => usize::from(row.key.is_some()),
+        Value::Absent if row.indent != first.indent || row.is_item() != first.is_item() => ERROR,
+        Value::Absent if row.indent == parent.column() + step => 0,
+        Value::Absent if row.is_item() && row.indent == parent.column() => 0,
+        Value::Absent => STYLE,
+    }
+}
