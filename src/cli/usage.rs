@@ -13,24 +13,34 @@ use crate::cli::{help, terminal};
 const LOADING: [&str; 4] = ["config", "plan", "ports", "specs"];
 
 /// Commands of other tools, and the command that does their job here.
-const SYNONYMS: [(&str, &str); 10] = [
+const SYNONYMS: [(&str, &str); 8] = [
     ("lint", "check"),
     ("validate", "check"),
     ("verify", "check"),
     ("fix", "check"),
     ("deploy", "diff"),
+    ("apply", "diff"),
     ("dry-run", "diff"),
-    ("ls", "check -v"),
-    ("list", "check -v"),
-    ("format", "check --fix"),
-    ("fmt", "check --fix"),
+    ("status", "watch"),
+];
+
+/// Commands and options of other tools that have no counterpart, and what to do instead.
+const TIPS: [(&[&str], &str); 7] = [
+    (&["ls", "list", "stacks"], "`swarm-plan check -v` lists the stacks that it finds"),
+    (&["format", "fmt"], "the language server, `swarm-plan lsp`, formats files in your editor"),
+    (&["-o", "--output"], "to write the output to a file, add `> FILE`"),
+    (&["--exclude"], "list the files under `exclude` in swarm-plan.toml"),
+    (&["--config"], "pass a stack file with `-c`, or a swarm-plan.toml with `--settings`"),
+    (&["-e", "--env"], "set the variable in your shell, or pass a file with `--env-file`"),
+    (&["--watch"], "the language server, `swarm-plan lsp`, checks files while you edit them"),
 ];
 
 /// Words of other tools, and ours for the same. They apply only where the command does not know the word.
-const HABITS: [(&str, &[&str]); 6] = [
+const HABITS: [(&str, &[&str]); 7] = [
     ("--json", &["--format", "json"]),
     ("--output-format", &["--format"]),
-    ("--statistics", &["--show", "stacks"]),
+    ("--statistics", &["--verbose"]),
+    ("--no-color", &["--color", "never"]),
     ("-f", &["-c"]),
     ("--file", &["-c"]),
     ("version", &["--version"]),
@@ -44,23 +54,33 @@ pub(super) fn read() -> Arguments {
         match command.try_get_matches_from_mut(&words) {
             Ok(matches) => break matches,
             Err(error) if replace_habit(&mut words, &error, &command) => {}
-            Err(error) => exit(&with_tips(error)),
+            Err(error) => exit(&with_tips(error, &words, &command)),
         }
     };
     Arguments::from_arg_matches(&matches).unwrap_or_else(|error| exit(&error))
 }
 
+/// Returns the command or argument that an error does not know.
+fn unknown_word(error: &clap::Error) -> Option<&str> {
+    let word = match error.kind() {
+        ErrorKind::UnknownArgument => error.get(ContextKind::InvalidArg)?,
+        ErrorKind::InvalidSubcommand => error.get(ContextKind::InvalidSubcommand)?,
+        _ => return None,
+    };
+    if let ContextValue::String(word) = word { Some(word) } else { None }
+}
+
+/// Returns the command that the arguments name.
+fn subcommand<'c>(words: &[OsString], command: &'c clap::Command) -> Option<&'c clap::Command> {
+    words.iter().skip(1).find_map(|it| command.find_subcommand(it))
+}
+
 /// Replaces the word that an error is about, if it is one of the [`HABITS`] and the command has ours. Returns
 /// whether it did.
 fn replace_habit(words: &mut Vec<OsString>, error: &clap::Error, command: &clap::Command) -> bool {
-    let typed = match error.kind() {
-        ErrorKind::UnknownArgument => error.get(ContextKind::InvalidArg),
-        ErrorKind::InvalidSubcommand => error.get(ContextKind::InvalidSubcommand),
-        _ => None,
-    };
-    let Some(ContextValue::String(typed)) = typed else { return false };
+    let Some(typed) = unknown_word(error) else { return false };
     let Some((habit, ours)) = HABITS.iter().find(|it| it.0 == typed) else { return false };
-    let chosen = words.iter().skip(1).find_map(|it| command.find_subcommand(it)).unwrap_or(command);
+    let chosen = subcommand(words, command).unwrap_or(command);
     let is_ours = |it: &clap::Arg| {
         it.get_long() == ours[0].strip_prefix("--") && it.get_long().is_some()
             || it.get_short().is_some_and(|it| ours[0] == format!("-{it}"))
@@ -101,22 +121,36 @@ fn color(arguments: impl Iterator<Item = OsString>) -> ColorChoice {
     choice
 }
 
-/// Suggests our command for that of another tool, and `-c` for a stack file that lacks it.
-fn with_tips(mut error: clap::Error) -> clap::Error {
-    if let Some(ContextValue::String(typed)) = error.get(ContextKind::InvalidSubcommand)
-        && let Some((_, command)) = SYNONYMS.iter().find(|(synonym, _)| synonym == typed)
-    {
-        let suggestion = ContextValue::Strings(vec![(*command).to_owned()]);
+/// Says what to type instead of a word of another tool, and suggests `-c` for a stack file that lacks it.
+fn with_tips(mut error: clap::Error, words: &[OsString], command: &clap::Command) -> clap::Error {
+    let Some(typed) = unknown_word(&error).map(str::to_owned) else { return error };
+    let chosen = subcommand(words, command).map(clap::Command::get_name);
+    let is_command = error.kind() == ErrorKind::InvalidSubcommand;
+    let position = |word: &str| words.iter().position(|it| it == word);
+    if is_command && chosen.is_some_and(|it| position(it) < position(&typed)) {
+        // The word is meant as a part of that command, as in `nodes ls`.
+        return error;
+    }
+    // clap explains how to pass an unknown option as a value, which is hardly ever the intention.
+    if error.get(ContextKind::Suggested).is_some_and(|it| it.to_string().contains("as a value")) {
+        error.remove(ContextKind::Suggested);
+    }
+    if let Some((_, ours)) = SYNONYMS.iter().find(|it| is_command && it.0 == typed) {
+        let suggestion = ContextValue::Strings(vec![(*ours).to_owned()]);
         error.insert(ContextKind::SuggestedSubcommand, suggestion);
     }
-    let Some(ContextValue::String(stray)) = error.get(ContextKind::InvalidArg) else {
-        return error;
+    let is_file = crate::repository::disk::is_yaml(Path::new(&typed));
+    let tip = if is_file && chosen.is_some_and(|it| LOADING.contains(&it)) {
+        Some(format!("pass the stack file with `-c {typed}`"))
+    } else {
+        let fits = is_command || typed.starts_with('-');
+        TIPS.iter().find(|it| fits && it.0.contains(&typed.as_str())).map(|it| it.1.to_owned())
     };
-    let is_file = crate::repository::disk::is_yaml(Path::new(stray));
-    let usage = error.get(ContextKind::Usage).map(ToString::to_string).unwrap_or_default();
-    let loads = usage.split_whitespace().any(|it| LOADING.contains(&it));
-    if error.kind() == ErrorKind::UnknownArgument && is_file && loads {
-        let tip = format!("pass the stack file with `-c {stray}`");
+    if let Some(tip) = tip {
+        error.remove(ContextKind::SuggestedArg);
+        error.remove(ContextKind::SuggestedSubcommand);
+        // The usage has the option that clap suggested.
+        error.remove(ContextKind::Usage);
         error.insert(ContextKind::Suggested, ContextValue::StyledStrs(vec![tip.into()]));
     }
     error
