@@ -76,7 +76,7 @@ impl Kind {
             Self::PartialStack => "list all its files under `[[stacks]]`",
             Self::Files => "run with --strict where you deploy",
             Self::StackName => "add -s NAME, or list the stack under `[[stacks]]`",
-            Self::SkippedFiles => "pass the file; `check -v` shows why",
+            Self::SkippedFiles => "pass the file if deployed; see `check -v`",
             Self::Variables => "use --env-file, or `given` in settings",
             Self::AssumedNodes => "list your nodes in nodes.yml; see `swarm-plan init`",
             Self::RefusedStacks => "see `swarm-plan check`",

@@ -42,7 +42,7 @@ fn each_topic_has_a_short_line_with_its_own_remedy() {
     ]);
     let report = folder.run("check").out;
     let expected = [
-        "  skipped files live.yml and examples/compose.yml      pass the file; `check -v` shows why",
+        "  skipped files live.yml and examples/compose.yml      pass the file if deployed; see `check -v`",
         "  external secret key                                  use --live, or `secrets` in nodes.yml",
         "  variables A_VARIABLE_WITH_A_LONG_NAME_0 and 49 more  use --env-file, or `given` in settings",
     ];

@@ -144,6 +144,11 @@ impl Project {
                 .iter()
                 .any(|it| path.strip_prefix(&it.folder).is_ok_and(|path| globs(it).is_match(path)))
         };
+        for file in &mut self.left_out {
+            if matches_any(|it| &it.settings.exclude, &file.path) {
+                file.reason = Reason::Excluded;
+            }
+        }
         for (at, Discovered { stack, facts, .. }) in found.into_iter().enumerate() {
             // An entry hides no deploy of its files under another name.
             let is_other = facts.evidence == Evidence::Deployed
