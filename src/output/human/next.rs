@@ -8,8 +8,11 @@ use termcolor::WriteColor;
 use crate::deployers::command::Command;
 use crate::output::human::{WIDTHS, causes, files};
 use crate::output::{Again, CheckView, Checked, escaped};
-use crate::rules::framework::diagnostic::{Diagnostic, Safety};
+use crate::rules::framework::diagnostic::{Diagnostic, Safety, Severity};
 use crate::rules::{self, id};
+
+/// From this number of errors on, a report offers a way to leave the old ones for later. A summary does so for any.
+const MANY_ERRORS: usize = 3;
 
 pub(super) fn write(report: CheckView, by_cause: bool, out: &mut dyn WriteColor) -> io::Result<()> {
     let Some(again) = report.again else { return Ok(()) };
@@ -40,6 +43,10 @@ pub(super) fn write(report: CheckView, by_cause: bool, out: &mut dyn WriteColor)
             let what = format!("fix {}; needs review", plural::count(safe + others, "finding"));
             offer(again.with(&["--fix", "--unsafe-fixes"]), &what);
         }
+    }
+    let errors = all().filter(|it| it.severity == Severity::Error).count();
+    if (errors >= MANY_ERRORS || errors > 0 && by_cause) && again.is_of_whole_repository() {
+        offer(again.with(&["--new"]), "report only what you add to the last commit");
     }
     let first = all().find(|it| it.severity == worst).map(|it| it.rule);
     let most = causes::of(report, worst).first().map(|it| it.0);
@@ -96,6 +103,15 @@ fn fixable<'a>(all: impl Iterator<Item = &'a Diagnostic>) -> (usize, usize) {
 }
 
 impl Again {
+    /// Whether the command checks the stacks that it finds, and does not leave out earlier findings.
+    fn is_of_whole_repository(&self) -> bool {
+        let narrows = |option: &String| {
+            let name = option.split('=').next();
+            matches!(name, Some("-c" | "--new" | "--changed" | "--baseline"))
+        };
+        self.paths.is_empty() && !self.options.iter().any(narrows)
+    }
+
     /// Returns the user's command with `more` options, quoted for a shell.
     fn with(&self, more: &[&str]) -> String {
         // The options already select the swarm.
