@@ -31,7 +31,8 @@ pub(super) struct Global {
     /// managers, or the newest
     #[arg(long, global = true, value_name = "VERSION", hide_short_help = true)]
     pub docker: Option<Release>,
-    /// Treat unknown variables and files as absent, and report what would then fail
+    /// Treat unknown files, and variables that the deploy does not set, as absent; report what would
+    /// then fail
     #[arg(long, global = true, hide_short_help = true)]
     pub strict: bool,
 }

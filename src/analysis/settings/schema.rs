@@ -41,7 +41,8 @@ pub(crate) struct SettingsFile {
     /// The program that deploys the stacks. By default it is recognized from the repository.
     #[schemars(extend("enum" = tool_names()))]
     deployed_with: Option<String>,
-    /// Treat unknown variables and files as absent, and report what would then fail.
+    /// Treat unknown files, and variables that the deploy does not set, as absent; report what would
+    /// then fail.
     strict: Option<bool>,
     /// Read the manifests and configs of images from their registries.
     images: Option<bool>,

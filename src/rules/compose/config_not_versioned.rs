@@ -35,9 +35,9 @@
 //!     file: ./site.conf
 //! ```
 //!
-//! `check --fix` adds the first digits of the SHA-256 hash of the content to the name. If the
-//! content changes later, `check` reports the old name, and the fix updates it. Docker then creates
-//! a new config and replaces the tasks that use it. The old config stays for a rollback.
+//! `check --fix --select config-not-versioned` adds the first digits of the SHA-256 hash of the
+//! content to the name. If the content changes later, the same command updates the name. Docker
+//! then creates a new config and replaces the tasks that use it. The old config stays for a rollback.
 //!
 //! The fix does not change the names of secrets, because a hash could help to guess a weak secret.
 //!

@@ -33,8 +33,7 @@
 //! ```
 //!
 //! A password is an error, also if it is easy to guess. A placeholder such as `<password>` is a
-//! warning. So is a sample as the default of a variable, but it is info if the deploy can set that
-//! variable.
+//! warning. `${PASSWORD:-changeme}` is a warning, or info if your deploy can set `PASSWORD`.
 //!
 //! ## Source
 //!

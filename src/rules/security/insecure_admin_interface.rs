@@ -6,6 +6,10 @@
 //! same network can connect. Programs that have no login by default, such as Prometheus, its
 //! exporters, a registry and Traefik 1, are reported only if the port of the interface is published.
 //!
+//! - Traefik's `--api.insecure` and Kong's admin API are errors if their port is published.
+//! - `--api.insecure` is info if no published port and no open route leads to the dashboard.
+//! - A metrics exporter is info, and so is a service that cannot be reached from outside the swarm.
+//!
 //! ## Example
 //!
 //! ```yaml bad

@@ -5,8 +5,8 @@
 //! Docker prints a warning for some of these keys, but not for all. The service runs without them, even if they
 //! are important for security, such as `security_opt`.
 //!
-//! - If the repository deploys the stack, `depends_on` and `no-new-privileges` are info, unless a change adds
-//!   them.
+//! - If the repository deploys the stack, `depends_on` and `no-new-privileges` are info.
+//! - If a change adds `no-new-privileges`, the hook and `diff` warn about it.
 //! - A key is also info if a mount or a port does its job, as a mount of `/` does for `pid: host`.
 //!
 //! ## Example
