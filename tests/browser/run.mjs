@@ -144,7 +144,7 @@ const tests = {
     assert.match(told, /✗ Without w1/);
     assert.match(told, /shop_api\.3\s+✗ is pending: no suitable node \(/);
     assert.match(told, /shop_batch\.1\s+✗ is not replaced: its restart policy/);
-    assert.match(await node("w2").innerText(), /CPUs\s+4 of 4/);
+    assert.match(await node("w2").innerText(), /CPUs reserved\s+4 of 4/);
     assert.equal(await page.evaluate(() => location.hash), "#without=w1");
     await page.keyboard.press("Escape");
     assert.equal(await page.locator("[data-lost]").count(), 0);
@@ -259,6 +259,12 @@ const tests = {
     const terminal = spawnSync(program, ["plan", "-c", "stack.yml", "-n", "nodes.yml", "-s", "shop", "--down", "w1"], { cwd: join(stories, "connected"), encoding: "utf8" });
     const said = (await page.locator("#map .details p").innerText()).replace("If it is down: a", "A");
     assert.ok(said.includes("routes") && terminal.stdout.replace(/\s+/g, " ").includes(said), said);
+    // A route goes through its proxy, and the proxy does not need the services behind it.
+    await box("web", "route").click();
+    assert.equal(await box("web", "route").locator("> .soft").innerText(), "to web");
+    assert.deepEqual(await arrows(".chosen"), ["traefik web", "web traefik"]);
+    await box("traefik").click();
+    assert.match(await page.locator("#map .details p").innerText(), /routes api\.example\.com, grafana\.example\.com and shop\.example\.com/);
     await page.locator('[data-network="shop_edge"]').click();
     assert.deepEqual((await page.locator(".box.service:not(.faint) b").allInnerTexts()).sort(), ["api", "grafana", "traefik", "web"]);
     await done();

@@ -45,7 +45,7 @@ pub(super) fn write(
     }
     if !plan.services.is_empty() {
         writeln!(out)?;
-        table(&human::services(plan, extras), out)?;
+        services(plan, extras, out)?;
     }
     if verdict.sign != Sign::Fails && !PlanExtras::has_assumed_nodes(extras) {
         for (at, it) in words::unrecovered(plan).iter().enumerate() {
@@ -96,7 +96,13 @@ pub(in crate::output) fn problems(plan: &Plan, out: &mut dyn Write) -> io::Resul
 
 /// Writes the table of services and their nodes.
 pub(in crate::output) fn placement(plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
-    table(&human::services(plan, None), out)
+    services(plan, None, out)
+}
+
+fn services(plan: &Plan, extras: Option<PlanExtras>, out: &mut dyn Write) -> io::Result<()> {
+    let (services, common) = human::services(plan, extras);
+    table(&services, out)?;
+    common.map_or(Ok(()), |it| writeln!(out, "\n{}", plain(&it)))
 }
 
 fn sign(sign: Sign) -> &'static str {

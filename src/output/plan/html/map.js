@@ -16,9 +16,12 @@ function buildMap(plan, { boxes, arrows }, page) {
   const networks = [...uses.keys()].sort((one, other) => uses.get(other).length - uses.get(one).length);
   const networkStyle = (name) => `--h:${(200 + networks.indexOf(name) * 137) % 360}`;
   const out = grouped(arrows, (it) => it.from);
-  const into = grouped(arrows.filter((it) => !it.is_broken), (it) => it.to);
+  const into = grouped(arrows.filter((it) => !it.is_broken && !it.is_forward), (it) => it.to);
   const proxies = new Map((plan.routes || []).map((it) => [it.service, it.proxy]));
-  const proxied = grouped([...boxes.keys()].filter((box) => boxes[box].kind === "route"), (box) => proxies.get(boxes[box].name));
+  const routeOf = new Map([...boxes.keys()].filter((box) => boxes[box].kind === "route").map((box) => [boxes[box].name, box]));
+  /** Whether an arrow starts or ends at a box, or continues it if it is a route through a proxy. */
+  const touches = (arrow, box) => box !== null && (arrow.from === box || arrow.to === box
+    || (routeOf.get(boxes[arrow.to].name) === box && !isEntrance(arrow.from) && boxes[arrow.from].name === proxies.get(boxes[box].name)));
   /** Lets a long name break after its separators. */
   const breakable = (text) => text.split(/(?<=[._/])/).map((it, at) => [at ? make("wbr") : null, it]);
   let [chosen, network, failure] = [null, null, null];
@@ -30,6 +33,7 @@ function buildMap(plan, { boxes, arrows }, page) {
       make("span", { class: "title" }, make("span", null, lines, it.kind === "route" && it.lines.length > 3 ? `and ${it.lines.length - 3} more` : null),
         it.tasks ? make("span", { class: "soft" }, it.tasks) : null),
       { other: make("span", { class: "soft" }, "in another stack"), missing: make("span", { class: "bad" }, "no such service") }[it.kind],
+      it.kind === "route" && proxies.get(it.name) ? make("span", { class: "soft" }, `to ${short(it.name)}`) : null,
       it.networks.length ? make("span", { class: "networks" }, it.networks.map((name) => make("span", { style: networkStyle(name) }, breakable(networkName(name))))) : null,
       called.length ? make("span", { class: "called soft" }, `calls ${few(called, 6)}`) : null,
       make("span", { class: "mark" }));
@@ -43,7 +47,7 @@ function buildMap(plan, { boxes, arrows }, page) {
       make("svg", { "aria-hidden": "true" }, part.arrows.map((it) => lines.get(it))), inOneColumn(part, isEntrance).order.map((it) => elements[it]))),
   }));
   const details = make("div", { class: "details", "aria-live": "polite" });
-  const menu = make("select", { "aria-label": "what the map marks", onchange: () => choose(failures[menu.value] || null) },
+  const menu = make("select", { onchange: () => choose(failures[menu.value] || null) },
     make("option", { value: "" }, "this deploy"), failures.map((it, at) => make("option", { value: at }, it.kind === "asked" ? `if ${it.lost}` : `without ${it.lost}`)));
   const networkButtons = networks.slice(0, NETWORK_BUTTONS).map((name) => make("button", {
     class: "small network", type: "button", style: networkStyle(name), "data-network": name, onclick: () => { [chosen, network] = [null, network === name ? null : name]; paint(); },
@@ -117,9 +121,9 @@ function buildMap(plan, { boxes, arrows }, page) {
   function affected(service) {
     const starts = (box, kinds) => (into.get(box) || []).filter((it) => kinds.includes(boxes[it.from].kind));
     const reached = new Set([service]);
-    const routes = new Set(proxied.get(boxes[service].name));
+    const routes = new Set(starts(service, ["route"]).map((it) => it.from));
     for (const box of reached) {
-      for (const it of starts(box, ["route"])) routes.add(it.from);
+      if (routeOf.has(boxes[box].name)) routes.add(routeOf.get(boxes[box].name));
       for (const it of starts(box, ["service", "other"])) if (it.is_needed) reached.add(it.from);
     }
     const direct = (...kinds) => starts(service, kinds).map((it) => it.from);
@@ -149,7 +153,7 @@ function buildMap(plan, { boxes, arrows }, page) {
     const down = new Set([...boxes.keys()].filter((box) => marks[box] && marks[box].kind.includes("down")));
     const needed = boxes.map(() => []);
     for (const service of down) for (const box of Object.values(affected(service)).flat()) needed[box].push(label(boxes[service]));
-    const near = new Set(arrows.filter((it) => it.from === chosen || it.to === chosen).flatMap((it) => [it.from, it.to]));
+    const near = new Set(arrows.filter((it) => touches(it, chosen)).flatMap((it) => [it.from, it.to]));
     boxes.forEach((it, box) => {
       const needs = needed[box].length ? `! needs ${few(needed[box], 2)}` : "";
       const mark = marks[box];
@@ -159,7 +163,7 @@ function buildMap(plan, { boxes, arrows }, page) {
       elements[box].lastChild.replaceChildren(...[mark && make("span", null, mark.text), needs && !down.has(box) && make("span", { class: "doubtful" }, needs)].filter(Boolean));
     });
     for (const [arrow, line] of lines) {
-      const isChosen = arrow.from === chosen || arrow.to === chosen;
+      const isChosen = touches(arrow, chosen);
       const kinds = [arrow.is_broken && "broken", down.has(arrow.to) && "cut", isChosen ? "chosen" : (chosen !== null || network !== null) && "faint"];
       line.setAttribute("class", kinds.filter(Boolean).join(" "));
       // Arrows share parts of their way, so those in a color have to lie on top.
@@ -194,7 +198,7 @@ function buildMap(plan, { boxes, arrows }, page) {
   return {
     elements: [make("div", { class: "bar" }, make("span", { class: "soft" }, "Arrows point from the caller. Choose a box for its calls."),
       isLarge ? make("input", { type: "search", placeholder: "find a service", "aria-label": "find a service, route or network", oninput: (event) => find(event.target.value.trim()) }) : null,
-      make("label", null, "Mark ", menu)),
+      make("label", null, "Scenario ", menu)),
       networks.length ? make("div", { class: "bar" }, "Networks", networkButtons, networks.length > NETWORK_BUTTONS ? `and ${networks.length - NETWORK_BUTTONS} more` : null) : null, canvas].filter(Boolean),
     show(lost) {
       failure = lost;

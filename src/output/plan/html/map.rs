@@ -64,12 +64,15 @@ struct Arrow {
     is_broken: bool,
     /// Whether its start fails while its end is down. That is not so for calls that only collect metrics.
     is_needed: bool,
+    /// Whether it only shows that a proxy passes on the requests of a route.
+    is_forward: bool,
 }
 
 /// How strongly a caller depends on the target of an arrow, from weakest to strongest. An arrow takes the
 /// strongest value among its calls.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Link {
+    Forward,
     Broken,
     Scrape,
     Needed,
@@ -88,11 +91,11 @@ impl Map {
             let index = builder.index(Kind::Service, plan.services[at].name);
             builder.boxes[index] = service(plan, extras, at);
             for port in ports(plan.services[at].spec) {
-                builder.entrance(Kind::Port, plan.services[at].name, port);
+                builder.entrance(Kind::Port, plan.services[at].name, port, None);
             }
         }
         for route in &connections.routes {
-            builder.entrance(Kind::Route, &route.service, route.address());
+            builder.entrance(Kind::Route, &route.service, route.address(), route.proxy.as_deref());
         }
         for call in &connections.calls {
             if call.is_missing() {
@@ -117,6 +120,7 @@ impl Map {
                 to,
                 is_broken: link == Link::Broken,
                 is_needed: link == Link::Needed,
+                is_forward: link == Link::Forward,
             })
             .collect();
         (!arrows.is_empty()).then_some(Self { boxes: builder.boxes, arrows })
@@ -144,13 +148,17 @@ impl<'a> Builder<'a> {
         own.unwrap_or_else(|| self.index(Kind::Other, name))
     }
 
-    /// Adds a route or a published port of a service.
-    fn entrance(&mut self, kind: Kind, service: &'a str, line: String) {
+    /// Adds a route or a published port of a service. It leads through the `proxy`, if there is one.
+    fn entrance(&mut self, kind: Kind, service: &'a str, line: String, proxy: Option<&'a str>) {
         let (from, to) = (self.index(kind, service), self.service(service));
         if !self.boxes[from].lines.contains(&line) {
             self.boxes[from].lines.push(line);
         }
-        self.connect(from, to, Link::Needed);
+        let first = proxy.map_or(to, |it| self.service(it));
+        self.connect(from, first, Link::Needed);
+        if first != to {
+            self.connect(first, to, Link::Forward);
+        }
     }
 
     fn connect(&mut self, from: usize, to: usize, link: Link) {

@@ -116,7 +116,7 @@ fn answer(plan: &Plan, extras: Option<PlanExtras>) -> Value {
     };
     let described = words::problems(plan).into_iter();
     let findings: Vec<&ShownConcern> = PlanExtras::shown(extras, plan);
-    let services = human::services(plan, extras);
+    let (services, common_update) = human::services(plan, extras);
     let cell = |it: &Cell| json!({ "text": it.text, "verdict": it.sign.map(verdict_word) });
     let row = |it: &Vec<Cell>| it.iter().map(cell).collect::<Value>();
     let has_risks = plan.succeeds() && !PlanExtras::has_assumed_nodes(extras);
@@ -127,6 +127,7 @@ fn answer(plan: &Plan, extras: Option<PlanExtras>) -> Value {
         "map": extras.and_then(|it| Map::of(plan, it)),
         "heads": services.heads,
         "rows": services.rows.iter().map(row).collect::<Value>(),
+        "common_update": common_update,
         "risks": if has_risks { words::unrecovered(plan) } else { Vec::new() },
         "after_deploy": words::after_deploy(plan),
         "about_nodes": words::about_nodes(plan, extras),

@@ -86,7 +86,8 @@ function showPlan(main, plan, answer, prefix, signal) {
     answer.findings.map(finding));
   }
   if (answer.rows.length) {
-    section("services", "Services", make("div", { class: "card" }, table(answer.heads.map((it) => it.toLowerCase()), answer.rows.map((row) => row.map((it, at) => (at === 0 ? named(it.text) : make("span", { class: it.verdict && `certain ${it.verdict}` }, it.text))))),
+    section("services", "Services", make("div", { class: "card" }, table(answer.heads.map((it) => it.toLowerCase()), answer.rows.map((row) => row.map((it, at) => (at === 0 ? named(it.text) : it.text && make("span", { class: it.verdict && `certain ${it.verdict}` }, it.text))))),
+      answer.common_update ? make("p", null, answer.common_update) : null,
       answer.risks.map((it) => make("p", null, make("b", { class: "doubtful" }, "!"), " ", withCode(it)))));
   }
   // Nothing follows from the failure of an assumed node, and it is plain what that of the only node does.
@@ -101,8 +102,8 @@ function showPlan(main, plan, answer, prefix, signal) {
     tile(`${summary.tasks - summary.pending} of ${summary.tasks}`, "tasks have a node", summary.pending > 0 && "bad"),
     singles.length ? tile(critical ? `${critical} of ${plural(singles.length, "node")}` : "No node",
       critical > 1 ? "are single points of failure" : "is a single point of failure", critical > 0 && "doubtful") : null,
-    hasFailures && quorum.managers.length && quorum.kept ? tile(quorum.spare ? `${quorum.spare} of ${quorum.managers.length} managers` : "No manager",
-      "can fail without losing the quorum", quorum.spare === 0 && "doubtful") : null,
+    hasFailures && quorum.managers.length && quorum.kept ? tile(plural(quorum.managers.length, "manager"),
+      `the quorum tolerates ${quorum.spare ? plural(quorum.spare, "failure") : "no failure"}`, quorum.spare === 0 && "doubtful") : null,
     quorum.managers.length && !quorum.kept ? tile("No quorum", `${quorum.reachable} of ${plural(quorum.managers.length, "manager")} reachable`, "bad") : null,
     plan.update.length && !answer.findings.some((it) => it.breaks) ? tile(`${finishing} of ${plan.update.length}`, "updates can finish", finishing < plan.update.length && "bad") : null));
 
@@ -131,7 +132,7 @@ function showPlan(main, plan, answer, prefix, signal) {
     const { total } = amount;
     const part = (value) => (total > 0 ? Math.max(0, Math.min(100, (value / total) * 100)) : 0);
     const [before, after] = [part(amount.reserved), part(amount.reserved + more)];
-    return [make("span", { class: "amount" }, make("span", null, label),
+    return [make("span", { class: "amount" }, make("span", null, `${label} reserved`),
       make("span", null, words(amount.reserved + more), total === null ? "" : ` of ${words(total)}`)),
     make("span", { class: "meter" }, make("i", { class: before >= 100 ? "full" : null, style: `width:${before}%` }),
       make("i", { class: "more", style: `width:${after - before}%` }))];
