@@ -8,13 +8,15 @@
 //! | any other, such as ` ```sh ` or ` ```text ` | none |
 //!
 //! A command that names `fixtures/` runs in the project's root, and any other in the page's
-//! directory. Pages other than the tutorial can leave out whole paragraphs of the output.
+//! directory. A line `…` stands for output that is left out.
 //! `UPDATE=1 cargo test manual::` replaces outdated output.
 
 use std::ops::Range;
 use std::path::Path;
 use std::process::{Command, Output};
 use std::{env, fs};
+
+use regex::Regex;
 
 use crate::support::{read, root};
 
@@ -88,10 +90,7 @@ pub fn run_page(path: &Path, directory: &Path, docker_host: &str) -> Vec<String>
                     let printed = String::from_utf8(output.stdout).unwrap();
                     let has_run = matches!(output.status.code(), Some(0 | 1));
                     let text = &page[shown.clone()];
-                    let is_excerpt = !path.ends_with("tutorial.md")
-                        && (!text.is_empty() || !command.starts_with("swarm-plan "))
-                        && contains_paragraphs(&printed, text);
-                    if has_run && (text == printed || is_excerpt) {
+                    if has_run && is_shown(&printed, text) {
                         continue;
                     }
                     if has_run && env::var_os("UPDATE").is_some() {
@@ -128,12 +127,10 @@ fn commands<'a>(block: &Block<'a>) -> Vec<(&'a str, Range<usize>)> {
     commands
 }
 
-/// Whether each paragraph of `shown` is in `printed`, in the same order.
-fn contains_paragraphs(printed: &str, shown: &str) -> bool {
-    let mut rest = printed;
-    shown.trim_end().split("\n\n").all(|paragraph| {
-        rest.find(paragraph).map(|start| rest = &rest[start + paragraph.len()..]).is_some()
-    })
+/// Whether `shown` is `printed`, with a line `…` in place of each part that it leaves out.
+fn is_shown(printed: &str, shown: &str) -> bool {
+    let parts: Vec<_> = shown.split("…\n").map(regex::escape).collect();
+    Regex::new(&format!("(?s)^{}$", parts.join(".+"))).unwrap().is_match(printed)
 }
 
 /// Applies a diff without headers. A line `@@` separates its hunks.
