@@ -1,4 +1,4 @@
-// Draws the terminal output and the HTML plan in Chromium. `make.sh` calls it.
+// Draws the terminal output, the comment and the HTML plan in Chromium. `make.sh` calls it.
 //
 //     node draw.mjs PROGRAM TOOLS NAME…
 
@@ -11,14 +11,15 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
 const [program, tools, ...names] = process.argv.slice(2);
-const { chromium } = createRequire(join(tools, "package.json"))("playwright-core");
+const load = createRequire(join(tools, "package.json"));
+const { chromium } = load("playwright-core");
 const here = dirname(fileURLToPath(import.meta.url));
 const work = mkdtempSync(join(tmpdir(), "swarm-plan-pictures-"));
 
-/** Copies a directory of fixtures to a directory of this name, and returns its path. */
-function copy(fixture, name) {
-  cpSync(join(here, "../../fixtures", fixture), join(work, name), { recursive: true });
-  return join(work, name);
+/** Copies a directory of fixtures, and returns the path of the copy. */
+function copy(fixture, directory) {
+  cpSync(join(here, "../../fixtures", fixture), directory, { recursive: true });
+  return directory;
 }
 
 /** Writes the files of the tutorial as they are at its end. Returns their directory. */
@@ -76,6 +77,19 @@ function shorten(report, wanted) {
   return paragraphs.filter((it, index) => it !== paragraphs[index - 1]).join("\n\n");
 }
 
+/** Returns a repository of a shop, in which PostgreSQL has a newer version than in `main`. */
+function upgrade() {
+  const shop = copy("readme/upgrade", mkdtempSync(join(work, "upgrade-")));
+  const git = (...args) => execFileSync("git", ["-c", "user.name=test", "-c", "user.email=test@example.org", ...args], { cwd: shop });
+  writeFileSync(join(shop, "deploy.sh"), "docker stack deploy -c stack.yml shop\n");
+  renameSync(join(shop, "old.yml"), join(shop, "stack.yml"));
+  git("init", "--quiet", "--initial-branch", "main");
+  git("add", "deploy.sh", "nodes.yml", "stack.yml");
+  git("commit", "--quiet", "--message", "first");
+  renameSync(join(shop, "new.yml"), join(shop, "stack.yml"));
+  return shop;
+}
+
 async function terminal(name, directory, command, wanted = /^/) {
   const report = shorten(run(directory, ...command.split(" "), "--color", "always"), wanted);
   const output = `\x1b[2m$\x1b[0m swarm-plan ${command}\n${report}`;
@@ -86,17 +100,16 @@ async function terminal(name, directory, command, wanted = /^/) {
 
 const pictures = {
   check: () => terminal("check", join(here, "../.."), "check fixtures/readme/first/stack.yml", /`front`|amd64/),
-  updates: () => terminal("updates", tutorial(), "plan --show updates", /tasks can run|SERVICE|start-first/),
-  diff() {
-    const shop = copy("readme/upgrade", "shop");
-    const git = (...args) => execFileSync("git", ["-c", "user.name=test", "-c", "user.email=test@example.org", ...args], { cwd: shop });
-    writeFileSync(join(shop, "deploy.sh"), "docker stack deploy -c stack.yml shop\n");
-    renameSync(join(shop, "old.yml"), join(shop, "stack.yml"));
-    git("init", "--quiet", "--initial-branch", "main");
-    git("add", "deploy.sh", "nodes.yml", "stack.yml");
-    git("commit", "--quiet", "--message", "first");
-    renameSync(join(shop, "new.yml"), join(shop, "stack.yml"));
-    return terminal("diff", shop, "diff main");
+  updates: () => terminal("updates", tutorial(), "plan --show updates", /tasks can run|SERVICE|Next update|start-first/),
+  diff: () => terminal("diff", upgrade(), "diff main"),
+  async comment() {
+    const { marked } = await import(load.resolve("marked"));
+    const style = `body { margin: 0 } main { width: 820px; padding: 1px 20px 8px; border: 1px solid #d1d9e0; font: 14px/1.5 sans-serif }
+      table { border-collapse: collapse; margin: 1em 0 } td, th:not(:empty) { padding: 6px 13px; border: 1px solid #d1d9e0 }
+      code { padding: .15em .4em; border-radius: 6px; background: #eff1f3; font: 12px 'DejaVu Sans Mono', monospace }`;
+    await page.goto("about:blank");
+    await page.setContent(`<!doctype html><style>${style}</style><main>${marked.parse(run(upgrade(), "diff", "main", "--format", "markdown"))}</main>`);
+    await page.locator("main").screenshot({ path: join(here, "comment.png") });
   },
   async map() {
     // The page of a terminal picture can still be open.
