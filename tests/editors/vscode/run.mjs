@@ -282,7 +282,12 @@ const tests = {
     await pick("stack.yml");
     await page.locator(".quick-input-list .monaco-list-row", { hasText: "stack.yml" }).first().click();
     await page.locator(".codelens-decoration a", { hasText: /^restarts 2 tasks.*image/ }).waitFor();
-    // The screenshot for the documentation.
+    // The screenshot for the documentation has a lens and a finding.
+    writeFileSync(stack, sound.replace("nginx:1.27", "nginx:1.29").replace("[backend]\nnetworks", "[backend]\n    privileged: true\nnetworks"));
+    await page.locator(".squiggly-warning").first().waitFor();
+    await go(12, 6);
+    await command("Show or Focus Hover");
+    await page.locator(".monaco-hover", { hasText: "Swarm ignores" }).first().waitFor();
     await page.waitForTimeout(1000);
     const { x, y } = await page.locator(".editor-group-container").first().boundingBox();
     await page.screenshot({ path: join(pictures, "editor.png"), clip: { x, y, width: 760, height: 380 } });
