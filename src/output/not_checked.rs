@@ -162,6 +162,38 @@ fn unusual_lines(not_checked: &NotChecked) -> Vec<Line<'_>> {
     lines(not_checked).into_iter().filter(|it| !it.kind.is_usual()).collect()
 }
 
+/// Like [`human`], for a report about a change. The inputs that the files never have would fill the same lines in each
+/// such report, so they share one unless the user asks for `details`.
+pub(super) fn human_of_change(
+    not_checked: &NotChecked,
+    details: bool,
+    width: Option<usize>,
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    let is_outside = |it: &Line| {
+        matches!(
+            it.kind,
+            Kind::ExternalNetworks
+                | Kind::ExternalSecrets
+                | Kind::ExternalConfigs
+                | Kind::Placement
+                | Kind::Variables
+                | Kind::Files
+        )
+    };
+    let lines = unusual_lines(not_checked);
+    if details || lines.len() < 2 || !lines.iter().all(is_outside) {
+        return human(not_checked, width.unwrap_or(usize::MAX), out);
+    }
+    let subjects: Vec<_> = lines.iter().map(|it| it.subject(NAMED - 1)).collect();
+    let text = format!("Not checked: {} (--show all)", subjects.join("; "));
+    writeln!(
+        out,
+        "\n{}",
+        width.map_or(text.clone(), |it| wrap_to(&text, 0, MARGIN, it.min(WIDEST)))
+    )
+}
+
 /// Writes the section for a terminal of `width` columns, after an empty line.
 pub(super) fn human(not_checked: &NotChecked, width: usize, out: &mut dyn Write) -> io::Result<()> {
     let (lines, width) = (unusual_lines(not_checked), width.min(WIDEST));

@@ -16,6 +16,7 @@ use crate::deploy::change::{Change, Earlier, consequences};
 use crate::deploy::old_state::OldState;
 use crate::deploy::{StackDeploy, Workspace};
 use crate::output::{Novelty, Refusal, place};
+use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, Origin};
 use crate::rules::framework::rule::Harm;
@@ -127,7 +128,10 @@ impl Job<'_> {
             found.retain(|it| it.origin == Origin::Change || is_added(it));
             stack.add(found);
         }
-        Ok(if relation == Relation::Added { Vec::new() } else { repaired })
+        // A new mistake that makes Docker refuse the files can hide the other findings.
+        let is_refused =
+            stack.findings.iter().any(|it| it.is_new && rules::is_refusal(it.rule, it.severity));
+        Ok(if relation == Relation::Added || is_refused { Vec::new() } else { repaired })
     }
 }
 

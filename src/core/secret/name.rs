@@ -57,6 +57,9 @@ const PATTERNS: &[(&str, Before, Level)] = &[
     ("secret id", OneOf(&["vault", "bao", "approle"]), Level::Secret),
     // Either the first of two access keys or a database key, so the value must decide.
     ("primary key|keys", Anything, Level::Evidence),
+    // In S3, the access key is the name of the account, and the secret access key is its password.
+    ("secret access key", Anything, Level::Secret),
+    ("access key", OneOf(&["minio", "s3"]), Level::Evidence),
     ("key|keys", Public, Level::None),
     ("key|keys", Confidential, Level::Secret),
     ("key|keys", Anything, Level::Evidence),

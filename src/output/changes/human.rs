@@ -31,7 +31,7 @@ pub(super) fn write(
     if let Some(plan) = plan {
         placement_problems(answer, plan, view, out)?;
     }
-    not_checked::human(&answer.not_checked, view.width.map_or(usize::MAX, |it| it.min(WIDEST)), out)
+    not_checked::human_of_change(&answer.not_checked, view.unchanged && view.placement, width, out)
 }
 
 fn placement_problems(

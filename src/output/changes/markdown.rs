@@ -126,7 +126,7 @@ fn table(title: Option<&str>, rows: &[Row], lists_fields: bool, comment: &mut Co
         return;
     }
     let title = title.map(|it| format!("\n{it}\n")).unwrap_or_default();
-    comment.add(&format!("{title}\n| | | |\n|---|---|---|\n"));
+    comment.add(&format!("{title}\n| Change | Name | Effect |\n|---|---|---|\n"));
     let rows: Vec<String> = rows.iter().map(|it| row(it, lists_fields)).collect();
     comment.add_all(&rows, |count| format!("| | | and {count} more |\n"));
 }

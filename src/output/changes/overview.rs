@@ -623,7 +623,7 @@ impl Overview<'_> {
         view: View,
         comment: &mut Comment,
     ) -> io::Result<()> {
-        comment.close("\n| | | |\n|---|---|---|\n");
+        comment.close("\n| Change | Stack | Effect |\n|---|---|---|\n");
         let row = |(it, labels): (&StackChange, String)| {
             let sign = plain(it.sign.sign());
             let (word, name) = (it.state.word(), code(&labels));
@@ -688,7 +688,7 @@ impl Overview<'_> {
         }
         let untouched = self.untouched().filter(|_| !is_all);
         self.unchanged(view, out)?;
-        not_checked::human(&self.not_checked(), view.width.unwrap_or(usize::MAX), out)?;
+        not_checked::human_of_change(&self.not_checked(), is_all, view.width, out)?;
         untouched.into_iter().try_for_each(|(sign, text)| {
             writeln!(out)?;
             sign.write(out)?;

@@ -121,11 +121,13 @@ fn has_no_choice(service: &Service, wanted: &str, stack: &Stack) -> bool {
     };
     let [key] = networks(service)[..] else { return false };
     if is_traefik(service) {
-        return stack
+        // Without such services, the option is for those of other stacks.
+        let mut routed = stack
             .services
             .iter()
-            .filter(|it| first_router(it).is_some())
-            .all(|it| is_traefik(it) || has_one(it));
+            .filter(|it| first_router(it).is_some() && !is_traefik(it))
+            .peekable();
+        return routed.peek().is_some() && routed.all(|it| has_one(it));
     }
     let proxies = Peer::find(stack, Proxy::Traefik);
     let is_shared = if proxies.is_empty() {
