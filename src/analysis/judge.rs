@@ -19,6 +19,7 @@ use crate::analysis::settings::Levels;
 use crate::analysis::suppressions::{classify_unused, directives, take_refused};
 use crate::analysis::unparsed::UnparsedLines;
 use crate::analysis::{Prepared, Request, cluster_rules};
+use crate::deployers::command::ScriptedSwarm;
 use crate::rules;
 use crate::rules::framework::assumption::{self, Assumption, Decision, Standing};
 use crate::rules::framework::collected::{self, Collected};
@@ -151,6 +152,7 @@ impl<'a> Trial<'a, '_> {
         if levels.is_off(rule) {
             return;
         }
+        let _swarm = ScriptedSwarm::enter(self.prepared.context.method.swarm.as_ref());
         let options = levels.options(rule.id);
         let Prepared { stack, calls, .. } = self.prepared;
         rule.run_with(stack, calls, self.sources, options, &mut self.found);
@@ -160,6 +162,7 @@ impl<'a> Trial<'a, '_> {
     }
 
     fn finish(self) -> Judgment<'a> {
+        let _swarm = ScriptedSwarm::enter(self.prepared.context.method.swarm.as_ref());
         let (diff, plan) = (
             self.prepared.diff(),
             self.scope.simulation.and_then(|it| self.prepared.plan(self.sources, it)),

@@ -15,6 +15,7 @@ use crate::cli::swarm_args::{Compared, Engine, Written};
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::write;
 use crate::deploy::{self, StackDeploy};
+use crate::deployers::command::Command;
 use crate::output::{self, About, CheckFormat, CheckView, Checked};
 use crate::repository::project::SkippedInventory;
 use crate::rules;
@@ -125,8 +126,9 @@ fn inventories(
             Ok(vec![path])
         }
         Some(Err(SkippedInventory::Foreign(path))) => Err(Error::usage(format!(
-            "skipped {0}, which does not look like an inventory; to see why, run `swarm-plan nodes check {0}`",
-            shown(&path)
+            "skipped {}, which does not look like an inventory; to see why, run `{}`",
+            shown(&path),
+            Command::local("swarm-plan nodes check").argument(&shown(&path))
         ))),
         _ => Err(Error::usage("no inventory found; run `swarm-plan nodes check FILE`")),
     }

@@ -23,6 +23,7 @@ use crate::cli::terminal::{self, Terminal};
 use crate::cli::{choose, maintenance, swarm};
 use crate::deploy::chosen::Deploys;
 use crate::deploy::{StackDeploy, lookups};
+use crate::deployers::command::{ScriptedSwarm, SwarmSelection};
 use crate::output::views::pages::Pages;
 use crate::output::views::planned::Planned;
 use crate::output::{PlanExtras, PlanFormat, PlanSection, PlanView, few};
@@ -226,6 +227,8 @@ fn of_swarm(
         Some(SkippedInventory::Assumed(path)) => Some(error::shown(path)),
         _ => None,
     });
+    let swarm = SwarmSelection::common(deploys.chosen().filter_map(|it| it.method.swarm.as_ref()));
+    let _swarm = ScriptedSwarm::enter(swarm.as_ref());
     let Prepared { planned, refused, source, what_if } =
         prepare(deploys, failures, args, global, projects)?;
     if planned.accepted.is_empty() {

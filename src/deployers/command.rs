@@ -1,16 +1,18 @@
 //! The commands that reports tell people to run.
 //!
 //! A run reads at most one swarm, so its selection belongs to the process, like standard output. The
-//! command-line program sets it when it connects. In the library and the language server it is never set, and
-//! a command is for the default swarm.
+//! program sets it when it connects. A run that reads no swarm can report on the stacks of several, so there
+//! a command goes where the script of the stack at hand deploys it, or else to the default swarm.
 
+use std::cell::RefCell;
 use std::fmt;
-use std::sync::OnceLock;
+use std::sync::{Arc, OnceLock};
 
+use swarm_plan_core::stack::Object;
 use swarm_plan_core::value::shell;
 
-/// The options with which the user has selected the swarm that is read.
-#[derive(Clone, Debug, Default)]
+/// The options with which the user, or a deploy script, has selected a swarm.
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct SwarmSelection {
     /// The address of a manager, without a password.
     pub(crate) host: Option<String>,
@@ -35,7 +37,52 @@ pub(crate) struct Invocation {
 static SWARM: OnceLock<SwarmSelection> = OnceLock::new();
 static INVOCATION: OnceLock<Invocation> = OnceLock::new();
 
+thread_local! {
+    static SCRIPTED: RefCell<Option<Arc<SwarmSelection>>> = const { RefCell::new(None) };
+}
+
+/// Until this is dropped, the commands of its thread reach the swarm of a deploy script, unless the run reads
+/// a swarm.
+#[derive(Debug)]
+#[must_use]
+pub(crate) struct ScriptedSwarm {
+    outer: Option<Arc<SwarmSelection>>,
+}
+
+impl ScriptedSwarm {
+    /// Selects `swarm`. `None` keeps the present selection.
+    pub(crate) fn enter(swarm: Option<&Arc<SwarmSelection>>) -> Self {
+        let outer = SCRIPTED.with_borrow(Clone::clone);
+        SCRIPTED.set(swarm.or(outer.as_ref()).cloned());
+        Self { outer }
+    }
+}
+
+impl Drop for ScriptedSwarm {
+    fn drop(&mut self) {
+        SCRIPTED.set(self.outer.take());
+    }
+}
+
 impl SwarmSelection {
+    /// Stands for a host that is not known. Without it, a command would reach the default swarm.
+    pub(crate) const SOME_HOST: &str = "HOST";
+    /// Like [`Self::SOME_HOST`], for a context.
+    pub(crate) const SOME_CONTEXT: &str = "CONTEXT";
+
+    /// Returns the selection of several deploys, which has a placeholder if they differ.
+    pub(crate) fn common<'a>(all: impl IntoIterator<Item = &'a Arc<Self>>) -> Option<Arc<Self>> {
+        all.into_iter().cloned().reduce(|one, other| {
+            if (&one.host, &one.context) == (&other.host, &other.context) {
+                one
+            } else if one.host.is_some() || other.host.is_some() {
+                Arc::new(Self { host: Some(Self::SOME_HOST.to_owned()), ..Self::default() })
+            } else {
+                Arc::new(Self { context: Some(Self::SOME_CONTEXT.to_owned()), ..Self::default() })
+            }
+        })
+    }
+
     /// Makes all later commands reach this swarm.
     pub(crate) fn remember(self) {
         SWARM.get_or_init(|| self);
@@ -67,7 +114,26 @@ impl Command {
 
     /// Starts a command of the Docker CLI for the swarm, such as `service rm`.
     pub(crate) fn docker(words: &'static str) -> Self {
-        Self::client(SWARM.get()).text(words)
+        SCRIPTED.with_borrow(|it| Self::client(SWARM.get().or(it.as_deref()))).text(words)
+    }
+
+    /// Makes the commands in a fixed text reach the swarm, except for those that are for a single node.
+    pub(crate) fn within(text: &str) -> String {
+        let client = Self::docker("");
+        let for_managers = ["config", "network create", "node", "secret", "service", "stack"];
+        for_managers.into_iter().fold(text.to_owned(), |text, words| {
+            text.replace(&format!("`docker {words} "), &format!("`{client} {words} "))
+        })
+    }
+
+    /// Starts the command that creates an object which all nodes can use. Its name comes next.
+    pub(crate) fn create(object: Object) -> Self {
+        match object {
+            Object::Config => Self::docker("config create"),
+            Object::Secret => Self::docker("secret create"),
+            Object::Network => Self::docker("network create -d overlay"),
+            Object::Volume => Self::docker("volume create --type mount"),
+        }
     }
 
     fn client(swarm: Option<&SwarmSelection>) -> Self {

@@ -31,6 +31,7 @@ use swarm_plan_core::stack::loader::{ComposeUse, Loader, LostVariable};
 use swarm_plan_core::stack::{self, Input, Stack};
 use swarm_plan_core::yaml::Document;
 
+use crate::deployers::command::SwarmSelection;
 use crate::deployers::tool_files::GeneratedEnvFile;
 
 /// The flags of `docker stack deploy` that change its result. A flag is `None` if it is not known.
@@ -132,6 +133,9 @@ pub(crate) struct Method {
     /// The variables that the deploy exports with a value from the repository. They take precedence over
     /// its env files.
     pub(crate) variables: BTreeMap<String, String>,
+    /// The swarm that the deploy command selects. `None` if no script runs the Docker client on the user's machine
+    /// or in CI.
+    pub(crate) swarm: Option<Arc<SwarmSelection>>,
     /// The logins that precede the deploy in the same file.
     pub(crate) logins: Vec<Login>,
     /// The Compose command that prints the stack.
@@ -188,6 +192,7 @@ impl Method {
     /// removed first only if both remove it.
     pub(crate) fn merge(&mut self, mut other: Self) {
         let removals = self.removal.take().zip(other.removal.take());
+        let swarm = SwarmSelection::common(self.swarm.iter().chain(&other.swarm));
         // A tool that is set up for a stack deploys it routinely. A script next to it is for bootstrapping.
         let rank = |tool| match tool {
             None => 0,
@@ -197,6 +202,7 @@ impl Method {
         if rank(other.tool) > rank(self.tool) {
             std::mem::swap(self, &mut other);
         }
+        self.swarm = swarm;
         self.removal = removals.map(|(own, other)| if own.waits { other } else { own });
         if rank(other.tool) < rank(self.tool) {
             return;

@@ -143,7 +143,13 @@ impl UnusedReport<'_> {
         let command = |kind: &Object| {
             self.of(*kind).next()?;
             let names = self.of(*kind).map(|it| if it.is_ambiguous { &it.id } else { &it.name });
-            Some(Command::docker(kind.word()).text("rm").arguments(names).into())
+            let removal = match kind {
+                Object::Config => Command::docker("config rm"),
+                Object::Secret => Command::docker("secret rm"),
+                Object::Network => Command::docker("network rm"),
+                Object::Volume => return None,
+            };
+            Some(removal.arguments(names).into())
         };
         KINDS.iter().filter_map(command).collect()
     }

@@ -534,8 +534,12 @@ fn all(end: &WatchEnd) -> usize {
 /// Returns the Docker command that shows details of a failure.
 fn next(it: &Progress) -> Command {
     let has_log = it.cause.as_ref().is_some_and(has_log);
-    let words = if has_log { "service logs --tail 20" } else { "service ps --no-trunc" };
-    Command::docker(words).argument(&it.service)
+    let command = if has_log {
+        Command::docker("service logs --tail 20")
+    } else {
+        Command::docker("service ps --no-trunc")
+    };
+    command.argument(&it.service)
 }
 
 /// Masks secrets in an error from Swarm, which can quote a command line.

@@ -101,7 +101,7 @@ impl Evidence {
         let details = self.details.get(&progress.service).filter(|_| self.is_changed(progress))?;
         let name = &progress.service;
         let is_new = self.release.created.contains(name);
-        let (words, effect) = match (progress.state, &details.earlier) {
+        let (command, effect) = match (progress.state, &details.earlier) {
             // After a rollback, another one would restore the failed version.
             (State::RollingBack | State::RolledBack | State::Removed, _) => return None,
             (_, Earlier::Other(_)) if details.is_one_shot => {
@@ -111,10 +111,10 @@ impl Evidence {
             }
             _ if details.is_one_shot => return None,
             (State::RollbackPaused, _) => {
-                ("service update --detach", "resumes the rollback".to_owned())
+                (Command::docker("service update --detach"), "resumes the rollback".to_owned())
             }
             _ if details.is_rolling_back => return None,
-            _ if is_new => ("service rm", "it is new".to_owned()),
+            _ if is_new => (Command::docker("service rm"), "it is new".to_owned()),
             (_, Earlier::Other(image)) => {
                 if let Some((old, new)) = major_versions(image, &details.image) {
                     return Some(Undo::Withheld(format!(
@@ -122,11 +122,14 @@ impl Evidence {
                          Check that before you go back, or restore a backup."
                     )));
                 }
-                ("service rollback --detach", format!("to {}", without_digest(image)))
+                (
+                    Command::docker("service rollback --detach"),
+                    format!("to {}", without_digest(image)),
+                )
             }
             _ => return None,
         };
-        Some(Undo::Run(Command::docker(words).argument(name), effect))
+        Some(Undo::Run(command.argument(name), effect))
     }
 
     /// Writes the commands that finish or undo a failed deploy, unless it has left nothing to undo.

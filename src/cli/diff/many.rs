@@ -17,6 +17,7 @@ use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::terminal::Terminal;
 use crate::deploy::{StackDeploy, Texts, Workspace};
+use crate::deployers::command::ScriptedSwarm;
 use crate::output::{
     Drift, DriftExtras, Drifted, Overview, PlanFormat, Reviewed, StackChange, View,
 };
@@ -61,6 +62,7 @@ pub(super) fn run(
             let services = services(deploy, files)?;
             let is_named = deploy.name.is_some() && !deploy.unknown.name;
             let gone = if is_named { StackChange::gone } else { StackChange::gone_without_name };
+            let _swarm = ScriptedSwarm::enter(deploy.method.swarm.as_ref());
             stacks.push(gone(about, services).labeled(label));
             continue;
         }

@@ -3,6 +3,7 @@
 use swarm_plan_core::secret;
 
 use crate::deploy::StackDeploy;
+use crate::deployers::ResolveImage;
 use crate::deployers::command::Command;
 
 /// Returns the command that repeats a deploy: the one that was run, or else one for the stack files.
@@ -18,7 +19,16 @@ pub(super) fn command(
     let deploy =
         deploy.filter(|it| it.script().is_none() && it.all_env_files().next().is_none())?;
     let files = deploy.files.iter().map(|it| it.to_string_lossy());
-    let command = files.fold(Command::docker("stack deploy"), |it, file| it.option("-c", &file));
+    let flags = deploy.flags();
+    let command = Command::docker("stack deploy")
+        .text(if flags.prune == Some(true) { "--prune" } else { "" })
+        .text(if flags.with_registry_auth == Some(true) { "--with-registry-auth" } else { "" })
+        .text(match flags.resolve_image {
+            Some(ResolveImage::Never) => "--resolve-image never",
+            Some(ResolveImage::Changed) => "--resolve-image changed",
+            Some(ResolveImage::Always) | None => "",
+        });
+    let command = files.fold(command, |it, file| it.option("-c", &file));
     Some(command.argument(stack).into())
 }
 

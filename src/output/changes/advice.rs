@@ -1,6 +1,10 @@
 //! Advice for changes that Docker refuses.
 
+use std::collections::BTreeSet;
+
 use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome, Remark};
+use swarm_plan_core::stack;
+use swarm_plan_core::swarm::spec::PortConfig;
 
 use crate::deployers::command::Command;
 use crate::output::changes::Reviewed;
@@ -16,7 +20,7 @@ pub(super) fn advice(it: &Reviewed, change: &Change, message: Option<&str>) -> O
         return Some(format!("free the port before the deploy: {commands}"));
     }
     if let Some((object, name)) = message.and_then(missing_object) {
-        let create = Command::docker(object).text("create").argument(name).text("FILE");
+        let create = Command::create(object).argument(name).text("FILE");
         return Some(format!("create it before the deploy: {create}"));
     }
     match (change.object, change.outcome) {
@@ -47,45 +51,74 @@ pub(super) fn advice(it: &Reviewed, change: &Change, message: Option<&str>) -> O
 }
 
 /// Returns the kind and the name of the external secret or config that Docker's error misses.
-fn missing_object(message: &str) -> Option<(&'static str, &str)> {
-    let name = |object| Some((object, message.split_once(&format!(": {object} not found: "))?.1));
-    name("secret").or_else(|| name("config"))
+fn missing_object(message: &str) -> Option<(stack::Object, &str)> {
+    [stack::Object::Secret, stack::Object::Config].into_iter().find_map(|object| {
+        Some((object, message.split_once(&format!(": {} not found: ", object.word()))?.1))
+    })
 }
 
 /// Returns the commands that free the ports which a service needs and another one still publishes.
 fn free_ports(diff: &Diff, change: &Change, guessed_stack: Option<&str>) -> Option<String> {
-    let mut commands: Vec<String> = Vec::new();
-    let mut free = |service: &str, port: &str| {
-        let specs =
-            diff.running.services.get(service).and_then(|it| it.spec.endpoint_spec.as_ref());
-        let mut ports = specs.iter().flat_map(|it| &it.ports);
-        let held = ports.find(|it| format!("{}/{}", it.published_port, it.transport()) == port);
-        let command = held.map(|it| {
-            let udp = if it.transport() == "tcp" { "" } else { "/udp" };
-            let port = format!("{}{udp}", it.target_port);
-            let update = Command::docker("service update").option("--publish-rm", &port);
-            update.service(service, guessed_stack).to_string()
-        });
-        commands.extend(command);
-    };
+    let mut holders = BTreeSet::new();
     for remark in &change.remarks {
         match remark {
-            Remark::PortFreed { port, by } => free(by, port),
-            Remark::PortSwapped { port, by } => {
-                free(by, port);
+            Remark::PortFreed { by, .. } => _ = holders.insert(by),
+            Remark::PortSwapped { by, .. } => {
+                holders.insert(by);
                 let other = diff.changes().find(|it| it.name == *by)?;
-                for other_remark in &other.remarks {
-                    if let Remark::PortSwapped { port, by } = other_remark {
-                        free(by, port);
-                    }
-                }
+                holders.extend(other.remarks.iter().filter_map(|it| match it {
+                    Remark::PortSwapped { by, .. } => Some(by),
+                    _ => None,
+                }));
             }
             _ => {}
         }
     }
-    commands.sort();
-    commands.dedup();
+    let command = |holder: &String| {
+        let ports = &diff.running.services.get(holder)?.spec.endpoint_spec.as_ref()?.ports;
+        let others = diff.specs.services.values().filter(|it| it.name != *holder);
+        let wanted: Vec<_> =
+            others.flat_map(|it| &it.endpoint_spec).flat_map(|it| &it.ports).collect();
+        let is_wanted = |held: &PortConfig| wanted.iter().any(|it| conflicts(it, held));
+        let updates = unpublish(ports, is_wanted).into_iter();
+        Some(updates.map(|it| it.service(holder, guessed_stack).to_string()).collect::<Vec<_>>())
+    };
+    let commands: Vec<String> = holders.into_iter().filter_map(command).flatten().collect();
     (!commands.is_empty()).then(|| commands.join(" && "))
+}
+
+/// Whether the manager refuses these ports in two services.
+fn conflicts(one: &PortConfig, other: &PortConfig) -> bool {
+    one.published_port != 0
+        && (one.published_port, one.transport()) == (other.published_port, other.transport())
+        && (one.is_ingress() || other.is_ingress())
+}
+
+/// Starts the commands that take some ports from a service and keep its others. Docker removes all ports with
+/// the same target, protocol and mode, and only a second command can add some of them again.
+fn unpublish(ports: &[PortConfig], is_freed: impl Fn(&PortConfig) -> bool) -> Vec<Command> {
+    let target = |it: &PortConfig| match (it.is_ingress(), it.transport()) {
+        (true, "tcp") => it.target_port.to_string(),
+        (true, protocol) => format!("{}/{protocol}", it.target_port),
+        (false, protocol) => format!("mode=host,target={},protocol={protocol}", it.target_port),
+    };
+    let whole = |it: &PortConfig| match (it.published_port, it.is_ingress()) {
+        (0, _) => target(it),
+        (published, true) => format!("{published}:{}", target(it)),
+        (published, false) => format!("{},published={published}", target(it)),
+    };
+    let removed: BTreeSet<String> = ports.iter().filter(|it| is_freed(it)).map(target).collect();
+    let kept = ports.iter().filter(|it| !is_freed(it) && removed.contains(&target(it)));
+    let kept: Vec<String> = kept.map(whole).collect();
+    let removal = removed
+        .iter()
+        .fold(Command::docker("service update"), |it, port| it.option("--publish-rm", port));
+    let addition = kept
+        .iter()
+        .fold(Command::docker("service update"), |it, port| it.option("--publish-add", port));
+    let commands =
+        [(!removed.is_empty()).then_some(removal), (!kept.is_empty()).then_some(addition)];
+    commands.into_iter().flatten().collect()
 }
 
 /// Returns the next unused versioned name: `site_v2` after `site`, `site_v3` after `site_v2`.

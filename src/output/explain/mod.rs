@@ -13,6 +13,7 @@ use std::sync::LazyLock;
 
 use serde::Deserialize;
 
+use crate::deployers::command::Command;
 use crate::output::explain::context::{Context, Input};
 use crate::output::explain::pattern::{Captures, Pattern};
 
@@ -121,7 +122,7 @@ impl Entry {
             text: pattern::unquoted(text).to_owned(),
             means: fill(&self.means),
             why,
-            todo: fill(&pattern::for_swarm(&self.todo)),
+            todo: fill(&Command::within(&self.todo)),
             rule: self.rule.as_deref(),
         };
         let condition = self.only.as_deref();

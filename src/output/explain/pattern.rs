@@ -5,8 +5,6 @@ use std::ops::Range;
 use regex::Regex;
 use swarm_plan_core::value::shell;
 
-use crate::deployers::command::Command;
-
 /// The placeholders that can match several words. All others match one word.
 const MULTI_WORD_PLACEHOLDERS: [&str; 11] = [
     "how", "key", "numbers", "options", "service", "services", "spec", "value", "versions", "what",
@@ -130,16 +128,6 @@ pub(super) fn fill(text: &str, words: &Captures) -> String {
         rest = after;
     }
     filled + rest
-}
-
-/// Makes the commands in a remedy reach the swarm that this run reads. The others are for a single node.
-pub(super) fn for_swarm(remedy: &str) -> String {
-    ["config", "network create", "node", "secret", "service", "stack"].into_iter().fold(
-        remedy.to_owned(),
-        |text, words| {
-            text.replace(&format!("`docker {words} "), &format!("`{} ", Command::docker(words)))
-        },
-    )
 }
 
 /// Removes an unbalanced trailing quote, which belongs to the surrounding message.

@@ -10,6 +10,7 @@ use crate::analysis::{Judgment, PlanRequest};
 use crate::deploy::compare::{Refused, judge_after, judge_unchanged, not_checked};
 use crate::deploy::old_state::OldState;
 use crate::deploy::{Inputs, digests};
+use crate::deployers::command::ScriptedSwarm;
 use crate::output::views::{concerns, connections};
 use crate::output::{Checked, Comparison, Review, Reviewed};
 use crate::rules::framework::diagnostic::Severity;
@@ -72,6 +73,7 @@ pub(crate) fn compare<T>(
             is_name_guessed: prepared.stack.unknown.name && !diff.running.is_whole,
             not_checked: gaps,
         };
+        let _swarm = ScriptedSwarm::enter(inputs.deploy.method.swarm.as_ref());
         show(&Reviewed { comparison, review: &review })
     })
 }

@@ -20,7 +20,7 @@ use crate::repository::project::path;
 use crate::repository::project::placeholder::{self, Part};
 use crate::repository::project::route::Route;
 use crate::repository::project::script_facts::{DeployCommand, ScriptFacts, Wanted};
-use crate::repository::project::shell::{Output, Processing, Source, is_name};
+use crate::repository::project::shell::{Output, Processing, Source, bind_selection, is_name};
 use crate::repository::project::stack_file::StackFile;
 use crate::repository::project::world::{Among, Match, World, has_glob, is_specific};
 
@@ -359,6 +359,8 @@ impl Resolver<'_, '_> {
             from: Origin::Deployed { path: deploy.path.clone(), line: deploy.line },
         };
         facts.method = reading.processing.apply(&deploy.method, &self.facts.edits);
+        let swarm = deploy.method.swarm.as_ref();
+        facts.method.swarm = swarm.map(|it| bind_selection(it, &reading.values).into());
         // A program in front of Docker may have its own source for the variables.
         let is_passed = |it: &LostVariable| {
             is_filtered

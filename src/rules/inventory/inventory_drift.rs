@@ -89,8 +89,11 @@ fn help(drift: &Drift) -> String {
             or(Command::docker("node update").option("--availability", file).argument(node))
         }
         Drift::Node { node, what: Property::Role, file, .. } => {
-            let verb = if file == "manager" { "promote" } else { "demote" };
-            or(Command::docker("node").text(verb).argument(node))
+            let change = match file.as_str() {
+                "manager" => Command::docker("node promote"),
+                _ => Command::docker("node demote"),
+            };
+            or(change.argument(node))
         }
         Drift::Node { .. } => "correct this file, or check the node".to_owned(),
         Drift::Label { engine: true, .. } => {

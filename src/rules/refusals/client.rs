@@ -7,6 +7,7 @@ use swarm_plan_core::stack::problem::Object;
 use swarm_plan_core::value::{cpus, env_file, mount, shlex};
 use swarm_plan_core::yaml::Correction;
 
+use crate::deployers::command::Command;
 use crate::rules::fixes::drop_version;
 use crate::rules::framework::diagnostic::{Edit, Fix};
 use crate::rules::framework::edit::Patch;
@@ -224,7 +225,7 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
                         code(name),
                         code(scope)
                     ),
-                    "run `docker network create -d overlay NAME`, and use this network",
+                    Command::within("run `docker network create -d overlay NAME`, and use this network"),
                 )
             });
         }

@@ -117,11 +117,8 @@ pub(super) fn undeclared(
 
 /// Describes an external object that does not exist in the swarm.
 pub(super) fn absent(object: Object, name: &str, known: &[String]) -> Words {
-    let object = object.word();
-    let how = match object {
-        "network" => Command::docker("network create -d overlay").argument(name),
-        _ => Command::docker(object).text("create").argument(name).text("FILE"),
-    };
+    let content = if matches!(object, Object::Config | Object::Secret) { "FILE" } else { "" };
+    let (how, object) = (Command::create(object).argument(name).text(content), object.word());
     let help = did_you_mean_of_swarm(name, known).unwrap_or_else(|| format!("run `{how}`").into());
     words(format!("{object} {} does not exist in the swarm", code(name)), help)
 }

@@ -132,8 +132,9 @@ const KEYS: &[(KeyContext, &[&str], Instead)] = &[
     ),
 ];
 
-const OWN_NETWORK: Instead =
-    Write("create the network with `docker network create`, and declare it as `external`");
+const OWN_NETWORK: Instead = Write(
+    "create the network with `docker network create -d overlay`, and declare it as `external`",
+);
 const CPU: Instead = Write("use `deploy.resources.limits.cpus`");
 const BUILD: Instead = Lose("Swarm does not build images");
 

@@ -48,14 +48,14 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::spec::{Mode, Mount, ServiceSpec};
-use swarm_plan_core::value::shell;
 
+use crate::deployers::command::Command;
 use crate::rules::built::known_or_base;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::{data_mount, has_one_writer};
-use crate::rules::services::{replicas, start_first};
+use crate::rules::services::{guessed_stack, replicas, start_first};
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
@@ -133,8 +133,8 @@ fn check_renamed(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         finding
             .note("On the same node, the new service does not start, or the data is damaged.")
             .help(format!(
-                "run `docker service rm {}` before the deploy",
-                shell::argument(&old.name)
+                "run `{}` before the deploy",
+                Command::remove_service(&old.name, guessed_stack(diff, deployment.stack))
             ))
             .at_most(Severity::Warning);
     }

@@ -40,6 +40,7 @@ use swarm_plan_core::secret::in_variable;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::text;
 
+use crate::deployers::command::Command;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::secrets::leak::GENERAL;
@@ -96,7 +97,7 @@ fn check(stack: &Stack, found: &mut Findings) {
                 node.place,
                 format!("`docker service inspect` shows the value of {} in plain text", code(name)),
             )
-            .note("`docker secret create NAME -` reads a secret from standard input. List it under `secrets`.")
+            .note(Command::within("`docker secret create NAME -` reads a secret from standard input. List it under `secrets`."))
             .help(match file {
                 Some(file) => format!(
                     "create a Docker secret, and set {}",

@@ -18,7 +18,8 @@
 //!
 //! ## Fix
 //!
-//! Create the volume with `docker volume create --type mount`, and declare it as external:
+//! Create the volume with `docker volume create --type mount --driver csi-store vault-data`, and declare it as
+//! external. Without `--type`, the command creates a volume on one node.
 //!
 //! ```yaml good
 //! services:
@@ -34,9 +35,11 @@
 //! Docker's manual, "Swarm cluster volumes"; moby/swarmkit#3207; moby/moby#49257.
 
 use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::known_items;
 use swarm_plan_core::stack::model::{Mount, is_true, text};
-use swarm_plan_core::stack::{Service, Stack, Volume};
+use swarm_plan_core::stack::{Object, Service, Stack, Volume};
 
+use crate::deployers::command::Command;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::volume;
@@ -64,13 +67,19 @@ fn own(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let Some(volume) = declared_volume(mount, stack).filter(|it| !is_true(&it.external)) else {
             continue;
         };
+        let driver = known_items(&volume.value.driver).next().map_or("DRIVER", |it| &it.value);
+        let name = match &volume.value.name {
+            Some(_) => known_items(&volume.value.name).next().map_or("NAME", |it| &it.value),
+            None => &volume.name.value,
+        };
+        let create = Command::create(Object::Volume).option("--driver", driver).argument(name);
         found
             .report(
                 mount.place,
                 format!("Docker does not create the cluster volume {}", code(&volume.name.value)),
             )
             .related(volume.name.span(), "declared here")
-            .help("create it with `docker volume create`, and declare it with `external: true`");
+            .help(format!("run `{create}`, and replace `driver` with `external: true`"));
     }
 }
 

@@ -1,9 +1,10 @@
 //! Translates the top-level `configs` and `secrets`, and removes objects that lose their services.
 
 use swarm_plan_core::source::Span;
-use swarm_plan_core::value::shell;
+use swarm_plan_core::stack::Object;
 use swarm_plan_core::yaml::{Entry, Node, Value};
 
+use crate::deployers::command::Command;
 use crate::deployers::compose::convert::converter::{Converter, Topic};
 use crate::deployers::compose::convert::steps::Step;
 use crate::deployers::compose::convert::{Invalid, nodes};
@@ -127,18 +128,18 @@ impl Converter<'_, '_> {
         }
         tree::retain(&mut object.node, |it| it.key.text == "name");
         nodes::set(&mut object.node, &["external"], nodes::new(Value::Bool(true), span));
-        let create =
-            format!("docker {word} create {}", shell::word(&self.value(object.node.get("name"))));
+        let kind = if word == "secret" { Object::Secret } else { Object::Config };
+        let create = Command::create(kind).argument(&self.value(object.node.get("name")));
         if entry.key.text == "content" {
             let file = self.add_file(&object.key.text, text.replace("$$", "$"), false);
             let file = self.shown(&self.resolve(&self.expand(&file)));
-            self.steps.insert(Step::Plain(format!("{create} {}", shell::argument(&file))));
+            self.steps.insert(Step::Plain(create.argument(&file).into()));
             return Some((span, WITH_VARIABLES));
         }
         let variable = self.expand(&text);
         if template::is_name(&variable) {
             self.steps
-                .insert(Step::Piped { variable: variable.clone(), into: format!("{create} -") });
+                .insert(Step::Piped { variable: variable.clone(), into: create.text("-").into() });
         }
         self.used.insert(variable);
         Some((nodes::extent(&entry), FROM_VARIABLE))

@@ -2,8 +2,7 @@
 
 use std::path::PathBuf;
 
-use swarm_plan_core::value::shell;
-
+use crate::deployers::command::Command;
 use crate::deployers::compose::convert::converter::Converter;
 
 /// A command that must run before the deploy.
@@ -25,43 +24,49 @@ impl Converter<'_, '_> {
     /// Returns all commands in order. The project stops as late as possible.
     pub(super) fn commands_to_run(&self) -> Vec<String> {
         let request = &self.request;
-        let paths = |flag: &str, paths: &[PathBuf]| -> String {
-            let word = |it: &PathBuf| {
-                let path = self.shown(it);
-                shell::word(&if path.starts_with('-') { format!("./{path}") } else { path })
-            };
-            paths.iter().flat_map(|it| [flag.to_owned(), word(it)]).collect()
+        let path = |it: &PathBuf| {
+            let path = self.shown(it);
+            if path.starts_with('-') { format!("./{path}") } else { path }
         };
-        let env_files = paths(" --env-file ", &request.env_files);
-        let profiles =
-            request.profiles.iter().flat_map(|it| [" --profile ".into(), shell::word(it)]);
-        let profiles: String = profiles.collect();
+        let with_paths = |command: Command, option: &'static str, paths: &[PathBuf]| {
+            paths.iter().fold(command, |command, it| command.option(option, &path(it)))
+        };
+        let with_env_files = |command| with_paths(command, "--env-file", &request.env_files);
         let compose =
-            format!("docker compose{}{env_files}{profiles}", paths(" -f ", &request.files));
+            with_env_files(with_paths(Command::local("docker compose"), "-f", &request.files));
+        let compose =
+            request.profiles.iter().fold(compose, |it, name| it.option("--profile", name));
         let with_variables = if self.from_files.iter().any(|it| self.used.contains(it)) {
-            format!("swarm-plan convert{}{env_files} -- ", paths(" ", &request.files))
+            let convert =
+                Command::local("swarm-plan convert").words(request.files.iter().map(path));
+            format!("{} -- ", with_env_files(convert))
         } else {
             String::new()
         };
         let command = |step: &Step| match step {
             Step::Build => format!("{compose} build"),
-            Step::Directory(path) => format!("mkdir -p {}", shell::argument(path)),
+            Step::Directory(path) => Command::local("mkdir -p").argument(path).into(),
             Step::Network(name) => format!(
-                "docker network ls --filter scope=swarm --format '{{{{.Name}}}}' | grep -qxF {0} || \
-                 docker network create --driver overlay --attachable {0}",
-                shell::argument(name)
+                "{} | {} || {}",
+                Command::docker("network ls --filter scope=swarm --format '{{.Name}}'"),
+                Command::local("grep -qxF").argument(name),
+                Command::docker("network create --driver overlay --attachable").argument(name)
             ),
             Step::Plain(command) => command.clone(),
             Step::Piped { variable, into } => {
-                let print = shell::word(&format!("printf %s \"${variable}\""));
-                format!("{with_variables}sh -c {print} | {into}")
+                let print =
+                    Command::local("sh").option("-c", &format!("printf %s \"${variable}\""));
+                format!("{with_variables}{print} | {into}")
             }
         };
-        let stack = format!("-c {} {}", shell::word(&self.shown(&request.output)), self.name);
+        let for_stack = |command: Command| {
+            let command = command.option("-c", &self.shown(&request.output)).argument(&self.name);
+            format!("{with_variables}{command}")
+        };
         let last = [
-            format!("{with_variables}swarm-plan check {stack}"),
+            for_stack(Command::swarm_plan("check")),
             format!("{compose} down"),
-            format!("{with_variables}docker stack deploy {stack}"),
+            for_stack(Command::docker("stack deploy")),
         ];
         self.steps.iter().map(command).chain(last).collect()
     }

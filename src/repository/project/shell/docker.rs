@@ -1,5 +1,7 @@
 //! Interprets Docker commands, and records the files that they deploy, render or start.
 
+use std::sync::Arc;
+
 use swarm_plan_core::stack::loader::{Loss, LostVariable};
 
 use crate::deployers::compose::{DEFAULT_FILES, OVERRIDE_FILES, Pipeline};
@@ -8,6 +10,7 @@ use crate::repository::project::path;
 use crate::repository::project::placeholder::{self, Part};
 use crate::repository::project::script::budget::SEARCH;
 use crate::repository::project::script_facts::Wanted;
+use crate::repository::project::shell::client::Client;
 use crate::repository::project::shell::run::Runner;
 use crate::repository::project::shell::state::{Output, Source, State};
 
@@ -22,7 +25,8 @@ impl Runner<'_, '_> {
             return Some(vec![self.deploy(state, words, at)]);
         }
         if let Some(at) = subcommand(words, &["stack"], &["rm", "remove", "down"]) {
-            let (target, mut state) = (aimed(state, &words[..at]).trail.target(), state.clone());
+            let (target, mut state) =
+                (Client::read(state, &words[..at]).aimed().trail.target(), state.clone());
             self.facts.budget.spend(SEARCH + self.at / 16);
             self.facts.builds.update(&self.facts.run, "*");
             let removal = self.place.removal(self.at, false);
@@ -93,9 +97,12 @@ impl Runner<'_, '_> {
                 .find_map(|it| it.strip_prefix("--detach=").or_else(|| it.strip_prefix("-d=")));
             let waits_for_tasks =
                 detach.is_some_and(|it| it.eq_ignore_ascii_case("false") || it == "0");
+            let client = Client::read(state, before);
+            // The addresses in a document are examples.
+            let swarm = client.selection().filter(|_| !self.place.is_document).map(Arc::new);
             let method =
-                Method { tool, flags, waits_for_tasks, lost_variables, ..Method::default() };
-            self.facts.deploy(self.place, self.at, &aimed(state, before), name, files, method);
+                Method { tool, flags, swarm, waits_for_tasks, lost_variables, ..Method::default() };
+            self.facts.deploy(self.place, self.at, &client.aimed(), name, files, method);
         }
         state.clone()
     }
@@ -242,36 +249,6 @@ impl Runner<'_, '_> {
             state.folders.iter().any(|it| self.world.has_file(&path::join(it, &name)))
         })
     }
-}
-
-/// Returns the state with the target of a Docker command. `words` are those before its arguments.
-fn aimed(state: &State, words: &[String]) -> State {
-    let mut state = state.clone();
-    let at = words.iter().rposition(|it| path::name(it).starts_with("docker")).unwrap_or_default();
-    let (wrappers, own) = words.split_at(at);
-    let remote = ssh_destination(wrappers);
-    let variable = |name: &str| {
-        let assigned = wrappers.iter().find_map(|it| it.strip_prefix(name)?.strip_prefix('='));
-        let is_exported = remote.is_none() && state.given.contains(name);
-        let exported = is_exported.then(|| {
-            placeholder::resolve(&state.value(name), |it| {
-                state.variables.get(it).map(str::to_owned)
-            })
-        });
-        assigned.map(str::to_owned).or(exported).filter(|it| !it.is_empty())
-    };
-    let (context, host) =
-        match (options(own, &["--context", "-c"]).pop(), options(own, &["--host", "-H"]).pop()) {
-            (None, None) => (variable("DOCKER_CONTEXT"), variable("DOCKER_HOST")),
-            named => named,
-        };
-    if let Some(host) = host.filter(|it| !it.starts_with("unix:")).or(remote) {
-        (state.trail.host, state.trail.context) = (Some(host), None);
-    }
-    if context.is_some() {
-        state.trail.context = context;
-    }
-    state
 }
 
 /// Returns the destination if `words` run `ssh`.

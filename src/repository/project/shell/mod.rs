@@ -2,6 +2,7 @@
 
 mod builtin;
 mod call;
+mod client;
 mod command;
 mod compound;
 mod condition;
@@ -24,6 +25,7 @@ mod table;
 mod trail;
 mod turns;
 
+pub(super) use client::bind_selection;
 pub(super) use docker::{deploy_flags, options, positionals};
 pub(super) use environment::is_name;
 pub(super) use files::is_own_program;

@@ -59,6 +59,7 @@ use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::model::{Text, is_true, text};
 use swarm_plan_core::value::release::Version;
 
+use crate::deployers::command::Command;
 use crate::rules::engines::{described, running};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
@@ -111,7 +112,10 @@ fn report(fault: &Fault, place: Place, nodes: &Nodes, peer: &str, found: &mut Fi
         let others = together(nodes[1..].iter().map(|it| it.name.value.as_str()));
         finding.note(format!("This is also true for {others}."));
     }
-    finding.note(format!("Source: {}.", fault.source)).help(fault.help).at_most(fault.severity);
+    finding
+        .note(format!("Source: {}.", fault.source))
+        .help(Command::within(fault.help))
+        .at_most(fault.severity);
 }
 
 /// Returns each place where the stack uses a feature, with the nodes that take part.
