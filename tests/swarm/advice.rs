@@ -1,95 +1,18 @@
 //! Runs the commands that reports print, exactly as printed, and checks that they do what was promised.
 
-use std::thread::sleep;
-use std::time::{Duration, Instant};
+use serde_json::Value;
 
-use crate::support::{CommandOutput, Repository};
-use crate::swarm::docker::{Swarm, list};
-
-/// A user whose default swarm is not the lab, so that a command works only if it has kept `-H`.
-struct User {
-    swarm: Swarm,
-    repository: Repository,
-    host: String,
-}
-
-impl User {
-    fn new() -> Self {
-        let (swarm, repository) = (Swarm::of_the_lab(), Repository::with(&[("key.txt", "one")]));
-        let host = format!("unix://{}", swarm.socket("n1").display());
-        Self { swarm, repository, host }
-    }
-
-    /// Writes `stack.yml` with these services, each of which gets an image unless it has one.
-    fn write(&self, services: &[(&str, &str)], rest: &str) {
-        let service = |(name, keys): &(&str, &str)| {
-            let image = if keys.contains("image:") { "" } else { "image: 'lab/busybox:1', " };
-            format!("  {name}: {{{image}{keys}}}\n")
-        };
-        let services: Vec<String> = services.iter().map(service).collect();
-        self.repository.write("stack.yml", format!("services:\n{}{rest}", services.concat()));
-    }
-
-    fn deploy(&self) {
-        self.swarm.deploy("shop", &self.repository.file("stack.yml")).unwrap();
-    }
-
-    /// Runs a script that can use `docker`.
-    fn shell(&self, script: &str) -> CommandOutput {
-        let path = std::env::var("PATH").unwrap();
-        self.repository.shell(&format!("PATH=$PATH:'{path}'; {script}"))
-    }
-
-    /// Runs swarm-plan on the lab, and returns all that it prints.
-    fn ask(&self, command: &str, rest: &str) -> String {
-        let script = format!("COLUMNS=1000 swarm-plan {command} -H {} {rest} 2>&1", self.host);
-        self.shell(&script).out
-    }
-
-    fn ask_live(&self, command: &str) -> String {
-        self.ask(command, "--live --images=false --resolve-image never -c stack.yml shop")
-    }
-
-    fn watch_deploy(&self) -> String {
-        let deploy = "stack deploy --detach=true --resolve-image never -c stack.yml shop";
-        self.ask("watch --timeout 3m", &format!("-- docker -H {} {deploy}", self.host))
-    }
-
-    /// Runs the first command in a report that starts with `words`, with a value for its placeholder.
-    fn follow(&self, report: &str, words: &str) {
-        let start = report.find(&format!("docker -H {} {words}", self.host));
-        let rest = &report[start.unwrap_or_else(|| panic!("no `{words}` in:\n{report}"))..];
-        let command = rest.split(['`', '\n', '"']).next().unwrap();
-        let command = command.replace("FILE", "key.txt");
-        let done = self.shell(&command);
-        assert_eq!(done.code, 0, "{command}: {}", done.text());
-    }
-
-    /// Waits until exactly `count` tasks of a service run, all with this image.
-    fn sees(&self, service: &str, count: usize, image: &str) {
-        let start = Instant::now();
-        loop {
-            let mut tasks = self.swarm.tasks();
-            tasks.retain(|it| it.service == service && it.state == "running");
-            if tasks.len() == count && tasks.iter().all(|it| it.image == image && it.is_wanted()) {
-                return;
-            }
-            assert!(start.elapsed() < Duration::from_secs(120), "{service}: {tasks:#?}");
-            sleep(Duration::from_millis(300));
-        }
-    }
-
-    fn has(&self, path: &str, name: &str) -> bool {
-        list(&self.swarm.get(path)).any(|it| it["Spec"]["Name"] == name || it["Name"] == name)
-    }
-}
+use crate::swarm::command_kinds::{FOR_NODES, FOR_OBJECTS, FOR_RELEASES, FOR_SERVICES};
+use crate::swarm::docker::{Swarm, list, text};
+use crate::swarm::user::{User, eventually};
 
 const ONE: &str = "lab/busybox:1";
+const TWO: &str = "lab/busybox:2";
 
 #[test]
 #[ignore = "needs a real swarm: bash tests/swarm/lab.sh test"]
 fn the_commands_for_services_do_what_they_promise() {
-    let user = User::new();
+    let user = User::of(Swarm::of_the_lab());
 
     // A server that Swarm stops exits with 0, and stays down. The check passes once the flag exists.
     let flags = user.repository.path().display();
@@ -132,7 +55,7 @@ fn the_commands_for_services_do_what_they_promise() {
         user.follow(&report, words);
     }
     let deploy = "stack deploy --detach=false --resolve-image never -c stack.yml shop";
-    user.shell(&format!("timeout 120 docker -H {} {deploy}", user.host)).exits(0);
+    user.shell(&format!("timeout 120 docker -H {} {deploy}", user.swarm.host())).exits(0);
 
     // Without the job, nothing uses these objects.
     user.swarm.docker(&["service", "rm", "shop_migrate"]).unwrap();
@@ -144,13 +67,14 @@ fn the_commands_for_services_do_what_they_promise() {
         assert!(!user.has(path, name), "{report}");
     }
     let _ = user.swarm.docker(&["network", "rm", "edge"]);
+    user.has_followed(FOR_SERVICES);
     user.swarm.reset();
 }
 
 #[test]
 #[ignore = "needs a real swarm: bash tests/swarm/lab.sh test"]
 fn the_commands_for_nodes_do_what_they_promise() {
-    let user = User::new();
+    let user = User::of(Swarm::of_the_lab());
     let pinned = "deploy: {placement: {constraints: [node.hostname == n2]}";
     user.write(&[("store", &format!("{pinned}, restart_policy: {{max_attempts: 1}}}}"))], "");
     user.deploy();
@@ -168,17 +92,167 @@ fn the_commands_for_nodes_do_what_they_promise() {
     user.follow(&report, "node update --availability drain n2");
     user.sees("shop_store", 0, ONE);
     user.follow(&report, "node update --availability active n2");
-    sleep(Duration::from_secs(10));
+    // Swarm creates a replacement at once, and delays only its start.
     assert!(user.swarm.tasks().iter().all(|it| !it.is_wanted()));
 
     // A label gives a pending task its node.
+    user.repository.write("known.yml", user.ask("nodes export", "--quiet"));
     user.write(&[("gold", "deploy: {placement: {constraints: [node.labels.tier == gold]}}")], "");
     user.deploy();
     user.follow(&user.ask_live("plan"), "node update --label-add");
     user.sees("shop_gold", 1, ONE);
-    for node in user.swarm.host_names().values() {
-        // Only one node has the label.
-        let _ = user.swarm.docker(&["node", "update", "--label-rm", "tier", node]);
+
+    // The node loses the label that its inventory lacks. `explain` then helps the next task to a node.
+    user.follow(&user.ask("nodes check --live", "known.yml"), "node update --label-rm tier");
+    assert!(list(&user.swarm.get("/nodes")).all(|it| it["Spec"]["Labels"]["tier"].is_null()));
+    user.swarm.docker(&["node", "update", "--availability", "pause", "n3"]).unwrap();
+    let mut report = String::new();
+    eventually("a task waits for both reasons", || {
+        let errors: Vec<String> = user.swarm.tasks().into_iter().map(|it| it.error).collect();
+        let error =
+            errors.iter().find(|it| it.contains("not available") && it.contains("constraints"));
+        error.inspect(|it| report = user.explain(it)).is_some()
+    });
+    let values = [("KEY=VALUE", "tier=gold"), ("NODE", "n3")];
+    user.follow_on("n1", &report, "node update --label-add", &values);
+    user.follow_on("n1", &report, "node update --availability active", &values);
+    eventually("the task runs on n3", || {
+        user.swarm
+            .tasks()
+            .iter()
+            .any(|it| it.state == "running" && it.node.as_deref() == Some("n3") && it.is_wanted())
+    });
+    user.swarm.docker(&["node", "update", "--label-rm", "tier", "n3"]).unwrap();
+    user.has_followed(FOR_NODES);
+    user.swarm.reset();
+}
+
+#[test]
+#[ignore = "needs a real swarm: bash tests/swarm/lab.sh test"]
+fn the_commands_for_failed_releases_do_what_they_promise() {
+    let user = User::of(Swarm::of_the_lab());
+    let flags = user.repository.path().display();
+    let release = |image: &str, condition: &str, action: &str| {
+        let keys = format!(
+            "image: '{image}', init: true, volumes: ['{flags}:/flags'], \
+             environment: {{SLOT: '{{{{.Task.Slot}}}}'}}, command: [sh, -c, '[ {condition} ] && exec sleep 100000'], \
+             deploy: {{replicas: 2, restart_policy: {{delay: 1s}}, rollback_config: {{monitor: 2s}}, \
+             update_config: {{parallelism: 2, monitor: 2s, failure_action: {action}}}}}"
+        );
+        user.write(&[("api", &keys)], "");
+    };
+    let status = || user.swarm.get("/services/shop_api")["UpdateStatus"].clone();
+    user.repository.write("up", "");
+    release(ONE, "-e /flags/up", "pause");
+    user.deploy();
+    user.sees("shop_api", 2, ONE);
+
+    // `explain` undoes a paused update.
+    release(TWO, "$$SLOT = 2", "pause");
+    user.deploy();
+    eventually("the update pauses", || status()["State"] == "paused");
+    let paused = user.ask("watch", "-c stack.yml shop");
+    let report = user.explain(&text(&status()["Message"]));
+    user.follow_on("n1", &report, "service rollback", &[("NAME", "shop_api")]);
+    user.sees("shop_api", 2, ONE);
+
+    // The rollback pauses while the old version fails too, and is resumed when that works again.
+    std::fs::remove_file(user.repository.file("up")).unwrap();
+    release("lab/busybox:3", "$$SLOT = 2", "rollback");
+    let report = user.watch_deploy();
+    assert_eq!(status()["State"], "rollback_paused", "{report}");
+    user.repository.write("up", "");
+    user.follow(&report, "service update --detach");
+    user.sees("shop_api", 2, ONE);
+    assert_ne!(status()["State"], "rollback_paused");
+
+    // Once the cause is fixed, the deploy that `watch` has written finishes the release.
+    release(TWO, "-e /flags/up", "pause");
+    user.follow(&paused, "stack deploy");
+    user.sees("shop_api", 2, TWO);
+    user.has_followed(FOR_RELEASES);
+    user.swarm.reset();
+}
+
+/// No service of this test has a task.
+#[test]
+#[ignore = "needs a real swarm: bash tests/swarm/lab.sh test"]
+fn the_commands_for_objects_do_what_they_promise() {
+    let user = User::of(Swarm::of_the_lab());
+    let external = "secrets: {key: {external: true}}\nconfigs: {page: {external: true}}\n\
+                    networks: {edge: {external: true}}\n";
+    let service = |ports: &str| {
+        format!(
+            "secrets: [key], configs: [page], networks: [edge], ports: [{ports}], \
+             deploy: {{replicas: 0, update_config: {{monitor: 1s}}}}"
+        )
+    };
+    let refusal = || user.explain(&user.try_deploy().unwrap_err());
+
+    // Each refusal leads one step further.
+    let held = "'8080:80', '8081:80', '8082:80/udp', {target: 90, published: 8090, mode: host}";
+    user.write(&[("a", &service(held)), ("b", &service(""))], external);
+    for words in ["network create", "secret create", "config create"] {
+        user.follow_on("n1", &refusal(), words, &[]);
     }
+    let report = user.explain(&user.swarm.docker(&["stack", "deploy", "shop"]).unwrap_err());
+    user.follow_on("n1", &report, "stack deploy", &[("NAME", "shop")]);
+    assert!(user.has("/services", "shop_a") && user.has("/services", "shop_b"));
+
+    // A service gives up the ports that another one needs, and keeps the rest.
+    let moved = "'8080:80', '8082:80/udp', '8090:90'";
+    user.write(&[("a", &service("'8081:80'")), ("b", &service(moved))], external);
+    user.follow(&user.ask_live("diff"), "service update --publish-rm");
+    let ports = user.swarm.get("/services/shop_a")["Spec"]["EndpointSpec"]["Ports"].clone();
+    let published: Vec<&Value> = list(&ports).map(|it| &it["PublishedPort"]).collect();
+    assert_eq!(published, [8081]);
+    eventually("the ports are free", || {
+        list(&user.swarm.get("/services/shop_a")["Endpoint"]["Ports"]).count() == 1
+    });
+    user.deploy();
+
+    // A service makes room for one of another mode.
+    let nowhere = "networks: [edge], deploy: {mode: global, placement: {constraints: [node.hostname == none]}}";
+    user.write(&[("b", nowhere)], external);
+    user.follow_on("n1", &refusal(), "service rm", &[("NAME", "shop_b")]);
+    user.deploy();
+
+    // The stack that has left the repository is removed from the swarm that its script named.
+    let script = format!("docker -H {} stack deploy -c stack.yml shop\n", user.swarm.host());
+    user.repository.write("deploy.sh", script);
+    let commit = "git add --all && git -c user.name=t -c user.email=t@example.org commit -qm first";
+    user.shell(&format!("git init -q && {commit} && git rm -q stack.yml deploy.sh")).exits(0);
+    user.follow(&user.shell("COLUMNS=1000 swarm-plan diff --git HEAD").out, "stack rm");
+    assert_eq!(list(&user.swarm.get("/services")).count(), 0);
+    user.follow(&user.ask("unused", ""), "network rm");
+    eventually("the network is gone", || !user.has("/networks", "edge"));
+
+    // The lab has no CSI plugin, so the manager only records the cluster volume.
+    let mount = "volumes: [{type: cluster, source: data, target: /data}]";
+    user.write(&[("vault", mount)], "volumes: {data: {driver: csi-store}}\n");
+    user.follow(&user.ask_live("check"), "volume create");
+    let volume = user.swarm.get("/volumes/data");
+    assert!(volume["ClusterVolume"].is_object() && volume["Driver"] == "csi-store", "{volume}");
+    user.swarm.docker(&["volume", "rm", "--force", "data"]).unwrap();
+
+    // A container keeps a network until it is disconnected.
+    user.swarm.docker(&["network", "create", "held"]).unwrap();
+    user.swarm.docker(&["network", "create", "-d", "overlay", "spare"]).unwrap();
+    user.swarm.docker(&["run", "-d", "--name", "holder", "--network", "held", ONE]).unwrap();
+    let report = user.explain(&user.swarm.docker(&["network", "rm", "held"]).unwrap_err());
+    user.follow_on(
+        "n1",
+        &report,
+        "network disconnect",
+        &[("NETWORK", "held"), ("CONTAINER", "holder")],
+    );
+    let report = user.explain("could not find an available, non-overlapping IPv4 address pool among the defaults to assign to the network");
+    user.follow_on("n1", &report, "network prune", &[]);
+    eventually("both networks are gone", || {
+        !user.has("/networks", "held") && !user.has("/networks", "spare")
+    });
+    assert!(user.has("/networks", "ingress"));
+    user.swarm.docker(&["rm", "--force", "holder"]).unwrap();
+    user.has_followed(FOR_OBJECTS);
     user.swarm.reset();
 }

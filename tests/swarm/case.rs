@@ -2,12 +2,14 @@
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 use std::{env, fs};
 
 use serde::Deserialize;
 use swarm_plan::rollout;
 
 use crate::support::{read, root};
+use crate::swarm::docker::Swarm;
 
 /// A directory in `fixtures/swarm`, with `stack.yml` and optionally `before.yml`, `beside.yml` and
 /// `case.json`.
@@ -103,9 +105,23 @@ pub enum Kind {
 impl Case {
     /// Returns the cases of a kind. If `SWARM_LAB_ONLY` is set, returns only those whose names
     /// contain it.
-    pub fn all(kind: Kind) -> Vec<Self> {
+    ///
+    /// The cases are copies in the lab's directory. In this repository, each run of the program would
+    /// first search all other fixtures for stacks of the same swarm.
+    pub fn all(swarm: &Swarm, kind: Kind) -> Vec<Self> {
+        let copies = swarm.directory().join("cases");
+        let _ = fs::remove_dir_all(&copies);
+        let mut copy = Command::new("cp");
+        assert!(
+            copy.arg("-R")
+                .arg(root().join("fixtures/swarm"))
+                .arg(&copies)
+                .status()
+                .unwrap()
+                .success()
+        );
         let only = env::var("SWARM_LAB_ONLY").unwrap_or_default();
-        let mut folders: Vec<_> = fs::read_dir(root().join("fixtures/swarm"))
+        let mut folders: Vec<_> = fs::read_dir(copies)
             .unwrap()
             .map(|it| it.unwrap().path())
             .filter(|it| it.join("stack.yml").exists())

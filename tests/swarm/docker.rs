@@ -11,11 +11,12 @@ use std::time::{Duration, Instant};
 
 use serde_json::Value;
 
-use crate::support::number;
+use crate::support::{number, root};
 
 /// The swarm that `lab.sh up` created.
 pub struct Swarm {
     folder: PathBuf,
+    manager: &'static str,
 }
 
 /// The error of a task that the manager rejects because its assigned node lacks the resources.
@@ -92,7 +93,7 @@ impl Swarm {
     /// Connects to the lab and removes everything that the previous test left.
     pub fn of_the_lab() -> Self {
         let lab = number("SWARM_LAB").unwrap_or(0);
-        let swarm = Self { folder: format!("/tmp/swarm-plan-lab-{lab}").into() };
+        let swarm = Self { folder: format!("/tmp/swarm-plan-lab-{lab}").into(), manager: "n1" };
         assert!(swarm.socket("n1").exists(), "bring the lab up first: bash tests/swarm/lab.sh up");
         swarm.reset();
         for node in swarm.host_names().values() {
@@ -102,6 +103,16 @@ impl Swarm {
             }
         }
         swarm
+    }
+
+    /// Returns the other swarm that a test founds on one of the lab's nodes.
+    pub fn managed_by(&self, manager: &'static str) -> Self {
+        Self { folder: self.folder.clone(), manager }
+    }
+
+    /// Returns the address of the manager, as `-H` takes it.
+    pub fn host(&self) -> String {
+        format!("unix://{}", self.socket(self.manager).display())
     }
 
     /// Sends a `GET` request to the manager, in the newest version of its API.
@@ -114,7 +125,7 @@ impl Swarm {
         let body = if body.is_null() { String::new() } else { body.to_string() };
         let length = body.len();
         let head = format!("{method} {path} HTTP/1.0\r\nContent-Type: application/json");
-        let mut stream = UnixStream::connect(self.socket("n1")).unwrap();
+        let mut stream = UnixStream::connect(self.socket(self.manager)).unwrap();
         write!(stream, "{head}\r\nContent-Length: {length}\r\n\r\n{body}").unwrap();
         let mut answer = String::new();
         stream.read_to_string(&mut answer).unwrap();
@@ -138,9 +149,9 @@ impl Swarm {
     /// Retries on "update out of sequence", which means that the manager changed the object
     /// concurrently.
     pub fn docker(&self, args: &[&str]) -> Result<String, String> {
-        let mut result = self.on("n1", args);
+        let mut result = self.on(self.manager, args);
         while result.as_ref().is_err_and(|it| it.ends_with("update out of sequence")) {
-            result = self.on("n1", args);
+            result = self.on(self.manager, args);
         }
         result
     }
@@ -397,6 +408,13 @@ fn cleanup_handles_a_removed_network_that_is_still_listed() {
     swarm.remove_stack("removed");
     swarm.remove_networks();
     assert!(list(&swarm.get("/networks")).all(|it| it["Name"] != "removed_default"));
+}
+
+/// Runs `lab.sh` with these arguments.
+pub fn lab(args: &[&str]) {
+    let script = root().join("tests/swarm/lab.sh");
+    let status = Command::new("bash").arg(script).args(args).status().unwrap();
+    assert!(status.success(), "lab.sh {args:?}");
 }
 
 fn is_of_a_job(task: &Value) -> bool {

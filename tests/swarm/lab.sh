@@ -6,9 +6,11 @@
 #   lab.sh up              start a lab and leave it running
 #   lab.sh down            remove the lab, also what an aborted run left
 #   lab.sh kill N          kill the daemon of node N without notifying the other nodes
+#   lab.sh stop N          stop it as systemd does
 #   lab.sh start N         start it again
 #   lab.sh cut N           disconnect node N from the other nodes
 #   lab.sh join N          connect it again
+#   lab.sh rejoin N        make worker N a new member of the swarm, whatever it has joined since
 #
 #   SWARM_LAB         the number of the lab, 0 to 99; it selects the directory, bridge and subnet
 #   SWARM_LABS        how many labs `test` uses, numbered from SWARM_LAB; 3 by default
@@ -198,13 +200,25 @@ up() {
     for node in $nodes; do wait_for "$node"; done
     make_images
     on 1 swarm init --advertise-addr "$net.1" >/dev/null
-    local token
-    token=$(on 1 swarm join-token -q worker)
-    for node in $nodes; do
-        [ "$node" = 1 ] || on "$node" swarm join --token "$token" "$net.1:2377" >/dev/null
+    for node in $nodes; do [ "$node" = 1 ] || add_worker "$node"; done
+    for node in $nodes; do add_labels "$node"; done
+}
+
+add_worker() { on "$1" swarm join --token "$(on 1 swarm join-token -q worker)" "$net.1:2377" >/dev/null; }
+
+# shellcheck disable=SC2046
+add_labels() { on 1 node update $(labels "$1") "n$1" >/dev/null; }
+
+rejoin() {
+    on "$1" swarm leave --force >/dev/null 2>&1 || true
+    on 1 node rm --force "n$1" >/dev/null
+    add_worker "$1"
+    # The manager knows the host name only after the node's first report.
+    for _ in $(seq 100); do
+        if on 1 node inspect "n$1" >/dev/null 2>&1; then break; fi
+        sleep 0.2
     done
-    # shellcheck disable=SC2046
-    for node in $nodes; do on 1 node update $(labels "$node") "n$node" >/dev/null; done
+    add_labels "$1"
 }
 
 # Sends a signal to a node's daemon and waits until it has exited: NODE SIGNAL
@@ -322,7 +336,7 @@ failures() {
 run_tests() {
     local labs=${SWARM_LABS:-3} count
     # The longest tests start first, so that the labs finish at about the same time.
-    local longest='::(random|update|placement|edits|loss|watched|unsettled)::'
+    local longest='::(random|update|placement|edits|loss|membership|watched|unsettled)::'
     cd "$here/../.."
     if [ -z "${SWARM_LAB_TESTS:-}" ]; then
         SWARM_LAB_TESTS=$(cargo test --no-run --test tests --message-format json-render-diagnostics |
@@ -363,6 +377,11 @@ kill)
     end "$2" KILL
     end_all "$2"
     ;;
+stop)
+    end "$2" TERM
+    end_all "$2"
+    ;;
+rejoin) rejoin "$2" ;;
 start)
     start "$2"
     wait_for "$2"
@@ -370,7 +389,7 @@ start)
 cut) ip link set "${bridge}v$2" down ;;
 join) ip link set "${bridge}v$2" up ;;
 *)
-    echo "usage: lab.sh test [FILTER] | run COMMAND… | up | down | kill N | start N | cut N | join N" >&2
+    echo "usage: lab.sh test [FILTER] | run COMMAND… | up | down | kill N | stop N | start N | cut N | join N | rejoin N" >&2
     exit 2
     ;;
 esac

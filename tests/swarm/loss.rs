@@ -1,7 +1,5 @@
 //! Checks where tasks move when a node fails, and that they do not move back when it returns.
 
-use std::path::Path;
-use std::process::Command;
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
@@ -10,9 +8,8 @@ use swarm_plan::scheduler::{self, Options};
 use swarm_plan::swarm::spec::ServiceSpec;
 
 use crate::conformance::Tally;
-use crate::support::root;
 use crate::swarm::case::{Case, Kind, LossKind, NodeLoss};
-use crate::swarm::docker::{Swarm, list, text};
+use crate::swarm::docker::{Swarm, lab, list, text};
 use crate::swarm::inventory;
 use crate::swarm::outcome::{self, Outcomes};
 use crate::swarm::planned::Plan;
@@ -23,7 +20,7 @@ use crate::swarm::stack::{self, Stack};
 fn tasks_of_a_lost_node_move_as_planned() {
     let swarm = Swarm::of_the_lab();
     let mut tally = Tally::default();
-    for case in Case::all(Kind::Loss) {
+    for case in Case::all(&swarm, Kind::Loss) {
         let start = Instant::now();
         run_case(&swarm, &case, &mut tally);
         println!("{}: {:.1} s", case.name, start.elapsed().as_secs_f32());
@@ -115,11 +112,4 @@ fn may_be(
         ..Options::default()
     };
     outcome::may_be(wanted, &services, &cluster, &options)
-}
-
-/// Runs `lab.sh` with these arguments.
-fn lab(args: &[&str]) {
-    let script = root().join("tests/swarm/lab.sh");
-    let status = Command::new("bash").arg(Path::new(&script)).args(args).status().unwrap();
-    assert!(status.success(), "lab.sh {args:?}");
 }

@@ -5,6 +5,7 @@
 
 mod advice;
 mod case;
+mod command_kinds;
 mod converted;
 mod difference;
 mod docker;
@@ -19,6 +20,7 @@ mod live;
 mod loss;
 mod maintenance;
 mod marked;
+mod membership;
 mod moved;
 mod mutants;
 mod names;
@@ -34,4 +36,5 @@ mod trouble;
 mod unsettled;
 mod unused;
 mod update;
+mod user;
 mod watched;

@@ -27,7 +27,7 @@ fn tasks_are_placed_as_planned() {
     let mut tally = Tally::default();
     // The removed stacks whose stopping tasks may still hold resources or ports.
     let mut ending = Vec::new();
-    for case in interleave(Case::all(Kind::Placement)) {
+    for case in interleave(Case::all(&swarm, Kind::Placement)) {
         let start = Instant::now();
         if case.needs_room() {
             swarm.wait_for_end_of(&ending);

@@ -50,7 +50,7 @@ const RETRIES: usize = 2;
 fn updates_run_as_planned() {
     let swarm = Swarm::of_the_lab();
     let mut tally = Tally::default();
-    for cases in Case::all(Kind::Update).chunks(CONCURRENT_UPDATES) {
+    for cases in Case::all(&swarm, Kind::Update).chunks(CONCURRENT_UPDATES) {
         run_with_retries(&swarm, cases, &mut tally);
     }
     tally.finish();
