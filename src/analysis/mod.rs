@@ -29,7 +29,7 @@ pub(crate) mod waiting;
 pub(crate) use contents::Contents;
 pub(crate) use judge::{PlanRequest, Rules, Scope, judge};
 pub(crate) use outcome::Judgment;
-pub(crate) use prepare::{Context, Prepared, prepare, refusal};
+pub(crate) use prepare::{Context, Depth, Prepared, prepare, refusal};
 
 use std::path::Path;
 use std::sync::Arc;

@@ -52,8 +52,18 @@ pub(crate) struct Context<'a> {
     pub earlier: &'a SpecFacts,
     /// Whether the file only describes a running stack, so that nothing is deployed.
     pub is_export: bool,
-    /// Whether rules will read the stack. Otherwise only its specs are needed.
-    pub is_judged: bool,
+    /// What is read besides the stack files.
+    pub depth: Depth,
+}
+
+/// How much preparing finds out about a stack. Each includes those before it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Depth {
+    Specs,
+    /// The files that the stack names, and the rest of the deploy, which rules need.
+    Surroundings,
+    /// The secrets in all these files, which some rules report and each report has to mask.
+    Secrets,
 }
 
 /// A deploy that is ready to be judged.
@@ -88,8 +98,11 @@ pub(crate) fn prepare<'a>(sources: &mut Sources, context: Context<'a>) -> Prepar
     let mut facts = SpecFacts::default();
     facts.shared_paths.clone_from(context.shared_paths);
     let (mut specs, verdict) = convert(&mut stack, &mut facts, sources, &context);
-    if context.is_judged {
-        read_surroundings(&mut stack, sources, &context);
+    if context.depth >= Depth::Surroundings {
+        read_surroundings(&mut stack, &context);
+    }
+    if context.depth >= Depth::Secrets {
+        stack.exposures = exposure::find(&stack, sources, request.disk);
     }
     adapt::adapt(&mut specs, &mut facts, &stack, &context);
     let names = &stack.unknown_values.names;
@@ -161,7 +174,7 @@ fn convert(
 }
 
 /// Adds what rules know besides the stack files: the files that they name, and the rest of the deploy.
-fn read_surroundings(stack: &mut Stack, sources: &mut Sources, context: &Context) {
+fn read_surroundings(stack: &mut Stack, context: &Context) {
     let request = &context.request;
     stack.beside = beside::read(stack, request.disk);
     let (config_contents, unread_configs, marked_configs) =
@@ -185,7 +198,6 @@ fn read_surroundings(stack: &mut Stack, sources: &mut Sources, context: &Context
     };
     stack.beside.data_path_port =
         request.cluster.and_then(|it| it.settings.data_path_port.as_ref()).map(|it| it.value);
-    stack.exposures = exposure::find(stack, sources, request.disk);
 }
 
 impl<'a> Context<'a> {
@@ -205,7 +217,7 @@ impl<'a> Context<'a> {
             node_signs: NodeSigns::default(),
             loaded: None,
             is_export: false,
-            is_judged: true,
+            depth: Depth::Secrets,
         }
     }
 

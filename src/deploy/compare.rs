@@ -7,6 +7,7 @@ use swarm_plan_core::plan::diff::{self, Diff, Object};
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::{Stack, Verdict};
 
+use crate::analysis::Depth;
 use crate::analysis::Rules;
 use crate::analysis::contents::running;
 use crate::analysis::not_checked::{Kind, NotChecked};
@@ -58,8 +59,15 @@ pub(crate) fn judge_after<T>(
 ) -> Result<T, Box<Refused>> {
     let mut sources = inputs.sources.clone();
     let is_swarm_current = old.stack.is_none() && inputs.context().running().is_some();
-    let context =
-        Context { earlier: old.facts(), is_swarm_current, ..inputs.context_on(old.on(inputs)) };
+    // The analysis of the files alone has found their secrets.
+    let depth =
+        if scope.rules == Rules::AssumedChange { Depth::Surroundings } else { Depth::Secrets };
+    let context = Context {
+        earlier: old.facts(),
+        is_swarm_current,
+        depth,
+        ..inputs.context_on(old.on(inputs))
+    };
     let prepared = Refused::unless(analysis::prepare(&mut sources, context), &sources)?;
     let mut outcome = analysis::judge(&prepared, &sources, scope);
     if let Some(least) = marks_from {

@@ -9,6 +9,7 @@ use swarm_plan_core::stack::neighbors::{NeighborStack, of_stack};
 use swarm_plan_core::stack::{FileObject, Stack};
 use swarm_plan_core::swarm::convert::Existing;
 
+use crate::analysis::Depth;
 use crate::analysis::swarm::Member;
 use crate::analysis::{Context, prepare};
 use crate::deploy::{Inputs, StackDeploy, Workspace, is_stdin};
@@ -141,7 +142,7 @@ fn member(inputs: &Inputs, mut sources: Sources, stack: Stack) -> Member {
     let stack = Mutex::new(Some(stack));
     let prepared = prepare(
         &mut sources,
-        Context { loaded: Some(&stack), is_judged: false, ..inputs.context() },
+        Context { loaded: Some(&stack), depth: Depth::Specs, ..inputs.context() },
     );
     Member::of(&prepared, &sources)
 }

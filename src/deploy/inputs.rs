@@ -12,6 +12,7 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::environment::{Environment, Given};
 use swarm_plan_core::swarm::convert::Existing;
 
+use crate::analysis::Depth;
 use crate::analysis::not_checked::GivenUp;
 use crate::analysis::{self, Analysis, Analyzed, Contents, Context, Request};
 use crate::deploy::{StackDeploy, Texts};
@@ -117,7 +118,7 @@ impl Inputs {
             node_signs: deploy.node_signs,
             loaded: None,
             is_export: deploy.exported.is_some(),
-            is_judged: true,
+            depth: Depth::Secrets,
         }
     }
 

@@ -2,17 +2,19 @@
 
 use std::collections::BTreeSet;
 use std::path::PathBuf;
-use std::sync::OnceLock;
+use std::sync::{Mutex, OnceLock};
 
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::cluster::running::Running;
 use swarm_plan_core::hidden::Hidden;
 use swarm_plan_core::source::Files;
 use swarm_plan_core::source::Sources;
+use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::swarm::facts::SpecFacts;
 use swarm_plan_core::swarm::spec::Specs;
 
+use crate::analysis::Depth;
 use crate::analysis::contents::running;
 use crate::analysis::tally::Tally;
 use crate::analysis::{self, Contents, Context, swarm};
@@ -91,10 +93,29 @@ impl OldState {
         name: &str,
         shared: &BTreeSet<PathBuf>,
     ) -> Result<Self, Box<Refused>> {
-        let (mut sources, empty) = (inputs.sources.clone(), Cluster::default());
-        let context = Context { contents: Contents::Earlier(shared), ..inputs.context_on(&empty) };
+        Self::prepared(inputs, None, name, shared, Depth::Secrets)
+    }
+
+    /// Like [`Self::deployed`]. `loaded` is the stack with its sources, if it is at hand.
+    fn prepared(
+        inputs: &Inputs,
+        loaded: Option<(Sources, Stack)>,
+        name: &str,
+        shared: &BTreeSet<PathBuf>,
+        depth: Depth,
+    ) -> Result<Self, Box<Refused>> {
+        let (sources, stack) = loaded.unzip();
+        let (mut sources, stack) =
+            (sources.unwrap_or_else(|| inputs.sources.clone()), Mutex::new(stack));
+        let (contents, empty) = (Contents::Earlier(shared), Cluster::default());
+        let context =
+            Context { contents, depth, loaded: Some(&stack), ..inputs.context_on(&empty) };
         let prepared = Refused::unless(analysis::prepare(&mut sources, context), &sources)?;
-        let hidden = inputs.secrets(&sources, &prepared.stack);
+        let hidden = if depth == Depth::Secrets {
+            inputs.secrets(&sources, &prepared.stack)
+        } else {
+            Hidden::default()
+        };
         let (specs, facts, inputs) = (prepared.specs, prepared.facts, Some(inputs.clone()));
         Ok(Self::of_files(
             name,
@@ -102,15 +123,18 @@ impl OldState {
         ))
     }
 
-    /// The stack files of the revision `name`. If Docker refuses them, they were never deployed.
-    pub(crate) fn revision(mut inputs: Inputs, name: &str) -> Self {
-        let stack = inputs.clone().load();
+    /// The stack files of the revision `name`. If Docker refuses them, they were never deployed. Unless the `depth`
+    /// includes their secrets, no report may quote them.
+    pub(crate) fn revision(mut inputs: Inputs, name: &str, depth: Depth) -> Self {
+        let mut sources = inputs.sources.clone();
+        let stack = analysis::load(&mut sources, &inputs.request(), true);
         let mut unversioned = inputs.object_files(&stack);
         unversioned.retain(|path| inputs.disk.0.is_ignored(path));
+        let loaded = (!inputs.in_editor).then_some((sources, stack));
         if inputs.in_editor {
             inputs = inputs.with_unknown_variables();
         }
-        Self::deployed(&inputs, name, &unversioned).unwrap_or_else(|_| {
+        Self::prepared(&inputs, loaded, name, &unversioned, depth).unwrap_or_else(|_| {
             let stack = OldStack { inputs: Some(inputs), is_refused: true, ..OldStack::default() };
             Self::of_files(name, stack)
         })

@@ -7,6 +7,7 @@ use swarm_plan_core::parallel::in_parallel;
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::assumed_nodes::AssumedNodes;
 
+use crate::analysis::Depth;
 use crate::analysis::inventory::{Inventory, assume, keep_on_managers};
 use crate::analysis::swarm::{Entry, Member, StackInSwarm, Swarm};
 use crate::analysis::{Context, Prepared, prepare};
@@ -39,7 +40,7 @@ impl StackDeploy {
         let stack = Mutex::new(Some(stack));
         let prepared = prepare(
             &mut sources,
-            Context { loaded: Some(&stack), is_judged: false, ..inputs.context_on(cluster) },
+            Context { loaded: Some(&stack), depth: Depth::Specs, ..inputs.context_on(cluster) },
         );
         Some(member_of(&prepared, &sources, are_assumed))
     }

@@ -17,6 +17,7 @@ use std::time::{Duration, Instant};
 use swarm_plan_core::cluster::{Cluster, inventory};
 use swarm_plan_core::source::SourceId;
 
+use crate::analysis::Depth;
 use crate::deploy::change::Change;
 use crate::deploy::old_state::OldState;
 use crate::deploy::{StackDeploy, Workspace};
@@ -226,5 +227,5 @@ fn read_last_commit(snapshot: &Snapshot, context: &BaselineContext) -> Option<Ol
         .before(&snapshot.deploy, &snapshot.name)
         .map_paths(|it| disk::absolute(&it).map_or(it, |it| disk::clean(&it)));
     let inputs = old.read_from(&context.workspace.with_files(change.files())).ok()?;
-    Some(OldState::revision(inputs, "HEAD"))
+    Some(OldState::revision(inputs, "HEAD", Depth::Secrets))
 }

@@ -20,6 +20,7 @@ pub(super) use arguments::{Arguments, Section};
 pub(super) use left_out::{is_minor as is_minor_file, not_checked as skipped_files};
 
 use std::path::Path;
+use std::sync::Arc;
 
 use swarm_plan_core::parallel;
 use termcolor::WriteColor;
@@ -63,7 +64,8 @@ pub(super) fn run(
         None => baseline::of_settings(&selection.deploys, &folder)?,
     };
 
-    let workspace = Workspace::of(selection.read_ahead);
+    let memory = selection.touched.as_ref().map(|it| Arc::clone(&it.memory)).unwrap_or_default();
+    let workspace = Workspace { memory, ..Workspace::of(selection.read_ahead) };
     let mut loaded = neighbors::link(&mut selection.deploys, &selection.others, &workspace);
     // The process exits soon, which frees the neighbors faster than dropping them.
     std::mem::forget(selection.deploys.iter().map(|it| it.neighbors.clone()).collect::<Vec<_>>());

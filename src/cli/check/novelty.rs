@@ -5,6 +5,7 @@ use std::sync::Arc;
 use rustc_hash::FxHashSet;
 use swarm_plan_core::parallel::in_parallel;
 
+use crate::analysis::Depth;
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::tally::Repaired;
 use crate::cli::check::arguments::Arguments;
@@ -116,7 +117,8 @@ impl Job<'_> {
         if let Some(today) = is_edited.then(|| new.clone().read().ok()).flatten() {
             let old = inputs.deploy.before(new, &today.name);
             let old = old.read_from(&Workspace::disk().with_files(change.files()));
-            let found = old.map(|it| consequences(&today, &OldState::revision(it, "HEAD")));
+            let found =
+                old.map(|it| consequences(&today, &OldState::revision(it, "HEAD", Depth::Specs)));
             let mut found = found.unwrap_or_default();
             let is_added = |it: &Finding| {
                 relation == Relation::Touched

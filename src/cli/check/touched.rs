@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 use swarm_plan_core::parallel::in_parallel;
 
@@ -12,7 +13,7 @@ use crate::cli::error::Error;
 use crate::cli::project::{Projects, Reach};
 use crate::cli::terminal;
 use crate::deploy::change::{Change, Reads};
-use crate::deploy::{StackDeploy, Workspace};
+use crate::deploy::{Memory, StackDeploy, Workspace};
 use crate::repository::disk::history::{self, Staged};
 use crate::repository::disk::{self, Disk};
 use crate::repository::project::{LeftOut, Origin, root_of};
@@ -28,6 +29,8 @@ pub(super) struct Touched {
     pub moves_neighbors: bool,
     /// The needed files that are untracked, and the removed files that a script still deploys.
     pub gaps: NotChecked,
+    /// The stacks that were loaded to see what they read.
+    pub memory: Arc<Memory>,
 }
 
 /// The earlier version of a stack.
@@ -94,7 +97,15 @@ pub(super) fn narrow(
         .as_ref()
         .is_none_or(|it| it.iter().any(|it| projects.texts.has_read(it) || !it.is_file()));
     let workspace = Workspace::of(projects.texts.clone());
-    let reads = in_parallel(deploys.iter().collect(), |it: &StackDeploy| Reads::of(it, &workspace));
+    let memory = Arc::new(Memory::of_whole_stacks());
+    let remembering = Workspace { memory: Arc::clone(&memory), ..workspace.clone() };
+    // A stack that comes from the memory would not record its reads.
+    let mut seen = BTreeSet::new();
+    let jobs = deploys
+        .iter()
+        .map(|it| (it, if seen.insert((&it.files, &it.name)) { &remembering } else { &workspace }));
+    let reads =
+        in_parallel(jobs.collect(), |(it, workspace): (&StackDeploy, _)| Reads::of(it, workspace));
     let uses_given = |it: &Reads| given.as_ref().is_some_and(|given| it.has_any(given));
     let base = base.filter(|_| may_deploy_differ || reads.iter().any(uses_given));
     let names_stacks = !(args.changed || args.paths.is_empty() && args.stack.files.is_empty());
@@ -116,7 +127,7 @@ pub(super) fn narrow(
         }
     };
     let olds = olds.unwrap_or_else(|| vec![None; reads.len()]);
-    let mut touched = Touched { change, ..Touched::default() };
+    let mut touched = Touched { change, memory, ..Touched::default() };
     let judge = Judge { args, global, given: given.as_ref(), may_deploy_differ, workspace };
     let mut stacks = Vec::new();
     for ((new, old), reads) in std::mem::take(deploys).into_iter().zip(olds).zip(&reads) {

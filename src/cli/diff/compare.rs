@@ -9,6 +9,7 @@ use swarm_plan_core::cluster::running::Running;
 use swarm_plan_core::cluster::snapshot::Snapshot;
 use swarm_plan_core::stack::Stack;
 
+use crate::analysis::Depth;
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::{PlanRequest, prepare};
 use crate::cli::args::Global;
@@ -139,7 +140,11 @@ fn old_state(old: Old, new: &Inputs, args: &Arguments, global: &Global) -> Resul
         Old::Revision { deploy: None, name, .. } => Ok(OldState::absent(&name)),
         Old::Revision { deploy: Some(mut deploy), files, name } => {
             deploy.lookups = new.deploy.lookups.clone();
-            Ok(OldState::revision(deploy.read_from(&Workspace::disk().with_files(files))?, &name))
+            Ok(OldState::revision(
+                deploy.read_from(&Workspace::disk().with_files(files))?,
+                &name,
+                Depth::Secrets,
+            ))
         }
         Old::File(path) => of_file(path, new.clone(), args, global),
     }

@@ -3,9 +3,10 @@
 //! The `ignore` crate can read these files itself, but it opens whatever has the name. A named pipe, or a
 //! link to a device, would then block the program or fill its memory. Here only regular files are read.
 
+use std::collections::BTreeMap;
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, PoisonError, RwLock};
+use std::sync::{Arc, Mutex, PoisonError, RwLock};
 
 use ignore::gitignore::{Gitignore, GitignoreBuilder};
 use ignore::{Match, WalkBuilder};
@@ -43,13 +44,24 @@ pub(super) fn is_ignored(path: &Path) -> bool {
 }
 
 /// Reads a list of patterns that are relative to `directory`. Like Git, skips what it cannot read.
-fn read(directory: &Path, list: &Path) -> Gitignore {
-    let Ok(bytes) = read_regular(list) else { return Gitignore::empty() };
+fn read(directory: &Path, list: &Path) -> Arc<Gitignore> {
+    /// The last content of each list, and its patterns. Compiling them takes far longer than reading the file.
+    type Compiled = BTreeMap<(PathBuf, PathBuf), (Vec<u8>, Arc<Gitignore>)>;
+    static COMPILED: Mutex<Compiled> = Mutex::new(BTreeMap::new());
+
+    let Ok(bytes) = read_regular(list) else { return Arc::new(Gitignore::empty()) };
+    let mut compiled = COMPILED.lock().unwrap_or_else(PoisonError::into_inner);
+    let key = (directory.to_owned(), list.to_owned());
+    if let Some((_, patterns)) = compiled.get(&key).filter(|it| it.0 == bytes) {
+        return Arc::clone(patterns);
+    }
     let mut builder = GitignoreBuilder::new(directory);
     for line in String::from_utf8_lossy(&bytes).trim_start_matches('\u{feff}').lines() {
         let _ = builder.add_line(None, line);
     }
-    builder.build().unwrap_or_else(|_| Gitignore::empty())
+    let patterns = Arc::new(builder.build().unwrap_or_else(|_| Gitignore::empty()));
+    compiled.insert(key, (bytes, Arc::clone(&patterns)));
+    patterns
 }
 
 /// Returns the path of `info/exclude`, which all work trees of a repository share.
@@ -92,7 +104,7 @@ impl Cache {
         let add = |lists: &mut Vec<Arc<Gitignore>>, file: &Path| {
             let list = read(directory, file);
             if !list.is_empty() {
-                lists.insert(0, Arc::new(list));
+                lists.insert(0, list);
             }
         };
         if let Some(exclude) = exclude_file(directory) {
