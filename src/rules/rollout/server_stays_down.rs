@@ -70,7 +70,7 @@ fn check_program(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some(written) = condition.or(service.restart.as_ref()) else { return };
     let patch = condition.and_then(|it| found.site(it.span())?.replace("any"));
     found
-        .report(written, format!("{} stays down after a restart of Docker", named(service)))
+        .report(written, format!("{} can stay down after a restart of Docker", named(service)))
         .note("Its program exits with 0 when it is stopped, which does not count as a failure.")
         .help(USE_ANY)
         .fix(Patch::risky(patch, "use `any`"));
