@@ -53,6 +53,8 @@ pub(super) struct StackTraits {
     own_words: usize,
     /// The names of its services, sorted, each with the repository of its image.
     services: Vec<(usize, usize)>,
+    /// Those of them whose name is a word of its path, as `traefik` is in `traefik-host.yml`.
+    namesakes: Vec<(usize, usize)>,
 }
 
 impl StackTraits {
@@ -73,7 +75,9 @@ impl StackTraits {
             let repository = image::repository(text(it.service.image.as_ref()));
             (numbers.of(&it.service.name), numbers.of(repository))
         });
-        let services = services.collect::<BTreeSet<_>>().into_iter().collect();
+        let services: Vec<_> = services.collect::<BTreeSet<_>>().into_iter().collect();
+        let in_path: Vec<usize> = words.iter().map(|it| numbers.of(it)).collect();
+        let namesakes = services.iter().copied().filter(|it| in_path.contains(&it.0)).collect();
         Self {
             name: (!home.name.is_empty()).then(|| numbers.of(&home.name)),
             files: home.files.iter().map(|it| numbers.of(&it.to_string_lossy())).collect(),
@@ -82,6 +86,7 @@ impl StackTraits {
             words: all_words,
             own_words: numbers.of(&words.join(" ")),
             services,
+            namesakes,
         }
     }
 
@@ -94,6 +99,7 @@ impl StackTraits {
             || self.is_apart_from(other)
             || is_same_path
             || self.is_like(other, tie)
+            || tie != Tie::Nodes && self.namesakes.iter().any(|it| other.namesakes.contains(it))
     }
 
     /// Returns whether the stacks are for different environments.
