@@ -23,7 +23,7 @@ pub enum Unread {
 pub fn unread(image: &str, path: &str) -> Option<Unread> {
     let (folder, name) = path.rsplit_once('/')?;
     let places = places(image).iter().filter(|it| !it.executable);
-    if let Some(it) = places.clone().find(|it| it.path == folder) {
+    if let Some(it) = places.clone().find(|it| it.path == folder && !it.suffixes.is_empty()) {
         let is_read = it.suffixes.iter().any(|it| name.ends_with(it));
         return it.suffixes.first().filter(|_| !is_read).map(|it| Unread::End(it));
     }
