@@ -17,11 +17,12 @@ git config --global user.email test@example.org
 git config --global safe.directory '*'
 
 # Makes `cargo install` use the debug profile, for which `.ci/run` has already compiled the dependencies.
+# The program hardly runs here, so the core is not optimized.
 mkdir "$work/bin"
 cat > "$work/bin/cargo" << SHELL
 #!/bin/sh
 [ "\$1" != install ] || set -- "\$@" --debug
-exec "$(command -v cargo)" "\$@"
+exec "$(command -v cargo)" --config profile.dev.package.swarm-plan-core.opt-level=0 "\$@"
 SHELL
 chmod +x "$work/bin/cargo"
 PATH="$work/bin:$PATH"
