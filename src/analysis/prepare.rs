@@ -52,7 +52,7 @@ pub(crate) struct Context<'a> {
     pub earlier: &'a SpecFacts,
     /// Whether the file only describes a running stack, so that nothing is deployed.
     pub is_export: bool,
-    /// What is read besides the stack files.
+    /// How much is read besides the stack files.
     pub depth: Depth,
 }
 

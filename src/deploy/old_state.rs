@@ -96,7 +96,7 @@ impl OldState {
         Self::prepared(inputs, None, name, shared, Depth::Secrets)
     }
 
-    /// Like [`Self::deployed`]. `loaded` is the stack with its sources, if it is at hand.
+    /// Like [`Self::deployed`]. Uses the `loaded` stack and its sources, if given, instead of loading them again.
     fn prepared(
         inputs: &Inputs,
         loaded: Option<(Sources, Stack)>,

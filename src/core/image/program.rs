@@ -173,7 +173,7 @@ pub struct AdminOption {
     /// The only major version that has it.
     pub major: Option<u32>,
     pub port: u32,
-    /// What it does, as the end of a sentence that starts with the option.
+    /// The text that follows the option in the message, such as `opens the dashboard without a password`.
     pub effect: String,
     /// Prefixes of options that protect the port or change its number.
     pub unless: Vec<String>,

@@ -24,8 +24,9 @@ use swarm_plan_core::value::image;
 pub(super) struct Answer {
     pub(super) sign: Sign,
     pub(super) stack: String,
-    /// The name of the stack, and what tells its deploy from others of that name.
+    /// The name of the stack, without the qualifier.
     pub(super) name: String,
+    /// The part of the label that distinguishes deploys with the same name, such as `production`.
     pub(super) qualifier: Option<String>,
     /// The headline, which follows the name of the stack.
     pub(super) verdict: String,
