@@ -1,8 +1,8 @@
 //! The commands that reports tell people to run.
 //!
 //! A run reads at most one swarm, so its selection belongs to the process, like standard output. The
-//! program sets it when it connects. A run that reads no swarm can report on the stacks of several, so there
-//! a command goes where the script of the stack at hand deploys it, or else to the default swarm.
+//! program sets it when it connects. A run that reads no swarm can report on the stacks of several, so each
+//! command then addresses the swarm that its stack's deploy script uses, or else the default swarm.
 
 use std::cell::RefCell;
 use std::fmt;

@@ -95,8 +95,8 @@ impl Run<'_> {
         charges.times.push(created);
     }
 
-    /// Returns the number of restarts that count against `task`. If `window` is above 0, those that
-    /// are at least so many milliseconds old have expired.
+    /// Returns the number of restarts that count against `task`. If `window` is above 0, a restart
+    /// counts for only that many milliseconds.
     fn attempts(&self, task: u32, window: u64) -> usize {
         let Task { service, place, version, .. } = self.world.tasks[task as usize];
         let charges = self.restarts.charges.get(&(service, place));

@@ -32,12 +32,12 @@ struct Row<'t> {
     value: Value,
 }
 
-/// What follows the key or the dash on a line.
+/// The kind of value after the key or the dash of a line.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Value {
     /// Nothing, so that a mapping or a list can follow.
     Absent,
-    /// The `|` or `>` of a text on the following lines.
+    /// `|` or `>`, which starts a block scalar.
     Text,
     Present,
 }
@@ -64,7 +64,7 @@ impl<'t> Row<'t> {
         self.dash > 0
     }
 
-    /// Whether the line is a key or a list item, and not a part of a text.
+    /// Whether the line is a key or a list item, rather than part of a scalar.
     fn is_entry(&self) -> bool {
         self.is_item() || self.key.is_some()
     }
