@@ -40,6 +40,10 @@ fn found_a_swarm(user: &User) {
     user.follow_on("n4", &refusal(user, &["node", "ls"]), "swarm init", &[]);
     user.swarm.wait_for(1);
 
+    // The node would otherwise create its own copy of the network after the removal.
+    eventually("the node is on the ingress network", || {
+        user.swarm.get("/networks/ingress")["Containers"]["ingress-sbox"].is_object()
+    });
     user.shell(&format!("docker -H {} network rm ingress < input.txt", user.swarm.host())).exits(0);
     eventually("the ingress network is gone", || !user.has("/networks", "ingress"));
     user.write(&[("web", SERVER)], "");
