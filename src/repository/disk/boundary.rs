@@ -5,9 +5,12 @@
 //! passes through [`observe`], so no command has to remember the rule. Only the command-line program sets a
 //! boundary.
 
+use std::ffi::OsString;
 use std::path::{Path, PathBuf};
-use std::sync::OnceLock;
+use std::sync::{Mutex, OnceLock, PoisonError};
 use std::{env, fs};
+
+use rustc_hash::FxHashMap;
 
 use crate::repository::disk::decode::decode;
 use crate::repository::disk::{absolute, clean, git};
@@ -28,6 +31,8 @@ struct Boundary {
     named: fn() -> NamedPaths,
     /// The canonical files and directories that the command line allows in addition.
     allowed: OnceLock<Vec<PathBuf>>,
+    /// Whether a directory is in the repository, by its path as it was given.
+    directories: Mutex<FxHashMap<OsString, bool>>,
 }
 
 static BOUNDARY: OnceLock<Boundary> = OnceLock::new();
@@ -41,7 +46,12 @@ pub(crate) fn enforce(named: fn() -> NamedPaths) {
         .or_else(|| checkout().map(PathBuf::from))
         .or_else(|| repository(named().projects.first()?));
     if let Some(root) = root.and_then(|it| fs::canonicalize(it).ok()) {
-        BOUNDARY.get_or_init(|| Boundary { root, named, allowed: OnceLock::new() });
+        BOUNDARY.get_or_init(|| Boundary {
+            root,
+            named,
+            allowed: OnceLock::new(),
+            directories: Mutex::default(),
+        });
     }
 }
 
@@ -49,6 +59,9 @@ pub(crate) fn enforce(named: fn() -> NamedPaths) {
 /// followed. `.git` counts as outside, because CI systems store their token there.
 pub(crate) fn is_outside(path: &Path) -> bool {
     let Some(boundary) = BOUNDARY.get() else { return false };
+    if boundary.has_plainly(path) {
+        return false;
+    }
     let Ok(path) = fs::canonicalize(path) else { return false };
     !contains(&boundary.root, &path) && !boundary.allowed().iter().any(|it| contains(it, &path))
 }
@@ -67,6 +80,22 @@ fn contains(top: &Path, path: &Path) -> bool {
 }
 
 impl Boundary {
+    /// Returns whether a path is a regular file in a directory of the repository. This resolves each directory only
+    /// once, which takes a system call for each of its components.
+    fn has_plainly(&self, path: &Path) -> bool {
+        let (Some(directory), Some(name)) = (path.parent(), path.file_name()) else { return false };
+        let directories = || self.directories.lock().unwrap_or_else(PoisonError::into_inner);
+        let known = directories().get(directory.as_os_str()).copied();
+        let is_inside = known.unwrap_or_else(|| {
+            let is_inside = fs::canonicalize(directory).is_ok_and(|it| contains(&self.root, &it));
+            directories().insert(directory.into(), is_inside);
+            is_inside
+        });
+        is_inside
+            && !name.eq_ignore_ascii_case(".git")
+            && fs::symlink_metadata(path).is_ok_and(|it| it.is_file())
+    }
+
     fn allowed(&self) -> &[PathBuf] {
         self.allowed.get_or_init(|| {
             let NamedPaths { projects, files } = (self.named)();
