@@ -88,16 +88,39 @@ impl Git {
             child.stdin.take().zip(child.stdout.take()).ok_or(ErrorKind::BrokenPipe)?;
         Ok(Mutex::new(Self { child, requests, responses: BufReader::new(responses) }))
     }
+
+    /// Asks `git cat-file --batch` for the object with this name.
+    fn object(&mut self, name: &str) -> io::Result<Object> {
+        if name.contains('\n') {
+            return Err(ErrorKind::NotFound.into());
+        }
+        self.requests.write_all(format!("{name}\n").as_bytes())?;
+        let mut line = String::new();
+        self.responses.read_line(&mut line)?;
+        // The response is `<hash> <type> <size>`, or the request followed by `missing`.
+        let words: Vec<&str> = line.trim_end().split(' ').collect();
+        let [hash, kind, size] = words[..] else { return Err(ErrorKind::NotFound.into()) };
+        let size: usize = size.parse().map_err(|_| ErrorKind::NotFound)?;
+        let mut content = vec![0; size + 1];
+        self.responses.read_exact(&mut content)?;
+        content.pop();
+        Ok(Object { hash: hash.to_owned(), is_blob: kind == "blob", content })
+    }
 }
 
-impl Drop for Revision {
+impl Drop for Git {
     fn drop(&mut self) {
-        for git in self.attributes.get_mut().into_iter().flatten().chain([&mut self.blobs]) {
-            let child = &mut git.get_mut().unwrap_or_else(PoisonError::into_inner).child;
-            // Killing the process is safe, because it only reads.
-            let _ = child.kill().and_then(|()| child.wait());
-        }
+        // Killing the process is safe, because it only reads.
+        let _ = self.child.kill().and_then(|()| self.child.wait());
     }
+}
+
+/// An object in the database of Git.
+struct Object {
+    /// In hexadecimal.
+    hash: String,
+    is_blob: bool,
+    content: Vec<u8>,
 }
 
 impl fmt::Debug for Revision {
@@ -113,14 +136,12 @@ impl Revision {
     ///
     /// Git cannot be run.
     pub fn open(root: &Path, name: &str) -> io::Result<Option<Self>> {
-        let wanted = format!("{name}^{{commit}}");
-        let args = ["rev-parse", "--verify", "--quiet", "--end-of-options", &wanted];
-        let output = git(root).args(args).output()?;
-        let commit = String::from_utf8_lossy(&output.stdout).trim().to_owned();
-        if !output.status.success() || commit.is_empty() {
+        let mut blobs = Git::start(root, &["cat-file", "--batch"])?;
+        let git = blobs.get_mut().unwrap_or_else(PoisonError::into_inner);
+        // Git exits at once if it refuses the repository.
+        let Ok(Object { hash: commit, .. }) = git.object(&format!("{name}^{{commit}}")) else {
             return Ok(None);
-        }
-        let blobs = Git::start(root, &["cat-file", "--batch"])?;
+        };
         let (entries, attributes) = (OnceLock::new(), OnceLock::new());
         let unchanged = Mutex::default();
         Ok(Some(Self {
@@ -328,24 +349,9 @@ impl Revision {
 
     /// Returns the stored content of a file or link. `path` is relative to the root.
     pub(crate) fn show(&self, path: &str) -> io::Result<Vec<u8>> {
-        if path.contains('\n') {
-            return Err(ErrorKind::NotFound.into());
-        }
         let git = &mut *self.blobs.lock().unwrap_or_else(PoisonError::into_inner);
-        writeln!(git.requests, "{}:{path}", self.commit)?;
-        git.requests.flush()?;
-        let mut line = String::new();
-        git.responses.read_line(&mut line)?;
-        // The response is `<hash> blob <size>`, or the request followed by `missing`.
-        let mut words = line.trim_end().rsplit(' ');
-        let size = words.next().and_then(|it| it.parse::<usize>().ok());
-        let (Some(size), Some(kind)) = (size, words.next()) else {
-            return Err(ErrorKind::NotFound.into());
-        };
-        let mut bytes = vec![0; size + 1];
-        git.responses.read_exact(&mut bytes)?;
-        bytes.pop();
-        if kind == "blob" { Ok(bytes) } else { Err(ErrorKind::IsADirectory.into()) }
+        let object = git.object(&format!("{}:{path}", self.commit))?;
+        if object.is_blob { Ok(object.content) } else { Err(ErrorKind::IsADirectory.into()) }
     }
 }
 
