@@ -180,6 +180,7 @@ fn read_surroundings(stack: &mut Stack, context: &Context) {
     let (config_contents, unread_configs, marked_configs) =
         calls::config::contents(stack, request.disk);
     let lacks_variable = stack.variables.iter().any(|it| !it.is_set);
+
     stack.surroundings = beside::StackContext {
         config_contents,
         unread_configs,
@@ -192,10 +193,14 @@ fn read_surroundings(stack: &mut Stack, context: &Context) {
         builds: context.method.builds.clone(),
         engine: request.levels.engine,
         marked_configs,
-        reads_secret_paths: context.method.reads_secret_paths,
+
         neighborhood: context.neighbors.clone().into(),
         ..beside::StackContext::read(stack, request.stack_name, request.disk)
     };
+    let source_code = context.method.source_code.as_ref();
+    stack.surroundings.reads_secret_paths = source_code
+        .filter(|_| rules::depends_on_source_code(stack))
+        .and_then(|it| it.reads_secret_paths(request.disk));
     stack.beside.data_path_port =
         request.cluster.and_then(|it| it.settings.data_path_port.as_ref()).map(|it| it.value);
 }

@@ -10,6 +10,7 @@ pub(crate) mod compose;
 mod dokploy;
 pub(crate) mod env_file;
 pub(crate) mod names;
+mod source_code;
 mod table;
 pub(crate) mod template;
 mod tool_files;
@@ -22,6 +23,7 @@ use std::sync::Arc;
 pub(crate) use ansible::{InlineMapping, InlineMappings};
 pub(crate) use compose::convert;
 pub(crate) use dokploy::NETWORK as DOKPLOY_NETWORK;
+pub(crate) use source_code::SourceCode;
 pub(crate) use table::Tool;
 
 use swarm_plan_core::image::build::Builds;
@@ -166,8 +168,8 @@ pub(crate) struct Method {
     pub(crate) compose_use: ComposeUse,
     /// The images that scripts of the repository build.
     pub(crate) builds: Builds,
-    /// Whether their source code reads the paths of secrets, if it was searched.
-    pub(crate) reads_secret_paths: Option<bool>,
+    /// The source code of those images.
+    pub(crate) source_code: Option<Arc<SourceCode>>,
 }
 
 impl Method {

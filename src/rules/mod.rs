@@ -93,6 +93,7 @@ pub(crate) use placement::unknown::disturbs_others;
 pub(crate) use refusals::is_compose_key;
 pub(crate) use refusals::is_compose_only;
 pub use refusals::is_refusal;
+pub(crate) use secrets::secret_path_as_value::depends_on_source_code;
 pub(crate) use security::insecure_admin_interface::admin_ports;
 
 /// The IDs of the rules that code outside of the rules treats in a special way.

@@ -64,7 +64,7 @@ fn key_and_line(form: ComposeForm) -> Option<(&'static str, &'static str)> {
 }
 
 /// A run of `docker compose config` whose output is deployed.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Pipeline {
     /// The value of `--project-name`, which is empty if only the deploy knows it.
     pub(crate) project_name: Option<String>,

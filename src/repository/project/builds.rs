@@ -77,6 +77,14 @@ impl BuildFacts {
         self.all.is_empty()
     }
 
+    /// Adds the facts of another script.
+    pub(super) fn extend(&mut self, other: &Self) {
+        other.all.iter().for_each(|it| add(Arc::make_mut(&mut self.all), it.clone()));
+        other.local.iter().for_each(|it| add(&mut self.local, it.clone()));
+        other.pushed.iter().for_each(|it| add(&mut self.pushed, it.clone()));
+        other.updated.iter().for_each(|it| add(&mut self.updated, it.clone()));
+    }
+
     /// Records a build that starts in one of `folders`. `run` is `None` for an example in a document.
     pub(super) fn build(
         &mut self,

@@ -1,124 +1,80 @@
-//! Keeps the result of following the scripts of a repository. The search in another revision, or after an
-//! edit, usually has the same scripts, and need not follow them again.
+//! Follows the scripts of a repository, and keeps the result for each. The search in another revision, or after an
+//! edit, follows only those whose inputs differ.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
-use std::io;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::rc::Rc;
-use std::sync::{Mutex, PoisonError};
+use std::sync::Mutex;
 
-use rustc_hash::FxHashSet;
-use swarm_plan_core::source::Files;
+use rustc_hash::{FxHashMap, FxHashSet};
 
 use crate::repository::project::Tree;
-use crate::repository::project::script::Script;
+use crate::repository::project::answers::{Answers, Questions, RecordingFiles};
+use crate::repository::project::script::budget::Budget;
+use crate::repository::project::script::{self, Script};
 use crate::repository::project::script_facts::ScriptFacts;
+use crate::repository::project::shell::ParsedScripts;
 use crate::repository::project::stack_file::StackFile;
 use crate::repository::project::world::{Lookup, World};
 
-/// A call of a method of [`Files`].
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Question {
-    Content,
-    Size,
-    Names,
-    IsTracked,
-    IsIgnored,
-}
-
-#[derive(PartialEq)]
-enum Answer {
-    Content(Option<Vec<u8>>),
-    Size(Option<u64>),
-    Names(Vec<String>),
-    Flag(bool),
-}
-
-impl Question {
-    fn ask(self, files: &dyn Files, path: &Path) -> Answer {
-        match self {
-            Self::Content => Answer::Content(files.read(path).ok()),
-            Self::Size => Answer::Size(files.size(path).ok()),
-            Self::Names => Answer::Names(files.file_names(path)),
-            Self::IsTracked => Answer::Flag(files.is_tracked(path)),
-            Self::IsIgnored => Answer::Flag(files.is_ignored(path)),
-        }
-    }
-}
-
-type Answers = BTreeMap<(Question, PathBuf), Answer>;
-
-/// The files of a tree, with the answers that they have given.
-struct RecordingFiles<'a> {
-    files: &'a (dyn Files + Sync),
-    answers: Mutex<Answers>,
-}
-
-impl RecordingFiles<'_> {
-    fn note(&self, question: Question, path: &Path) {
-        let mut answers = self.answers.lock().unwrap_or_else(PoisonError::into_inner);
-        answers
-            .entry((question, path.to_owned()))
-            .or_insert_with(|| question.ask(self.files, path));
-    }
-}
-
-impl Files for RecordingFiles<'_> {
-    fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
-        self.note(Question::Content, path);
-        self.files.read(path)
-    }
-
-    fn size(&self, path: &Path) -> io::Result<u64> {
-        self.note(Question::Size, path);
-        self.files.size(path)
-    }
-
-    fn file_names(&self, directory: &Path) -> Vec<String> {
-        self.note(Question::Names, directory);
-        self.files.file_names(directory)
-    }
-
-    fn is_tracked(&self, path: &Path) -> bool {
-        self.note(Question::IsTracked, path);
-        self.files.is_tracked(path)
-    }
-
-    fn is_ignored(&self, path: &Path) -> bool {
-        self.note(Question::IsIgnored, path);
-        self.files.is_ignored(path)
-    }
-}
-
-/// The facts in some scripts, and all that they depend on.
-struct Followed {
+/// The scripts of the last search, and the world that they were followed in.
+#[derive(Default)]
+struct Search {
     root: PathBuf,
     files: Vec<String>,
     stack_files: BTreeMap<String, StackFile>,
     callable: BTreeMap<String, String>,
-    scripts: Vec<Script>,
     answers: Answers,
-    lookups: FxHashSet<Lookup>,
+    scripts: Vec<Rc<Followed>>,
+    /// The facts of all `scripts` together.
     facts: Rc<ScriptFacts>,
 }
 
-impl Followed {
-    fn holds_for(&self, world: &World, scripts: &[&Script]) -> bool {
-        let tree = world.tree;
-        (&self.root, &self.callable) == (&tree.root, &world.scripts)
-            && self.stack_files == outlines(world)
-            && self.scripts.iter().eq(scripts.iter().copied())
-            && (self.files == tree.files || self.finds_the_same_files(world))
-            && self.answers.iter().all(|((it, path), answer)| it.ask(tree.texts, path) == *answer)
-    }
+/// The facts in one script, and all that they depend on.
+struct Followed {
+    script: Script,
+    /// The units of the budget that it could spend.
+    share: usize,
+    /// The units that it has spent.
+    spent: usize,
+    questions: Questions,
+    lookups: FxHashSet<Lookup>,
+    facts: ScriptFacts,
+}
 
-    /// Whether the scripts looked for none of the files that were added or removed since.
-    fn finds_the_same_files(&self, world: &World) -> bool {
-        let tree = Tree::new(self.root.clone(), self.files.clone(), world.tree.texts);
-        let old = World::new(&tree, self.stack_files.clone(), BTreeMap::new());
-        old.search_cost() == world.search_cost()
-            && self.lookups.iter().all(|it| old.agrees_with(world, it))
+impl Search {
+    /// Returns the scripts that would find the same in `world`, by their paths, and drops the outdated answers.
+    fn unaffected(&mut self, world: &World) -> FxHashMap<String, Rc<Followed>> {
+        let tree = Tree::new(self.root.clone(), std::mem::take(&mut self.files), world.tree.texts);
+        let (stack_files, callable) = (&mut self.stack_files, &mut self.callable);
+        let old = World::new(&tree, std::mem::take(stack_files), std::mem::take(callable));
+        let without_files = |(path, it): (&'_ String, &StackFile)| {
+            (path.clone(), StackFile { files: Vec::new(), ..it.clone() })
+        };
+        if (&tree.root, &old.commands) != (&world.tree.root, &world.commands)
+            || old.search_cost() != world.search_cost()
+            || !old
+                .stack_files
+                .iter()
+                .map(without_files)
+                .eq(world.stack_files.iter().map(without_files))
+        {
+            self.answers = Answers::default();
+            return FxHashMap::default();
+        }
+        self.answers.keep_those_of(world.tree.texts);
+        let has_same_files = tree.files == world.tree.files && old.stack_files == world.stack_files;
+        let agrees = |it: &Lookup| {
+            has_same_files && !matches!(it, Lookup::Script(_)) || old.agrees_with(world, it)
+        };
+        let holds =
+            |it: &&Rc<Followed>| self.answers.cover(&it.questions) && it.lookups.iter().all(agrees);
+        self.scripts
+            .iter()
+            .filter(holds)
+            .map(|it| (it.script.path.clone(), Rc::clone(it)))
+            .collect()
     }
 }
 
@@ -135,68 +91,111 @@ fn outlines(world: &World) -> BTreeMap<String, StackFile> {
     world.stack_files.iter().map(|(path, it)| (path.clone(), outline(it))).collect()
 }
 
-/// Returns the result of `follow` for the scripts, or that of the last call if all of its inputs are the same.
-pub(super) fn once(
-    world: &World,
-    scripts: &[&Script],
-    follow: impl FnOnce(&World) -> ScriptFacts,
-) -> Rc<ScriptFacts> {
-    thread_local!(static LAST: RefCell<Option<Followed>> = const { RefCell::new(None) });
+thread_local!(static LAST: RefCell<Search> = RefCell::default());
+
+/// Returns the facts in the scripts.
+pub(super) fn follow(world: &World, scripts: &[&Script]) -> Rc<ScriptFacts> {
     if scripts.is_empty() {
         return Rc::default();
     }
-    let followed = LAST.take().filter(|it| it.holds_for(world, scripts)).unwrap_or_else(|| {
-        let recording = RecordingFiles { files: world.tree.texts, answers: Mutex::default() };
-        let tree = Tree::new(world.tree.root.clone(), world.tree.files.clone(), &recording);
-        let mut own = World::new(&tree, outlines(world), world.scripts.clone());
-        own.lookups = Some(Mutex::default());
-        let facts = Rc::new(follow(&own));
-        let World { stack_files, scripts: callable, lookups, .. } = own;
-        let lookups = lookups.and_then(|it| it.into_inner().ok()).unwrap_or_default();
-        let Tree { root, files, .. } = tree;
-        let scripts = scripts.iter().copied().cloned().collect();
-        let answers = recording.answers.into_inner().unwrap_or_else(PoisonError::into_inner);
-        Followed { root, files, stack_files, callable, scripts, answers, lookups, facts }
+    let mut last = LAST.take();
+    let unaffected =
+        last.unaffected(&World::new(world.tree, outlines(world), world.scripts.clone()));
+    let recording = RecordingFiles::new(world.tree.texts, last.answers);
+    let tree = Tree::new(world.tree.root.clone(), world.tree.files.clone(), &recording);
+    let mut own = World::new(&tree, outlines(world), world.scripts.clone());
+
+    let (mut parsed, mut spent) = (ParsedScripts::default(), 0);
+    let mut all = Vec::with_capacity(scripts.len());
+    for &script in scripts {
+        let share = Budget::share_after(spent);
+        let known = unaffected.get(&script.path);
+        let known = known.filter(|it| it.script == *script && it.share == share).cloned();
+        let followed = known.unwrap_or_else(|| {
+            own.lookups = Some(Mutex::default());
+            let mut facts = ScriptFacts::with_budget(Rc::new(Budget::after(spent)));
+            std::mem::swap(&mut facts.parsed, &mut parsed);
+            script::find_deploys(&own, script, &mut facts);
+            std::mem::swap(&mut facts.parsed, &mut parsed);
+            Rc::new(Followed {
+                script: script.clone(),
+                share,
+                spent: facts.budget.spent_in_total() - spent,
+                questions: recording.take_questions(),
+                lookups: own.lookups.take().and_then(|it| it.into_inner().ok()).unwrap_or_default(),
+                facts: facts.without_repetitions(),
+            })
+        });
+        spent += followed.spent;
+        all.push(followed);
+    }
+
+    let is_same = all.iter().map(Rc::as_ptr).eq(last.scripts.iter().map(Rc::as_ptr));
+    let facts = if is_same {
+        last.facts
+    } else {
+        Rc::new(ScriptFacts::of_all(all.iter().map(|it| &it.facts)))
+    };
+    let World { stack_files, scripts: callable, .. } = own;
+    let Tree { root, files, .. } = tree;
+    let answers = recording.into_answers();
+    LAST.set(Search {
+        root,
+        files,
+        stack_files,
+        callable,
+        answers,
+        scripts: all,
+        facts: Rc::clone(&facts),
     });
-    let facts = Rc::clone(&followed.facts);
-    LAST.set(Some(followed));
     facts
 }
 
 #[cfg(test)]
 mod tests {
-    use std::collections::BTreeMap;
     use std::rc::Rc;
 
-    use swarm_plan_core::source::NoFiles;
+    use super::{Followed, LAST};
+    use crate::repository::project::tests::deployed;
 
-    use super::once;
-    use crate::repository::project::Tree;
-    use crate::repository::project::kind::Kind;
-    use crate::repository::project::script::{Script, find_deploys};
-    use crate::repository::project::script_facts::ScriptFacts;
-    use crate::repository::project::world::World;
+    const FILES: [(&str, &str); 7] = [
+        ("LICENSE", ""),
+        ("all.sh", "for it in apps/*.txt; do docker stack deploy -c a.yml $(cat $it); done\n"),
+        ("apps/shop.txt", "shop\n"),
+        ("caller.sh", "./named.sh blog\n"),
+        ("named.sh", "docker stack deploy -c b.yml $1\n"),
+        ("size.env", "TAG=1\n"),
+        ("sized.sh", ". ./size.env\ndocker stack deploy -c b.yml v$TAG\n"),
+    ];
 
-    fn follow(files: &[&str]) -> Rc<ScriptFacts> {
-        let text = "[ -f local.yml ] && docker stack deploy -c local.yml local\n\
-                    for it in apps/*.yml; do docker stack deploy -c $it app; done\n";
-        let script = Script { path: "deploy.sh".into(), kind: Kind::Shell, text: text.into() };
-        let tree = Tree::new("/shop".into(), files.iter().map(|&it| it.into()).collect(), &NoFiles);
-        once(&World::new(&tree, BTreeMap::new(), BTreeMap::new()), &[&script], |world| {
-            let mut facts = ScriptFacts::default();
-            find_deploys(world, &script, &mut facts);
-            facts
-        })
+    /// Returns the scripts that are followed again after a file is written, and the names of the stacks.
+    fn after_writing(path: &str, text: &str) -> (Vec<String>, Vec<String>) {
+        let scripts = || LAST.with_borrow(|it| it.scripts.clone());
+        deployed(&FILES);
+        let before = scripts();
+        let mut files: Vec<_> = FILES.into_iter().filter(|it| it.0 != path).collect();
+        files.push((path, text));
+        let mut names: Vec<_> =
+            deployed(&files).into_iter().filter_map(|it| it.stack.name).collect();
+        names.sort();
+        let is_new = |it: &Rc<Followed>| !before.iter().any(|old| Rc::ptr_eq(old, it));
+        let mut again: Vec<_> =
+            scripts().into_iter().filter(is_new).map(|it| it.script.path.clone()).collect();
+        again.sort();
+        (again, names)
     }
 
     #[test]
-    fn scripts_are_followed_again_only_for_files_that_they_look_for() {
-        let files = ["README", "apps/a.yml", "deploy.sh"];
-        let first = follow(&files);
-        assert!(Rc::ptr_eq(&first, &follow(&["README", "apps/a.yml", "deploy.sh", "notes"])));
-        let more = follow(&["README", "apps/a.yml", "apps/b.yml", "deploy.sh"]);
-        assert!(more.deploys.len() > first.deploys.len());
-        let first = follow(&files);
-        assert!(!Rc::ptr_eq(&first, &follow(&["README", "apps/a.yml", "deploy.sh", "local.yml"])));
+    fn a_script_is_followed_again_only_if_its_inputs_change() {
+        assert!(after_writing("notes.txt", "").0.is_empty());
+        assert_eq!(after_writing("apps/wiki.txt", "wiki\n").0, ["all.sh"]);
+
+        let (again, names) = after_writing("size.env", "TAG=2\n");
+        assert_eq!(again, ["sized.sh"]);
+        assert!(names.contains(&"v2".to_owned()) && !names.contains(&"v1".to_owned()), "{names:?}");
+
+        let (again, names) = after_writing("named.sh", "docker stack deploy -c b.yml my-$1\n");
+        assert_eq!(again, ["caller.sh", "named.sh"]);
+        assert!(names.contains(&"my-blog".to_owned()), "{names:?}");
     }
 }

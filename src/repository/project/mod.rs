@@ -15,6 +15,7 @@
 //! [`Project`] combines the result with the settings.
 
 mod absent;
+mod answers;
 mod builds;
 mod deployment;
 mod earlier;
@@ -43,7 +44,7 @@ mod script;
 mod script_facts;
 mod settings;
 mod shell;
-mod source_code;
+
 mod stack_file;
 mod tree;
 mod unknown;
@@ -69,18 +70,19 @@ pub use settings::{NAME, SettingsCache, SettingsFile, Unreadable, is_repository}
 pub use tree::Tree;
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use rustc_hash::FxHashSet;
 
 use crate::analysis::not_checked::GivenUp;
-use crate::deployers::Tool;
+use crate::deployers::{SourceCode, Tool};
 use crate::repository::project::facts::Discovered;
 use crate::repository::project::heuristics::RepositoryContext;
 use crate::repository::project::kind::Kind;
 use crate::repository::project::read::ClassifiedFiles;
 use crate::repository::project::script::Script;
 use crate::repository::project::script_facts::ScriptFacts;
-use crate::repository::project::shell::ParsedScripts;
+
 use crate::repository::project::stack_file::StackFile;
 use crate::repository::project::world::{Among, World};
 
@@ -184,18 +186,10 @@ fn interpret_scripts(
             || it.path == script::gitlab::PIPELINE && it.text.contains("include")
     };
     let all = scripts.iter().chain(possible_callers.iter().filter(is_caller));
-    let all: Vec<_> = all.filter(|it| !evidence::is_test(&it.path)).collect();
-    followed::once(world, &all, |world| {
-        let mut facts = ScriptFacts::default();
-        // A file that a pipeline includes is read as a part of it.
-        let included = script::gitlab::included_files(world);
-        for script in all.iter().filter(|it| !included.contains(&it.path)) {
-            script::find_deploys(world, script, &mut facts);
-        }
-        facts.drop_uncalled();
-        facts.parsed = ParsedScripts::default();
-        facts
-    })
+    // A file that a pipeline includes is read as a part of it.
+    let included = script::gitlab::included_files(world);
+    let all = all.filter(|it| !evidence::is_test(&it.path) && !included.contains(&it.path));
+    followed::follow(world, &all.collect::<Vec<_>>())
 }
 
 /// Maps each file that cannot be checked to the missing or generated file that it is deployed with.
@@ -335,12 +329,10 @@ fn complete_stacks(
     stacks: &mut [Discovered],
 ) {
     let with_examples = gather::with_examples(world.tree);
-    let reads_secrets = std::cell::OnceCell::new();
+    let source_code = (!facts.builds.is_empty())
+        .then(|| Arc::new(SourceCode::among(&world.tree.root, &world.tree.files)));
     for Discovered { stack, facts: own, .. } in stacks {
-        if !facts.builds.is_empty() && source_code::passes_secret_path(world, stack) {
-            own.method.reads_secret_paths =
-                *reads_secrets.get_or_init(|| source_code::reads_secret_paths(world.tree));
-        }
+        own.method.source_code.clone_from(&source_code);
         own.method.builds = facts.builds.of_stack(own);
         gather::complete(world, facts, &own.method, &with_examples, stack);
         own.method.compose_use = heuristics::compose_use(stack, context);

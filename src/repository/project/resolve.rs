@@ -19,7 +19,7 @@ use crate::repository::project::locate::{self, TEMPLATES};
 use crate::repository::project::path;
 use crate::repository::project::placeholder::{self, Part};
 use crate::repository::project::route::Route;
-use crate::repository::project::script_facts::{DeployCommand, ScriptFacts, Wanted};
+use crate::repository::project::script_facts::{DeployCommand, Made, ScriptFacts, Wanted};
 use crate::repository::project::shell::{Output, Processing, Source, bind_selection, is_name};
 use crate::repository::project::stack_file::StackFile;
 use crate::repository::project::world::{Among, Match, World, has_glob, is_specific};
@@ -199,21 +199,33 @@ impl Resolver<'_, '_> {
     fn made(&self, source: &Source, wanted: &str, is_same: bool) -> Option<&Output> {
         let from =
             |it: &Source, path: &str| path::join(it.folders.first().map_or("", |it| it), path);
-        let target = from(source, wanted);
-        let found = self.facts.made.iter().rev().find(|made| {
-            if is_same {
-                return made.by == self.deploy.path && from(&made.file, &made.file.path) == target;
-            }
-            let name = path::name(wanted);
+        let (target, name) = (from(source, wanted), path::name(wanted));
+        let mut all = self.facts.made.iter().rev();
+        let found = if is_same {
+            // Joining paths is slow, and changes the last component only if that is empty, `.` or `..`.
+            let may_be_target = |it: &str| {
+                let name = path::name(it);
+                name == path::name(&target) || matches!(name, "" | "." | "..")
+            };
+            all.find(|Made { by, file, .. }| {
+                may_be_target(&file.path)
+                    && *by == self.deploy.path
+                    && from(file, &file.path) == target
+            })
+        } else {
             // Ignore a file of the same name that another script generates in its own directory.
-            let own = path::folder(&made.by);
-            let is_foreign = own != path::folder(&self.deploy.path)
-                && self.world.has_folder(path::folder(&target))
-                && ![own, ""].contains(&path::folder(&target))
-                && !own.is_empty()
-                && path::folder(&from(&made.file, &made.file.path)) == own;
-            name.contains('.') && path::name(&made.file.path) == name && !is_foreign
-        })?;
+            let is_foreign = |made: &Made| {
+                let own = path::folder(&made.by);
+                own != path::folder(&self.deploy.path)
+                    && self.world.has_folder(path::folder(&target))
+                    && ![own, ""].contains(&path::folder(&target))
+                    && !own.is_empty()
+                    && path::folder(&from(&made.file, &made.file.path)) == own
+            };
+            all.find(|it| {
+                name.contains('.') && path::name(&it.file.path) == name && !is_foreign(it)
+            })
+        }?;
         // A file without sources is written inline or fetched, so there is nothing to follow.
         let is_itself = found.from.sources.iter().any(|it| from(it, &it.path) == target);
         (!is_itself && !found.from.sources.is_empty()).then_some(&found.from)

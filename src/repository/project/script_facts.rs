@@ -1,9 +1,11 @@
 //! The facts collected from a repository's scripts and documents.
 
 use std::collections::BTreeSet;
+use std::hash::Hash;
 use std::rc::Rc;
 
-use rustc_hash::FxHashMap;
+use indexmap::IndexSet;
+use rustc_hash::{FxBuildHasher, FxHashMap};
 
 use crate::analysis::not_checked::GivenUp;
 use crate::deployers::{Login, Method, Removal};
@@ -101,7 +103,7 @@ pub(super) enum Wanted {
     Exact(String),
 }
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Made {
     /// The path of the script that generates the file.
     pub(super) by: String,
@@ -157,6 +159,29 @@ impl ScriptFacts {
         Self { budget, ..Self::default() }
     }
 
+    /// Keeps only the last of equal writes and starts, which each path through a script repeats.
+    pub(super) fn without_repetitions(mut self) -> Self {
+        keep_last(&mut self.made);
+        keep_last(&mut self.started);
+        self
+    }
+
+    /// Joins the facts of the scripts of a repository.
+    pub(super) fn of_all<'a>(scripts: impl Iterator<Item = &'a Self>) -> Self {
+        let mut all = Self::default();
+        for it in scripts {
+            all.deploys.extend_from_slice(&it.deploys);
+            all.made.extend_from_slice(&it.made);
+            all.started.extend_from_slice(&it.started);
+            all.builds.extend(&it.builds);
+            all.edits.extend_from_slice(&it.edits);
+            all.unreadable.extend_from_slice(&it.unreadable);
+            all.given_up.extend_from_slice(&it.given_up);
+        }
+        all.drop_uncalled();
+        all
+    }
+
     /// Starts a run. The deploys that follow belong to it.
     pub(super) fn begin_run(&mut self, run: String) {
         (self.run, self.first_of_run, self.conditions) = (run, self.deploys.len(), 0);
@@ -169,7 +194,7 @@ impl ScriptFacts {
     }
 
     /// Drops what a script or target would deploy without its parameters, if a caller supplies them.
-    pub(super) fn drop_uncalled(&mut self) {
+    fn drop_uncalled(&mut self) {
         let (mut called, mut rest): (Vec<_>, Vec<_>) =
             self.deploys.drain(..).enumerate().partition(|it| it.1.reached == Reached::ByCall);
         let mut by_place: FxHashMap<(String, usize), Vec<usize>> = FxHashMap::default();
@@ -270,4 +295,10 @@ impl ScriptFacts {
         });
         self.deploys.last_mut()
     }
+}
+
+/// Removes each item that occurs again later.
+fn keep_last<T: Eq + Hash>(items: &mut Vec<T>) {
+    let distinct: IndexSet<T, FxBuildHasher> = items.drain(..).rev().collect();
+    items.extend(distinct.into_iter().rev());
 }

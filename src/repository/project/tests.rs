@@ -25,7 +25,7 @@ impl Files for Memory<'_> {
 }
 
 /// Returns the stacks that `files` deploy. `a.yml` and `b.yml` exist, and `A` and `B` after `@` are their deploys.
-fn deployed(files: &[(&str, &str)]) -> Vec<Discovered> {
+pub(super) fn deployed(files: &[(&str, &str)]) -> Vec<Discovered> {
     let expand = |text: &str| {
         text.replace("@A", "docker stack deploy -c a.yml a")
             .replace("@B", "docker stack deploy -c b.yml b")

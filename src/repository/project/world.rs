@@ -22,7 +22,7 @@ pub(super) struct World<'t> {
     pub(super) stack_files: BTreeMap<String, StackFile>,
     /// The texts of those that are already in memory.
     pub(super) stack_texts: FxHashMap<String, Arc<str>>,
-    /// The contents of the shell scripts and Makefiles whose calls are followed, by path.
+    /// The contents of the shell scripts and Makefiles whose calls are followed, by path. Scripts must use [`World::script`].
     pub(super) scripts: BTreeMap<String, String>,
     /// The words with which `scripts` are called.
     pub(super) commands: BTreeSet<String>,
@@ -33,16 +33,18 @@ pub(super) struct World<'t> {
     by_name: OnceLock<HashMap<&'t str, Vec<&'t String>>>,
     /// The results of earlier searches. Scripts often name the same files repeatedly.
     cache: Mutex<HashMap<Query, Vec<Match>>>,
-    /// All that was asked about the list of files, if the caller wants to know.
+    /// All that was asked, if the caller wants to know.
     pub(super) lookups: Option<Mutex<FxHashSet<Lookup>>>,
 }
 
-/// A question about the list of files.
+/// A question about the list of files, or about a script.
 #[derive(Debug, PartialEq, Eq, Hash)]
 pub(super) enum Lookup {
     Has(String, Among),
     Matching(String, Among),
     Below(String, bool),
+    Find(Query),
+    Script(String),
     Missing,
 }
 
@@ -96,6 +98,10 @@ impl<'t> World<'t> {
             Lookup::Below(path, folders) => {
                 self.below(path, *folders).eq(other.below(path, *folders))
             }
+            Lookup::Find((folders, path, among)) => {
+                self.find(folders, path, *among) == other.find(folders, path, *among)
+            }
+            Lookup::Script(path) => self.scripts.get(path) == other.scripts.get(path),
             Lookup::Missing => {
                 self.missing().map(Regex::as_str) == other.missing().map(Regex::as_str)
             }
@@ -129,6 +135,12 @@ impl<'t> World<'t> {
     pub(super) fn stack_text(&self, path: &str) -> Arc<str> {
         let known = self.stack_texts.get(path).cloned();
         known.unwrap_or_else(|| self.tree.text_to_guess(path).unwrap_or_default().into())
+    }
+
+    /// Returns the text of a script whose calls are followed.
+    pub(super) fn script(&self, path: &str) -> Option<&str> {
+        self.note(|| Lookup::Script(path.to_owned()));
+        self.scripts.get(path).map(String::as_str)
     }
 
     /// Returns whether `text` has the name of a stack file, or a glob for YAML files.
@@ -210,6 +222,7 @@ impl<'t> World<'t> {
     /// matching the end of the path, because scripts often run where the files were copied to.
     pub(super) fn find(&self, folders: &[String], wanted: &str, among: Among) -> Vec<Match> {
         let query = (folders.to_vec(), wanted.to_owned(), among);
+        self.note(|| Lookup::Find(query.clone()));
         let cache = || self.cache.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some(found) = cache().get(&query) {
             return found.clone();

@@ -74,14 +74,7 @@ pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let image = image(service).map_or("", |it| it.value.as_str());
-    for variable in service.environment.iter().filter(|it| !it.from_shell) {
-        let name = variable.name.value.as_str();
-        let is_secret = |path: &&Text| {
-            path.starts_with("/run/secrets/")
-                || path.starts_with('/')
-                    && service.secrets.iter().any(|it| secret_path(it) == path.value)
-        };
-        let Some(value) = variable.value.as_ref().filter(is_secret) else { continue };
+    for (name, value) in secret_paths(service) {
         let row = file_variable(image, name);
         let is_verified = row.as_ref().is_some_and(|it| it.verified);
         let reads = row.and_then(|it| it.name);
@@ -122,6 +115,24 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             _ => {}
         }
     }
+}
+
+/// Returns the names and values of the variables that are set to the path of a secret.
+fn secret_paths(service: &Service) -> impl Iterator<Item = (&str, &Text)> {
+    let is_secret = |path: &&Text| {
+        path.starts_with("/run/secrets/")
+            || path.starts_with('/')
+                && service.secrets.iter().any(|it| secret_path(it) == path.value)
+    };
+    let written = service.environment.iter().filter(|it| !it.from_shell);
+    written
+        .filter_map(move |it| Some((it.name.value.as_str(), it.value.as_ref().filter(is_secret)?)))
+}
+
+/// Whether a finding depends on what the program of a service does with the path of a secret.
+pub(crate) fn depends_on_source_code(stack: &Stack) -> bool {
+    let mut built = stack.services.iter().filter(|it| is_built(it, stack));
+    built.any(|it| secret_paths(it).any(|(name, _)| takes_value(name)))
 }
 
 /// Whether the command of a service reads the file that a variable names, as in `cat "$NAME"`.

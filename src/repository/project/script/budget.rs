@@ -36,15 +36,29 @@ pub(in crate::repository::project) struct Budget {
 
 impl Default for Budget {
     fn default() -> Self {
-        Self { left: Cell::new(Some(PER_SCRIPT)), spent_in_total: Cell::new(0) }
+        Self::after(0)
     }
 }
 
 impl Budget {
-    /// Starts the budget of the next script.
+    /// Returns the budget of a script, after the earlier ones have `spent` this many units.
+    pub(in crate::repository::project) fn after(spent: usize) -> Self {
+        Self { left: Cell::new(Some(Self::share_after(spent))), spent_in_total: Cell::new(spent) }
+    }
+
+    /// Returns the units that such a script can spend.
+    pub(in crate::repository::project) fn share_after(spent: usize) -> usize {
+        TOTAL.saturating_sub(spent).clamp(MINIMUM, PER_SCRIPT)
+    }
+
+    /// Returns the units that this script and the earlier ones have spent.
+    pub(in crate::repository::project) fn spent_in_total(&self) -> usize {
+        self.spent_in_total.get()
+    }
+
+    /// Starts another attempt with the script.
     pub(super) fn renew(&self) {
-        let left = TOTAL.saturating_sub(self.spent_in_total.get());
-        self.left.set(Some(left.clamp(MINIMUM, PER_SCRIPT)));
+        self.left.set(Some(Self::share_after(self.spent_in_total.get())));
     }
 
     /// Takes `units` from the budget. Returns false if it is exceeded, in which case the work must not be done.

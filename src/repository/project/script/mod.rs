@@ -112,10 +112,8 @@ fn tool_reader(path: &str, kind: Kind, text: &str) -> Option<&'static ToolReader
     readers.iter().find(|it| (it.recognizes)(path, text))
 }
 
-/// Adds the deploys of one file to `facts`, within the budget of one script.
+/// Fills the empty `facts` with those of one file, within their budget.
 pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
-    facts.budget.renew();
-    let first = facts.deploys.len();
     facts.begin_run(script.path.clone());
     facts.is_example = script.kind == Kind::Document;
     if script.text.len() > budget::MAX_SCRIPT {
@@ -140,9 +138,9 @@ pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFac
             Kind::Data => {}
         }
     }
-    facts.logins.clear();
     if facts.budget.is_exceeded() {
-        facts.deploys[first..].iter_mut().for_each(|it| it.others = true);
+        facts.logins.clear();
+        facts.deploys.iter_mut().for_each(|it| it.others = true);
         find_plain_deploys(world, script, facts);
         if script.kind != Kind::Document && mentions_deploy(&script.text) {
             let reason = "it is too long to follow, so only plain deploy commands are read";

@@ -31,7 +31,8 @@ impl Runner<'_, '_> {
             let found = self.find(state, program).into_iter().next().map(|it| it.path);
             found.filter(|it| program.contains(['/', '.']) && kind(it) == Some(Kind::Shell))
         };
-        let Some((path, text)) = file.and_then(|it| self.world.scripts.get_key_value(&it)) else {
+        let Some((path, text)) = file.as_ref().and_then(|it| Some((it, self.world.script(it)?)))
+        else {
             return false;
         };
         let call = if is_make { format!("{path} {}", arguments.join(" ")) } else { path.clone() };

@@ -271,7 +271,7 @@ pub(super) fn ssh_destination(words: &[String]) -> Option<String> {
 pub(super) fn subcommand(words: &[String], first: &[&str], second: &[&str]) -> Option<usize> {
     let found = words
         .windows(2)
-        .position(|it| first.contains(&path::name(&it[0])) && second.contains(&it[1].as_str()));
+        .position(|it| second.contains(&it[1].as_str()) && first.contains(&path::name(&it[0])));
     found.map(|it| it + 2)
 }
 

@@ -1,5 +1,7 @@
 //! Shell word expansion: variables, command substitution, braces and field splitting.
 
+use std::borrow::Cow;
+
 use crate::repository::project::placeholder::{self, Part};
 use crate::repository::project::script::budget::MAX_VALUE;
 use crate::repository::project::shell::quote;
@@ -48,8 +50,8 @@ impl Runner<'_, '_> {
     /// Expands a word into fields.
     pub(super) fn fields(&mut self, state: &mut State, word: &str) -> Vec<String> {
         let mut fields = Fields::default();
-        let word = &state.resolve(word, &self.facts.budget);
-        for it in braces(word) {
+        let word = self.resolved(state, word);
+        for it in braces(&word) {
             self.expand(state, &it, false, &mut fields);
             fields.end();
         }
@@ -59,9 +61,18 @@ impl Runner<'_, '_> {
     /// Like [`Self::fields`], but without splitting, as in an assignment.
     pub(super) fn string(&mut self, state: &mut State, word: &str) -> String {
         let mut fields = Fields::default();
-        let word = &state.resolve(word, &self.facts.budget);
-        self.expand(state, word, true, &mut fields);
+        let word = self.resolved(state, word);
+        self.expand(state, &word, true, &mut fields);
         fields.current
+    }
+
+    /// Fills in the placeholders that a word has from the file around the script.
+    fn resolved<'a>(&self, state: &State, word: &'a str) -> Cow<'a, str> {
+        if placeholder::is_known(word) {
+            word.into()
+        } else {
+            state.resolve(word, &self.facts.budget).into()
+        }
     }
 
     fn expand(&mut self, state: &mut State, word: &str, is_quoted: bool, out: &mut Fields) {
@@ -336,9 +347,9 @@ fn cut(value: &str, pattern: &str, is_longest: bool, at_end: bool) -> String {
 }
 
 /// Performs brace expansion, which turns `{a,b}.yml` into `a.yml` and `b.yml`.
-fn braces(word: &str) -> Vec<String> {
-    let mut found = vec![word.to_owned()];
-    if word.len() > MAX_BRACES || !word.contains('{') {
+fn braces(word: &str) -> Vec<Cow<'_, str>> {
+    let mut found = vec![Cow::from(word)];
+    if word.len() > MAX_BRACES || !word.contains(',') {
         return found;
     }
     // Each iteration expands one pair of braces in every word.
@@ -349,7 +360,8 @@ fn braces(word: &str) -> Vec<String> {
                 Some((start, end)) if next.len() < 1000 => {
                     let choices = it[start + 1..end].split(',');
                     next.extend(
-                        choices.map(|one| format!("{}{one}{}", &it[..start], &it[end + 1..])),
+                        choices
+                            .map(|one| format!("{}{one}{}", &it[..start], &it[end + 1..]).into()),
                     );
                 }
                 _ => next.push(it.clone()),

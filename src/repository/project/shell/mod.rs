@@ -17,6 +17,7 @@ mod parse;
 mod parsed;
 mod processing;
 mod program;
+mod quiet;
 mod quote;
 mod relevant;
 mod run;

@@ -7,7 +7,7 @@ use crate::repository::project::shell::Source;
 use crate::repository::project::shell::filter::filtered;
 
 /// How an output was produced from its sources.
-#[derive(Clone, Debug, Default, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(in crate::repository::project) struct Processing {
     /// The Compose command that printed it.
     pub(super) compose: Option<Box<Pipeline>>,

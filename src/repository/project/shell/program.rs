@@ -33,7 +33,13 @@ const ENV_INJECTORS: [&str; 12] = [
 const ENV_LOADERS: [&str; 4] = ["dotenv", "dotenvx", "env-cmd", "godotenv"];
 
 impl Runner<'_, '_> {
-    pub(super) fn simple(&mut self, state: State, command: &Simple) -> Vec<State> {
+    pub(super) fn simple(&mut self, mut state: State, command: &Simple) -> Vec<State> {
+        if self.is_quiet_program(command) {
+            for word in command.words.iter().filter(|it| it.contains(['$', '`', '('])) {
+                self.string(&mut state, word);
+            }
+            return vec![state];
+        }
         let (mut state, made) = self.redirected(state, &command.redirects);
         let assigned = command.words.iter().take_while(|it| is_assignment(it)).count();
         let (before, rest) = command.words.split_at(assigned);
@@ -103,11 +109,11 @@ impl Runner<'_, '_> {
         let Some(first) = words.first().filter(|_| self.facts.budget.spend(COMMAND + size)) else {
             return vec![state];
         };
-        let program = path::name(first).to_owned();
+        let program = path::name(first);
         if self.functions.contains_key(&words[0]) {
             return self.call(state, &words[0], &words[1..]);
         }
-        if let Some(states) = self.builtin(&state, &program, &words[1..]) {
+        if let Some(states) = self.builtin(&state, program, &words[1..]) {
             return states;
         }
         // Handle env files that are passed as arguments, as in `env $(cat .env | xargs) docker …`.
@@ -130,14 +136,14 @@ impl Runner<'_, '_> {
                 None => state.others = true,
             }
         }
-        state.others |= ENV_INJECTORS.contains(&program.as_str());
-        if matches!(program.as_str(), "read" | "unset" | "getopts" | "mapfile") {
+        state.others |= ENV_INJECTORS.contains(&program);
+        if matches!(program, "read" | "unset" | "getopts" | "mapfile") {
             for name in words {
                 state.set_literal(name, None);
             }
         }
         // A program in front of Docker, such as `sudo` or `env`, can change the variables.
-        if !matches!(program.as_str(), "docker" | "docker.exe" | "exec" | "time" | "command")
+        if !matches!(program, "docker" | "docker.exe" | "exec" | "time" | "command")
             && words[1..].iter().any(|it| it.contains("docker ") || path::name(it) == "docker")
         {
             state.forget_literals();
@@ -148,7 +154,7 @@ impl Runner<'_, '_> {
         if self.follow_call(&mut state, words) {
             return vec![state];
         }
-        let runs = matches!(program.as_str(), "ssh" | "bash" | "sh");
+        let runs = matches!(program, "ssh" | "bash" | "sh");
         if let Some(text) = state.input.text.clone().filter(|it| runs && is_script(it)) {
             return self.within(state, words, &text);
         }
@@ -159,10 +165,10 @@ impl Runner<'_, '_> {
         }
         let is_object =
             |it: &String| matches!(it.as_str(), "stack" | "secret" | "config" | "network");
-        if !INSTANT.contains(&program.as_str()) && !words.get(1).is_some_and(is_object) {
+        if !INSTANT.contains(&program) && !words.get(1).is_some_and(is_object) {
             state.wait();
         }
-        self.filter(&mut state, &program, &words[1..]);
+        self.filter(&mut state, program, &words[1..]);
         vec![state]
     }
 
@@ -214,6 +220,9 @@ impl Runner<'_, '_> {
 
 /// Returns the path if a word is a placeholder for the content of a file.
 fn content(word: &str) -> Option<String> {
+    if placeholder::is_known(word) {
+        return None;
+    }
     match placeholder::parts(word).as_slice() {
         [Part::Content(path) | Part::Excerpt(path), ..] => Some((*path).to_owned()),
         _ => None,

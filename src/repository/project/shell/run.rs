@@ -364,7 +364,18 @@ impl<'w, 't> Runner<'w, 't> {
         let Some(body) = self.functions.get(name).cloned().filter(|_| self.depth < DEPTH) else {
             return vec![state];
         };
-        self.called.insert(name.to_owned());
+        let is_first = !self.called.contains(name) && self.called.insert(name.to_owned());
+        if !self.is_quiet_function(&body) {
+            return self.run_function(state, &body, arguments);
+        }
+        // One call shows which variables it expects from the environment.
+        if is_first {
+            self.run_function(state.clone(), &body, arguments);
+        }
+        vec![state]
+    }
+
+    fn run_function(&mut self, state: State, body: &[Command], arguments: &[String]) -> Vec<State> {
         self.depth += 1;
         let (at, outer) = (self.at, state.variables.clone());
         let mut inner = state;
@@ -372,7 +383,7 @@ impl<'w, 't> Runner<'w, 't> {
         let numbers: Vec<String> = (1..=arguments.len()).map(|it| it.to_string()).collect();
         let own = numbers.iter().zip(arguments).map(|it| (it.0.as_str(), it.1.as_str()));
         set_arguments(&mut inner.variables, &own.chain([("@", all.as_str())]).collect());
-        let mut states = self.list(vec![inner], &body);
+        let mut states = self.list(vec![inner], body);
         let outer = self::arguments(&outer);
         for it in &mut states {
             set_arguments(&mut it.variables, &outer);

@@ -92,7 +92,7 @@ pub(super) enum Flow {
 }
 
 /// The output of a program.
-#[derive(Clone, Debug, Default, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(in crate::repository::project) struct Output {
     /// The text, if it is known.
     pub(in crate::repository::project) text: Option<String>,
