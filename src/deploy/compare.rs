@@ -1,7 +1,5 @@
 //! Judges a deploy that follows an earlier state.
 
-use std::sync::Mutex;
-
 use rustc_hash::FxHashSet;
 use swarm_plan_core::plan::diff::{self, Diff, Object};
 use swarm_plan_core::source::Sources;
@@ -45,19 +43,20 @@ impl Refused {
 }
 
 /// Judges a deploy that follows an old state, and passes the outcome to `work`. With a level in `marks_from`, the
-/// findings from that level on are compared with those of the old state.
+/// findings from that level on are compared with those of the old state. `parsed` is the stack if it has been loaded.
 ///
 /// # Errors
 ///
 /// If Docker refuses the new stack files.
 pub(crate) fn judge_after<T>(
     inputs: &Inputs,
+    parsed: Option<(Sources, Stack)>,
     old: &OldState,
     scope: Scope,
     marks_from: Option<Severity>,
     work: impl FnOnce(&Prepared, &Judgment, &Sources) -> T,
 ) -> Result<T, Box<Refused>> {
-    let mut sources = inputs.sources.clone();
+    let (mut sources, stack) = inputs.to_prepare(parsed);
     let is_swarm_current = old.stack.is_none() && inputs.context().running().is_some();
     // The analysis of the files alone has found their secrets.
     let depth =
@@ -66,6 +65,7 @@ pub(crate) fn judge_after<T>(
         earlier: old.facts(),
         is_swarm_current,
         depth,
+        loaded: Some(&stack),
         ..inputs.context_on(old.on(inputs))
     };
     let prepared = Refused::unless(analysis::prepare(&mut sources, context), &sources)?;
@@ -89,9 +89,7 @@ pub(crate) fn judge_unchanged<T>(
     simulation: Option<PlanRequest>,
     work: impl FnOnce(&Prepared, &Judgment, &Sources) -> Option<T>,
 ) -> Option<T> {
-    let (sources, stack) = parsed.unzip();
-    let (mut sources, stack) =
-        (sources.unwrap_or_else(|| inputs.sources.clone()), Mutex::new(stack));
+    let (mut sources, stack) = inputs.to_prepare(parsed);
     let context = Context { contents: Contents::Read, loaded: Some(&stack), ..inputs.context() };
     let prepared = analysis::prepare(&mut sources, context);
     if !is_same(&prepared.stack) || prepared.verdict.is_some() || context.running().is_some() {

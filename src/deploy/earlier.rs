@@ -7,7 +7,7 @@ use std::sync::Arc;
 use rustc_hash::FxHashMap;
 use swarm_plan_core::stack::unknown::Unknown;
 
-use crate::deploy::departed;
+use crate::deploy::departed::Departed;
 use crate::deploy::{Error, StackDeploy, Texts};
 use crate::repository::disk::history;
 use crate::repository::disk::revision::Revision;
@@ -197,12 +197,9 @@ impl EarlierProject {
             let Ok(old) = self.deploy(index) else { continue };
             let name = old.stack_name();
             let is_other = |it: &StackDeploy| it.stack_name() != name && !it.is_apart_from(&old);
-            if !deploys.iter().any(is_other) {
-                continue;
-            }
-            for service in departed::services(&old, &self.texts()) {
-                let others = deploys.iter_mut().filter(|it| is_other(it));
-                others.for_each(|it| it.departed.push(service.clone()));
+            let departed = Arc::new(Departed::new(old.clone(), self.texts()));
+            for other in deploys.iter_mut().filter(|it| is_other(it)) {
+                other.departed.push(Arc::clone(&departed));
             }
         }
     }

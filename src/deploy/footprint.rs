@@ -138,6 +138,14 @@ impl Loaded {
     }
 }
 
+impl StackDeploy {
+    /// Whether its inventory can be read twice, and loading it asks no registry or swarm.
+    pub(super) fn can_load_ahead(&self) -> bool {
+        let is_stream = self.nodes.as_ref().is_some_and(|it| is_stdin(it) || is_handed_over(it));
+        !is_stream && self.lookups.are_off()
+    }
+}
+
 fn member(inputs: &Inputs, mut sources: Sources, stack: Stack) -> Member {
     let stack = Mutex::new(Some(stack));
     let prepared = prepare(
@@ -159,8 +167,7 @@ impl Footprint {
         let Some(last) = deploy.files.last().filter(|_| deploy.is_repeatable()) else {
             return Default::default();
         };
-        let is_stream = deploy.nodes.as_ref().is_some_and(|it| is_stdin(it) || is_handed_over(it));
-        let is_whole = purpose != Purpose::None && !is_stream && deploy.lookups.are_off();
+        let is_whole = purpose != Purpose::None && deploy.can_load_ahead();
         let whole = is_whole.then(|| Loaded::read(deploy.clone(), workspace).ok()).flatten();
         let purpose = if whole.is_some() { purpose } else { Purpose::None };
         let Some(loaded) = whole.or_else(|| Loaded::read(deploy.without_nodes(), workspace).ok())

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::fmt;
 use std::path::PathBuf;
-use std::sync::Arc;
+use std::sync::{Arc, Mutex};
 
 use swarm_plan_core::cluster::{self, Cluster};
 use swarm_plan_core::hidden::{self, Hidden};
@@ -126,6 +126,16 @@ impl Inputs {
     pub(crate) fn context_on<'a>(&'a self, cluster: &'a Cluster) -> Context<'a> {
         let request = Request { cluster: Some(cluster), ..self.request() };
         Context { request, is_swarm_current: false, ..self.context() }
+    }
+
+    /// Returns the sources to prepare this deploy with, and the value for [`Context::loaded`]. `parsed` is the
+    /// stack if it has been loaded.
+    pub(super) fn to_prepare(
+        &self,
+        parsed: Option<(Sources, Stack)>,
+    ) -> (Sources, Mutex<Option<Stack>>) {
+        let (sources, stack) = parsed.unzip();
+        (sources.unwrap_or_else(|| self.sources.clone()), Mutex::new(stack))
     }
 
     /// Runs the rules. `sources` is a copy of [`Inputs::sources`], which fixes can have edited.

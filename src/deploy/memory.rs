@@ -134,6 +134,7 @@ impl StackDeploy {
         };
         self.has_same_inputs(other)
             && has_same_settings
+            && self.levels.object_names() == other.levels.object_names()
             && self.live.is_some() == other.live.is_some()
             && (&self.nodes, &self.from, self.strict) == (&other.nodes, &other.from, other.strict)
     }

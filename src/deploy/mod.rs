@@ -44,7 +44,6 @@ pub(crate) use variables::ChangedVariable;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use swarm_plan_core::cluster::running::RunningService;
 use swarm_plan_core::stack::environment::Given;
 use swarm_plan_core::stack::neighborhood::Neighborhood;
 use swarm_plan_core::stack::nodes::NodeSigns;
@@ -121,7 +120,7 @@ pub(crate) struct StackDeploy {
     /// What the deploys of those stacks create before this one runs.
     pub created_earlier: Arc<Created>,
     /// The services that have left those stacks since the revision that this deploy is compared with.
-    pub departed: Vec<Arc<RunningService>>,
+    pub departed: Vec<Arc<departed::Departed>>,
     /// Its place among them, if they share an inventory.
     pub in_swarm: Option<StackInSwarm>,
     /// The signs of a second node in the repository.

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 use std::path::PathBuf;
-use std::sync::{Mutex, OnceLock};
+use std::sync::OnceLock;
 
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::cluster::running::Running;
@@ -20,6 +20,7 @@ use crate::analysis::tally::Tally;
 use crate::analysis::{self, Contents, Context, swarm};
 use crate::deploy::Inputs;
 use crate::deploy::compare::Refused;
+use crate::deploy::footprint::Loaded;
 
 /// What runs before a deploy. It belongs to one inventory.
 #[derive(Debug)]
@@ -104,9 +105,7 @@ impl OldState {
         shared: &BTreeSet<PathBuf>,
         depth: Depth,
     ) -> Result<Self, Box<Refused>> {
-        let (sources, stack) = loaded.unzip();
-        let (mut sources, stack) =
-            (sources.unwrap_or_else(|| inputs.sources.clone()), Mutex::new(stack));
+        let (mut sources, stack) = inputs.to_prepare(loaded);
         let (contents, empty) = (Contents::Earlier(shared), Cluster::default());
         let context =
             Context { contents, depth, loaded: Some(&stack), ..inputs.context_on(&empty) };
@@ -125,9 +124,8 @@ impl OldState {
 
     /// The stack files of the revision `name`. If Docker refuses them, they were never deployed. Unless the `depth`
     /// includes their secrets, no report may quote them.
-    pub(crate) fn revision(mut inputs: Inputs, name: &str, depth: Depth) -> Self {
-        let mut sources = inputs.sources.clone();
-        let stack = analysis::load(&mut sources, &inputs.request(), true);
+    pub(crate) fn revision(loaded: Loaded, name: &str, depth: Depth) -> Self {
+        let Loaded { mut inputs, sources, stack, .. } = loaded;
         let mut unversioned = inputs.object_files(&stack);
         unversioned.retain(|path| inputs.disk.0.is_ignored(path));
         let loaded = (!inputs.in_editor).then_some((sources, stack));
@@ -158,7 +156,7 @@ impl OldState {
                     swarm::before_deploy(&stack.specs, inputs.deploy.in_swarm.as_ref(), cluster);
             }
             let mut running = self.running.clone();
-            for service in inputs.deploy.departed.iter().map(|it| &**it) {
+            for service in inputs.deploy.departed.iter().flat_map(|it| it.services()) {
                 running
                     .services
                     .entry(service.spec.name.clone())

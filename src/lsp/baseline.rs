@@ -19,6 +19,7 @@ use swarm_plan_core::source::SourceId;
 
 use crate::analysis::Depth;
 use crate::deploy::change::Change;
+use crate::deploy::footprint::Loaded;
 use crate::deploy::old_state::OldState;
 use crate::deploy::{StackDeploy, Workspace};
 use crate::deployers::command::SwarmSelection;
@@ -226,6 +227,6 @@ fn read_last_commit(snapshot: &Snapshot, context: &BaselineContext) -> Option<Ol
     let old = old
         .before(&snapshot.deploy, &snapshot.name)
         .map_paths(|it| disk::absolute(&it).map_or(it, |it| disk::clean(&it)));
-    let inputs = old.read_from(&context.workspace.with_files(change.files())).ok()?;
-    Some(OldState::revision(inputs, "HEAD", Depth::Secrets))
+    let loaded = Loaded::read(old, &context.workspace.with_files(change.files())).ok()?;
+    Some(OldState::revision(loaded, "HEAD", Depth::Secrets))
 }

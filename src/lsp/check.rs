@@ -101,8 +101,9 @@ impl Snapshot {
     /// Returns the findings about the change since a commit that the check has not found too.
     pub(super) fn changes_since(&self, baseline: &Baseline) -> Vec<Diagnostic> {
         let Baseline::Commit(old) = baseline else { return Vec::new() };
-        let found =
-            consequences(&self.with_unknown_variables(), old).into_iter().filter(|it| it.is_new);
+        let found = consequences(&self.with_unknown_variables(), None, old)
+            .into_iter()
+            .filter(|it| it.is_new);
         let mut found: Vec<_> = found.map(|it| it.diagnostic).collect();
         found.retain(|new| {
             !self.findings.iter().any(|it| (it.rule, it.span) == (new.rule, new.span))

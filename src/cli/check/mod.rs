@@ -91,7 +91,9 @@ pub(super) fn run(
     skipped.extend(&selection.given_up);
     let novelty = changed.and_then(|(touched, deploys)| {
         skipped.extend(&touched.gaps);
-        novelty::mark(touched, &deploys, &mut checked, args)
+        // Fixes have changed the files that were read.
+        let today = if fixer.is_some() { Workspace::disk() } else { workspace };
+        novelty::mark(touched, &deploys, &mut checked, &today, args)
     });
     let mut novelty = novelty.filter(|_| args.new.is_some());
     let failed = has_errors || selection.failed;

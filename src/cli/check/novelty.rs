@@ -13,7 +13,8 @@ use crate::cli::check::checked_stack::CheckedStack;
 use crate::cli::check::touched::{Relation, Touched};
 use crate::cli::error::Error;
 use crate::cli::terminal;
-use crate::deploy::change::{Change, Earlier, consequences};
+use crate::deploy::change::{Earlier, consequences};
+use crate::deploy::footprint::Loaded;
 use crate::deploy::old_state::OldState;
 use crate::deploy::{StackDeploy, Workspace};
 use crate::output::{Novelty, Refusal, place};
@@ -23,16 +24,18 @@ use crate::rules::framework::finding::{Finding, Origin};
 use crate::rules::framework::rule::Harm;
 
 /// Marks the findings that the change adds to the `checked` stacks of `deploys`, and adds those about the change
-/// itself. Drops the untouched stacks to which it adds nothing. Returns `None` if all findings count.
+/// itself. Drops the untouched stacks to which it adds nothing. `today` reads the work tree. Returns `None` if all
+/// findings count.
 pub(super) fn mark(
     touched: Touched,
     deploys: &[StackDeploy],
     checked: &mut Vec<CheckedStack>,
+    today: &Workspace,
     args: &Arguments,
 ) -> Option<Novelty> {
-    let Touched { change, pasts, moves_neighbors, .. } = touched;
+    let Touched { change, base, pasts, moves_neighbors, .. } = touched;
     checked.iter_mut().flat_map(|it| &mut it.findings).for_each(|it| it.is_new = true);
-    let mut change = change?;
+    let (mut change, base) = change.zip(base)?;
     // A stack that cannot be read has no result.
     let mut left = deploys.iter().zip(pasts);
     let found: Vec<_> = checked
@@ -42,8 +45,6 @@ pub(super) fn mark(
         })
         .collect();
     let relations: Vec<_> = found.iter().map(|it| it.1.relation).collect();
-    let files = change.files();
-    let base = Workspace { inventories: Arc::clone(&files), ..Workspace::disk().with_files(files) };
     let mut jobs = Vec::new();
     for (stack, (new, past)) in checked.iter_mut().zip(found) {
         let is_needed = past.relation != Relation::Bystander
@@ -60,7 +61,7 @@ pub(super) fn mark(
         change.put_among_old_neighbors(&mut olds, deploys, &base);
     }
     let repaired = in_parallel(jobs.into_iter().zip(olds).collect(), |(job, old): (Job, _)| {
-        job.run(old, &base, &change)
+        job.run(old, &base, today)
     });
     for message in repaired.iter().filter_map(|it| it.as_ref().err()).filter(|_| args.new.is_some())
     {
@@ -94,16 +95,16 @@ impl Job<'_> {
         self,
         old: StackDeploy,
         base: &Workspace,
-        change: &Change,
+        today: &Workspace,
     ) -> Result<Vec<Repaired>, String> {
         let Self { stack, new, relation, args } = self;
-        let inputs = old.read_from(base).map_err(Error::from).map_err(|error| {
+        let loaded = Loaded::read(old.clone(), base).map_err(Error::from).map_err(|error| {
             format!(
                 "cannot read the previous version of {}, so all its findings count: {error}",
                 stack.label
             )
         })?;
-        let earlier = (relation != Relation::Named).then(|| Earlier::of(&inputs));
+        let earlier = (relation != Relation::Named).then(|| Earlier::of(loaded));
         let mut repaired = Vec::new();
         if let Some(earlier) = earlier {
             if args.new.is_some() {
@@ -114,11 +115,14 @@ impl Job<'_> {
         }
         // With `--diff`, the findings are those of files that were not written.
         let is_edited = matches!(relation, Relation::Touched | Relation::Named) && !args.diff;
-        if let Some(today) = is_edited.then(|| new.clone().read().ok()).flatten() {
-            let old = inputs.deploy.before(new, &today.name);
-            let old = old.read_from(&Workspace::disk().with_files(change.files()));
-            let found =
-                old.map(|it| consequences(&today, &OldState::revision(it, "HEAD", Depth::Specs)));
+        if let Some(Loaded { inputs, sources, stack: parsed, .. }) =
+            is_edited.then(|| Loaded::read(new.clone(), today).ok()).flatten()
+        {
+            let on_same_nodes =
+                Workspace { inventories: Arc::clone(&today.inventories), ..base.clone() };
+            let old = Loaded::read(old.before(new, &inputs.name), &on_same_nodes);
+            let old = old.map(|it| OldState::revision(it, "HEAD", Depth::Specs));
+            let found = old.map(|it| consequences(&inputs, Some((sources, parsed)), &it));
             let mut found = found.unwrap_or_default();
             let is_added = |it: &Finding| {
                 relation == Relation::Touched

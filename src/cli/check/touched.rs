@@ -31,6 +31,8 @@ pub(super) struct Touched {
     pub gaps: NotChecked,
     /// The stacks that were loaded to see what they read.
     pub memory: Arc<Memory>,
+    /// The files of the base, with the earlier versions that were loaded. `None` if `change` is.
+    pub base: Option<Workspace>,
 }
 
 /// The earlier version of a stack.
@@ -127,8 +129,13 @@ pub(super) fn narrow(
         }
     };
     let olds = olds.unwrap_or_else(|| vec![None; reads.len()]);
-    let mut touched = Touched { change, memory, ..Touched::default() };
-    let judge = Judge { args, global, given: given.as_ref(), may_deploy_differ, workspace };
+    let base = change.as_ref().map(|change| Workspace {
+        inventories: change.files(),
+        memory: Arc::new(Memory::of_whole_stacks()),
+        ..workspace.with_files(change.files())
+    });
+    let mut touched = Touched { change, memory, base, ..Touched::default() };
+    let judge = Judge { args, global, given: given.as_ref(), may_deploy_differ };
     let mut stacks = Vec::new();
     for ((new, old), reads) in std::mem::take(deploys).into_iter().zip(olds).zip(&reads) {
         let past = judge.past(&new, old, reads, &mut touched);
@@ -162,7 +169,6 @@ struct Judge<'a> {
     /// With `--changed`, the absolute paths that count as changed.
     given: Option<&'a BTreeSet<PathBuf>>,
     may_deploy_differ: bool,
-    workspace: Workspace,
 }
 
 impl Judge<'_> {
@@ -176,7 +182,7 @@ impl Judge<'_> {
         touched: &mut Touched,
     ) -> Past {
         let uses_given = self.given.is_some_and(|it| reads.has_any(it));
-        let Some(change) = touched.change.as_mut() else {
+        let Some((change, base)) = touched.change.as_mut().zip(touched.base.as_ref()) else {
             let is_used = self.given.is_none() || uses_given || self.is_script_given(new);
             return Past {
                 old: None,
@@ -202,7 +208,7 @@ impl Judge<'_> {
         };
         touched.moves_neighbors = touched.moves_neighbors
             || new.nodes.as_ref().is_some_and(|it| change.has(it))
-            || Reads::of(&old, &self.workspace.with_files(change.files())).affects_others(reads);
+            || Reads::of(&old, base).affects_others(reads);
         let mut files =
             new.files.iter().filter_map(|it| disk::absolute(it).ok()).map(|it| disk::clean(&it));
         let is_named = self.given.is_some_and(|given| {

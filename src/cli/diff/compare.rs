@@ -20,6 +20,7 @@ use crate::cli::plan as planning;
 use crate::cli::{refusal, terminal};
 use crate::deploy::change;
 use crate::deploy::compare::Refused;
+use crate::deploy::footprint::Loaded;
 use crate::deploy::old_state::OldState;
 use crate::deploy::{Inputs, StackDeploy, Workspace};
 use crate::output::views::compare::{self, Options, Unchanged};
@@ -141,7 +142,7 @@ fn old_state(old: Old, new: &Inputs, args: &Arguments, global: &Global) -> Resul
         Old::Revision { deploy: Some(mut deploy), files, name } => {
             deploy.lookups = new.deploy.lookups.clone();
             Ok(OldState::revision(
-                deploy.read_from(&Workspace::disk().with_files(files))?,
+                Loaded::read(*deploy, &Workspace::disk().with_files(files))?,
                 &name,
                 Depth::Secrets,
             ))

@@ -1,9 +1,15 @@
 //! The findings of a stack before a change, and those that the change itself brings.
 
+use std::sync::Mutex;
+
+use swarm_plan_core::source::Sources;
+use swarm_plan_core::stack::Stack;
+
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::tally::Tally;
-use crate::analysis::{Rules, Scope};
+use crate::analysis::{Context, Rules, Scope, findings_of};
 use crate::deploy::compare::judge_after;
+use crate::deploy::footprint::Loaded;
 use crate::deploy::old_state::OldState;
 use crate::deploy::{Inputs, make_names_relative};
 use crate::rules;
@@ -18,10 +24,11 @@ pub(crate) struct Earlier {
 }
 
 impl Earlier {
-    /// Checks the inputs that were read from the base.
-    pub(crate) fn of(inputs: &Inputs) -> Self {
-        let mut sources = inputs.sources.clone();
-        let analyzed = inputs.findings(&mut sources);
+    /// Checks a stack that was loaded from the base.
+    pub(crate) fn of(Loaded { inputs, mut sources, stack, .. }: Loaded) -> Self {
+        let stack = Mutex::new(Some(stack));
+        let context = Context { loaded: Some(&stack), ..inputs.context() };
+        let analyzed = findings_of(vec![(&mut sources, context)]).pop().unwrap_or_default();
         let knows_nodes = inputs.cluster.as_ref().is_some_and(|it| !it.nodes.is_empty());
         let not_checked = inputs.not_checked(&analyzed.stack, &sources, knows_nodes);
         make_names_relative(&mut sources);
@@ -30,14 +37,18 @@ impl Earlier {
 }
 
 /// Returns what a deploy of `inputs` runs into if `old` is what runs. That is an assumption, so these findings are at
-/// most warnings, unless the settings raise them.
-pub(crate) fn consequences(inputs: &Inputs, old: &OldState) -> Vec<Finding> {
+/// most warnings, unless the settings raise them. `parsed` is the stack if it has been loaded.
+pub(crate) fn consequences(
+    inputs: &Inputs,
+    parsed: Option<(Sources, Stack)>,
+    old: &OldState,
+) -> Vec<Finding> {
     // A running or saved swarm is better evidence, and the usual rules have used it.
     if inputs.context().running().is_some() {
         return Vec::new();
     }
     let scope = Scope { rules: Rules::AssumedChange, simulation: None };
-    let found = judge_after(inputs, old, scope, None, |_, outcome, _| {
+    let found = judge_after(inputs, parsed, old, scope, None, |_, outcome, _| {
         let is_of_change = |it: &Finding| {
             it.origin == Origin::Change || rules::traits(it.rule).is_stricter_for_changes
         };

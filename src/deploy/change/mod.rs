@@ -18,6 +18,7 @@ use swarm_plan_core::parallel::in_parallel;
 use swarm_plan_core::stack::Stack;
 
 use crate::deploy::earlier::EarlierProject;
+use crate::deploy::footprint::Loaded;
 use crate::deploy::{Error, Inputs, StackDeploy, Texts, Workspace, neighbors, relative};
 use crate::repository::disk::revision::Revision;
 use crate::repository::disk::{self, Recorded};
@@ -145,7 +146,7 @@ impl Change {
             let mut findings = inputs.findings(&mut sources).report.findings;
             findings.retain(|it| it.severity >= Severity::Warning);
             findings.first()?;
-            Earlier::of(&old.clone().read_from(&base).ok()?).findings.mark_new(
+            Earlier::of(Loaded::read(old.clone(), &base).ok()?).findings.mark_new(
                 &mut findings,
                 |_| true,
                 &sources,

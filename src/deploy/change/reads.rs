@@ -32,9 +32,15 @@ impl Reads {
         let listed = listed.chain(deploy.settings.iter().map(|it| &it.path));
         let paths = listed.filter_map(|it| disk::absolute(it).ok()).map(|it| clean(&it)).collect();
         let mut reads = Self { paths, ..Self::default() };
-        let loaded =
-            deploy.is_repeatable().then(|| Loaded::read(deploy.without_nodes(), workspace).ok());
-        if let Some(Loaded { inputs, stack, files, .. }) = loaded.flatten() {
+        // With its inventory, the stack is the one that the check needs again.
+        let read = |deploy| Loaded::read(deploy, workspace).ok();
+        let load = || {
+            let whole = deploy.can_load_ahead().then(|| read(deploy.clone()));
+            whole.flatten().or_else(|| read(deploy.without_nodes()))
+        };
+        if let Some(Loaded { inputs, stack, files, .. }) =
+            deploy.is_repeatable().then(load).flatten()
+        {
             reads.needed = inputs.needed_files(&stack);
             reads.paths.extend(
                 reads.needed.iter().cloned().chain(files.paths().iter().map(|it| clean(it))),

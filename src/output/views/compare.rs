@@ -38,7 +38,7 @@ pub(crate) fn compare<T>(
 ) -> Result<T, Box<Refused>> {
     let scope = Scope { simulation: options.simulation, ..Scope::default() };
     let least = options.fail_on.map_or(Severity::Warning, |it| it.min(Severity::Warning));
-    judge_after(inputs, old, scope, Some(least), |prepared, outcome, sources| {
+    judge_after(inputs, None, old, scope, Some(least), |prepared, outcome, sources| {
         let diff =
             outcome.diff.as_ref().expect("Docker reads the files, and the old state is known");
         let hidden = inputs.secrets(sources, &prepared.stack);

@@ -66,6 +66,14 @@ impl Files for Recorded {
         size
     }
 
+    fn committed(&self, path: &Path) -> Vec<PathBuf> {
+        self.files.committed(path)
+    }
+
+    fn hides_change(&self, path: &Path) -> bool {
+        self.files.hides_change(path)
+    }
+
     fn is_tracked(&self, path: &Path) -> bool {
         self.files.is_tracked(path)
     }
