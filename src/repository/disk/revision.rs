@@ -108,10 +108,13 @@ impl Git {
     }
 }
 
-impl Drop for Git {
+impl Drop for Revision {
     fn drop(&mut self) {
-        // Killing the process is safe, because it only reads.
-        let _ = self.child.kill().and_then(|()| self.child.wait());
+        for git in self.attributes.get_mut().into_iter().flatten().chain([&mut self.blobs]) {
+            let child = &mut git.get_mut().unwrap_or_else(PoisonError::into_inner).child;
+            // Killing the process is safe, because it only reads.
+            let _ = child.kill().and_then(|()| child.wait());
+        }
     }
 }
 
@@ -136,23 +139,20 @@ impl Revision {
     ///
     /// Git cannot be run.
     pub fn open(root: &Path, name: &str) -> io::Result<Option<Self>> {
-        let mut blobs = Git::start(root, &["cat-file", "--batch"])?;
-        let git = blobs.get_mut().unwrap_or_else(PoisonError::into_inner);
-        // Git exits at once if it refuses the repository.
-        let Ok(Object { hash: commit, .. }) = git.object(&format!("{name}^{{commit}}")) else {
-            return Ok(None);
-        };
-        let (entries, attributes) = (OnceLock::new(), OnceLock::new());
-        let unchanged = Mutex::default();
-        Ok(Some(Self {
+        let mut revision = Self {
             root: root.to_owned(),
-            commit,
-            entries,
-            unchanged,
-            blobs,
-            attributes,
+            commit: String::new(),
+            entries: OnceLock::new(),
+            unchanged: Mutex::default(),
+            blobs: Git::start(root, &["cat-file", "--batch"])?,
+            attributes: OnceLock::new(),
             staged: OnceLock::new(),
-        }))
+        };
+        let git = revision.blobs.get_mut().unwrap_or_else(PoisonError::into_inner);
+        // Git exits at once if it refuses the repository.
+        let Ok(commit) = git.object(&format!("{name}^{{commit}}")) else { return Ok(None) };
+        revision.commit = commit.hash;
+        Ok(Some(revision))
     }
 
     /// Returns the sorted paths of all files, relative to the root and with `/` as the separator.
