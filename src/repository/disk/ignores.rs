@@ -43,6 +43,19 @@ pub(super) fn is_ignored(path: &Path) -> bool {
     verdicts.find_map(|it| it).unwrap_or(false)
 }
 
+/// Keeps the files for which [`is_ignored`] holds, and reads each list only once. The paths are relative to
+/// `directory`, which is in a repository.
+pub(super) fn retain_ignored(directory: &Path, paths: &mut Vec<String>) {
+    let cache = Cache::default();
+    let top = absolute(directory).map(|it| clean(&it)).unwrap_or_default();
+    paths.retain(|path| {
+        let path = top.join(path);
+        let lists = path.parent().map(|it| cache.lists(it)).unwrap_or_default();
+        let mut matches = lists.git.iter().map(|it| it.matched_path_or_any_parents(&path, false));
+        matches.find_map(|it| verdict(&it)).unwrap_or(false)
+    });
+}
+
 /// Reads a list of patterns that are relative to `directory`. Like Git, skips what it cannot read.
 fn read(directory: &Path, list: &Path) -> Arc<Gitignore> {
     /// The last content of each list, and its patterns. Compiling them takes far longer than reading the file.

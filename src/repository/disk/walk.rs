@@ -58,10 +58,9 @@ fn committed_but_ignored(root: &Path, listed: &[String]) -> Vec<String> {
         paths.filter(is_unlisted).map(str::to_owned).collect()
     });
     paths.dedup();
-    paths.retain(|path| {
-        let path = root.join(path);
-        fs::symlink_metadata(&path).is_ok_and(|it| it.is_file()) && ignores::is_ignored(&path)
-    });
+    ignores::retain_ignored(root, &mut paths);
+    paths.retain(|path| fs::symlink_metadata(root.join(path)).is_ok_and(|it| it.is_file()));
+
     paths
 }
 
