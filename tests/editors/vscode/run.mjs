@@ -284,7 +284,7 @@ const tests = {
     await page.locator(".codelens-decoration a", { hasText: /^restarts 2 tasks.*image/ }).waitFor();
     // The screenshot for the documentation has a lens and a finding.
     writeFileSync(stack, sound.replace("nginx:1.27", "nginx:1.29").replace("[backend]\nnetworks", "[backend]\n    privileged: true\nnetworks"));
-    await page.locator(".squiggly-warning").first().waitFor();
+        await page.locator(".codelens-decoration", { hasText: "privileged" }).waitFor();
     await go(12, 6);
     await command("Show or Focus Hover");
     await page.locator(".monaco-hover", { hasText: "Swarm ignores" }).first().waitFor();
@@ -315,7 +315,7 @@ const tests = {
 };
 
 const only = process.env.ONLY;
-let failed = 0;
+const failed = [];
 for (const [name, run] of Object.entries(tests)) {
   if (only && !name.includes("click installs") && !new RegExp(only).test(name)) continue;
   const begin = Date.now();
@@ -323,9 +323,9 @@ for (const [name, run] of Object.entries(tests)) {
     await run();
     console.log(`ok   ${name} (${((Date.now() - begin) / 1000).toFixed(1)} s)`);
   } catch (error) {
-    failed += 1;
-    console.log(`FAIL ${name}\n${error.stack}`);
-    await picture(`failed-${failed}`).catch(() => {});
+        failed.push(`FAIL ${name}\n${error.stack}`);
+    console.log(`FAIL ${name}`);
+    await picture(`failed-${failed.length}`).catch(() => {});
     // Reset the editor and the file for the next test.
     await press("Escape", "Escape").catch(() => {});
     await command("File: Revert File").catch(() => {});
@@ -335,6 +335,6 @@ for (const [name, run] of Object.entries(tests)) {
 await browser.close();
 process.kill(-code.pid);
 registry.kill();
-if (failed) console.log(log.slice(-3000));
+if (failed.length) console.log([log.slice(-3000), ...failed].join("\n"));
 rmSync(work, { recursive: true, force: true, maxRetries: 5, retryDelay: 200 });
-process.exit(failed ? 1 : 0);
+process.exit(failed.length ? 1 : 0);
