@@ -98,7 +98,14 @@ impl<'a> Projects<'a> {
         }
     }
 
+    /// Returns whether a Git repository contains a file.
+    pub(super) fn is_in_repository(&self, file: &Path) -> bool {
+        deploy::directory_of(Some(file))
+            .is_ok_and(|it| is_repository(&project::root_of(&it, &self.disk), &self.disk))
+    }
+
     /// Returns the repository that contains an absolute directory.
+
     pub(super) fn around(&mut self, folder: &Path, reach: Reach) -> Result<&mut Project, Error> {
         let root = project::root_of(folder, &self.disk);
         let known = self.by_root.get(root.as_os_str());
