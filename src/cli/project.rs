@@ -105,7 +105,6 @@ impl<'a> Projects<'a> {
     }
 
     /// Returns the repository that contains an absolute directory.
-
     pub(super) fn around(&mut self, folder: &Path, reach: Reach) -> Result<&mut Project, Error> {
         let root = project::root_of(folder, &self.disk);
         let known = self.by_root.get(root.as_os_str());

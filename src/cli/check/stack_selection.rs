@@ -72,7 +72,6 @@ pub(super) fn select(args: &Arguments, global: &Global) -> Result<StackSelection
     // A stack is checked against the others of its repository, so all of these are needed anyway.
     let is_alone = is_one_folder && !paths.first().is_some_and(|it| projects.is_in_repository(it));
     let reach = if is_alone { Reach::Near } else { Reach::Several };
-
     projects.read_ahead(paths);
     selection.read_ahead = Arc::clone(&projects.texts);
     selection.deploys.reserve(paths.len());
