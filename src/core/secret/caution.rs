@@ -46,7 +46,8 @@ pub fn suspects(text: &str) -> Vec<Range<usize>> {
         } else {
             written_out(text, value)
         };
-        let is_shown = value.len() < SHORTEST || is_reference(&text[value.clone()]);
+        let word = &text[value.clone()];
+        let is_shown = word.len() < SHORTEST || is_reference(word) || reads_file(word);
         // Classifying the name is the slowest check, so it comes last.
         if !is_shown && level(name.trim_start_matches('-')) >= wanted {
             at = value.end;
@@ -165,6 +166,11 @@ fn is_reference(value: &str) -> bool {
         || name.is_some_and(is_variable_name)
 }
 
+/// Whether the word starts a command substitution that reads a file, as in `$(cat FILE)`.
+fn reads_file(word: &str) -> bool {
+    matches!(word, "$(cat" | "$$(cat" | "`cat")
+}
+
 #[cfg(test)]
 mod tests {
     use super::{in_commands, suspects};
@@ -187,6 +193,9 @@ mod tests {
             ("DB_PASSWORD: ${DB_PASSWORD:?set DB_PASSWORD in .env}", ""),
             ("DB_PASSWORD: ${DB_PASSWORD:?required}", ""),
             ("DB_PASSWORD_FILE: /run/secrets/db", ""),
+            ("export DB_PASSWORD=$$(cat /run/secrets/db)", ""),
+            ("DB_PASSWORD=\"$(cat /run/secrets/db)\"", ""),
+            ("DB_PASSWORD=$(catKx9-vTq27LmW", "$(catKx9-vTq27LmW"),
             ("db_password: {external: true}", ""),
             ("db_password:\n  file: secret", ""),
             ("secrets: [db_password, other]", ""),
