@@ -41,15 +41,16 @@ fn rows() -> Vec<DeployCase> {
             "restart_policy: {{delay: 1s}}, update_config: {{failure_action: {action}, monitor: {monitor}}}"
         )
     };
-    let (pause, back, on) =
-        (update("pause", "3s"), update("rollback", "3s"), update("continue", "2s"));
+    let (brief, on) = (update("pause", "3s"), update("continue", "2s"));
+    // A failure counts only during the monitoring period, and a busy machine reports it late.
+    let (pause, back) = (update("pause", "30s"), update("rollback", "30s"));
     let sick = "    healthcheck: {test: [CMD, \"false\"], interval: 1s, timeout: 1s, retries: 2}\n";
     let (one, two, crash) = ("lab/busybox:1", "lab/busybox:2", "lab/crash:1");
     let nowhere = "placement: {constraints: [node.labels.zone == x]}";
     let later = "    command: [sh, -c, \"sleep 4; exit 3\"]\n";
     let row = |name, old, new, state| DeployCase { name, old, new, state };
     vec![
-        row("good", Some(of(one, &pause)), of(two, &pause), "converged"),
+        row("good", Some(of(one, &brief)), of(two, &brief), "converged"),
         row("same", Some(of(one, "replicas: 2")), of(one, "replicas: 2"), "converged"),
         row("zero", Some(of(one, "replicas: 2")), of(one, "replicas: 0"), "converged"),
         row("pause", Some(of(one, &pause)), of(crash, &pause), "paused"),
