@@ -177,3 +177,10 @@ fn prune_frees_the_memory_of_a_listed_service() {
         );
     }
 }
+
+#[test]
+fn an_unknown_word_may_have_been_meant_as_a_revision() {
+    let folder = repository(&[("stack.yml", "services: {web: {image: 'example/web:1'}}\n")]);
+    let typo = folder.run("diff mian");
+    assert!(typo.code == 2 && typo.err.contains("Git has no such revision"), "{typo:?}");
+}

@@ -62,7 +62,7 @@ pub(super) struct Sides {
 ///
 /// # Errors
 ///
-/// If `--changed` has no revision.
+/// If the only argument names nothing at all, or if `--changed` has no revision.
 pub(super) fn take_revision(args: &mut Arguments, projects: &mut Projects) -> Result<(), Error> {
     let has_old = args.git.is_some()
         || args.snapshot.is_some()
@@ -76,7 +76,14 @@ pub(super) fn take_revision(args: &mut Arguments, projects: &mut Projects) -> Re
         let is_revision = name.starts_with("HEAD")
             || is_known(&name)
             || is_known(&format!("refs/remotes/origin/{name}"));
-        if is_revision && choose::named(word, projects)?.is_empty() {
+        let is_alone = args.sides.len() == 1 && !choose::is_file(word) && is_known("HEAD");
+        if (is_revision || is_alone) && choose::named(word, projects)?.is_empty() {
+            if !is_revision {
+                return Err(Error::usage(format!(
+                    "no stack `{name}` found, and Git has no such revision; pass the files of a \
+                     stack with `-c FILE`"
+                )));
+            }
             args.git = Some(name);
             args.sides.remove(0);
         }
