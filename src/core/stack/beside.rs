@@ -172,6 +172,12 @@ const PLACEHOLDERS: &[&str] = &[
     "{{ .Task.",
 ];
 
+/// Returns the `.env` that [`read`] searches for the variables that are not set, if there are any.
+#[doc(hidden)]
+pub fn dotenv_path(stack: &Stack) -> Option<PathBuf> {
+    stack.variables.iter().any(|it| !it.is_set).then(|| Path::new(&stack.working_dir).join(".env"))
+}
+
 /// Reads the stack's `.env` and config files, skipping any that are missing or too large, and
 /// checks which secret files Git tracks.
 pub fn read(stack: &Stack, disk: &dyn Files) -> Beside {
@@ -180,8 +186,7 @@ pub fn read(stack: &Stack, disk: &dyn Files) -> Beside {
         let fits = disk.size(path).is_ok_and(|it| it <= LARGEST);
         fits.then(|| disk.read(path).ok()).flatten()
     };
-    let needed = stack.variables.iter().any(|it| !it.is_set);
-    if needed && let Some(bytes) = text(&Path::new(&stack.working_dir).join(".env")) {
+    if let Some(bytes) = dotenv_path(stack).and_then(|it| text(&it)) {
         let lines = env_file::parse(&bytes).unwrap_or_default();
         found.dotenv = lines.into_iter().map(|it| it.name).collect();
     }

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use swarm_plan_core::image::{self, Kind};
 use swarm_plan_core::stack::model::text;
-use swarm_plan_core::stack::{Service, Stack, neighbors};
+use swarm_plan_core::stack::{Service, Stack, beside, neighbors};
 
 use crate::deploy::footprint::{Created, Loaded};
 use crate::deploy::unfollowed::mounted;
@@ -38,9 +38,12 @@ impl Reads {
             let whole = deploy.can_load_ahead().then(|| read(deploy.clone()));
             whole.flatten().or_else(|| read(deploy.without_nodes()))
         };
-        if let Some(Loaded { inputs, stack, files, .. }) =
+        if let Some(Loaded { inputs, mut stack, files, .. }) =
             deploy.is_repeatable().then(load).flatten()
         {
+            // The check reads these two only after loading.
+            stack.images.read_builds(&stack.services, &deploy.method.builds, &*files);
+            reads.paths.extend(beside::dotenv_path(&stack).map(|it| clean(&it)));
             reads.needed = inputs.needed_files(&stack);
             reads.paths.extend(
                 reads.needed.iter().cloned().chain(files.paths().iter().map(|it| clean(it))),
