@@ -142,11 +142,12 @@ impl Line<'_> {
         (1..=NAMED).rev().map(|most| self.subject(most)).find(|it| columns(it) <= room)
     }
 
-    /// Returns the subject with one name, whose start is cut off as far as `room` columns require.
+    /// Returns the subject with one name, whose start is cut off as far as `room` columns require. A name with
+    /// spaces stays whole, because it can be wrapped.
     fn subject_cut_to(&self, room: usize) -> String {
         let mut names: Vec<String> = self.gaps.iter().map(|it| escaped(&it.name).into()).collect();
         let excess = columns(&self.subject(1)).saturating_sub(room);
-        if excess > 0 && excess + "...".len() < columns(&names[0]) {
+        if excess > 0 && excess + "...".len() < columns(&names[0]) && !names[0].contains(' ') {
             names[0] = "...".chars().chain(names[0].chars().skip(excess + "...".len())).collect();
         }
         self.subject_of(&shortened(&names, 1, "and"))
