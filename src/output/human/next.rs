@@ -36,12 +36,13 @@ pub(super) fn write(report: CheckView, by_cause: bool, out: &mut dyn WriteColor)
         }
         let (safe, others) =
             fixable(all().filter(|it| report.show.info || it.severity >= report.least));
+        let narrowed = for_fixes(again, report);
         if safe > 0 {
-            offer(again.with(&["--fix"]), &format!("fix {}", plural::count(safe, "finding")));
+            offer(narrowed.with(&["--fix"]), &format!("fix {}", plural::count(safe, "finding")));
         }
         if others > 0 && (safe == 0 || !by_cause) {
             let what = format!("fix {}; needs review", plural::count(safe + others, "finding"));
-            offer(again.with(&["--fix", "--unsafe-fixes"]), &what);
+            offer(narrowed.with(&["--fix", "--unsafe-fixes"]), &what);
         }
     }
     let errors = all().filter(|it| it.severity == Severity::Error).count();
@@ -70,6 +71,21 @@ pub(super) fn write(report: CheckView, by_cause: bool, out: &mut dyn WriteColor)
         }
     }
     Ok(())
+}
+
+/// The hook gets every file of a commit. Returns its command with only the files of the stacks that have a fix, if
+/// those select them all.
+fn for_fixes(again: &Again, report: CheckView) -> Again {
+    let has_fix = |(_, it): &(usize, &Checked)| it.diagnostics.iter().any(|it| it.fix.is_some());
+    let stacks = report.stacks.iter().enumerate().filter(has_fix);
+    let stacks: Vec<_> = stacks.map(|(at, _)| files(report, at)).collect();
+    let mut narrowed = again.clone();
+    if again.options.iter().any(|it| it == "--changed")
+        && stacks.iter().all(|files| files.iter().any(|it| again.paths.contains(it)))
+    {
+        narrowed.paths.retain(|path| stacks.iter().any(|it| it.contains(path)));
+    }
+    narrowed
 }
 
 /// The first file of the stack with the most errors, then warnings.
