@@ -51,6 +51,10 @@ impl<F: Deref<Target: Files>> Files for WithMade<F> {
         self.or_made(path, self.files.read(path), UNKNOWN.to_vec())
     }
 
+    fn read_hint(&self, path: &Path) -> io::Result<Vec<u8>> {
+        self.files.read_hint(path)
+    }
+
     fn size(&self, path: &Path) -> io::Result<u64> {
         self.or_made(path, self.files.size(path), UNKNOWN.len() as u64)
     }

@@ -29,6 +29,10 @@ impl Files for GeneratedEnvFile<'_> {
         })
     }
 
+    fn read_hint(&self, path: &Path) -> io::Result<Vec<u8>> {
+        self.disk.read_hint(path)
+    }
+
     fn size(&self, path: &Path) -> io::Result<u64> {
         self.disk.size(path).or_else(|_| self.read(path).map(|it| it.len() as u64))
     }
@@ -57,6 +61,10 @@ impl Files for ComposeEnvFiles<'_> {
             Ok(text) => translate(&text, self.environment).into_bytes(),
             Err(error) => error.into_bytes(),
         })
+    }
+
+    fn read_hint(&self, path: &Path) -> io::Result<Vec<u8>> {
+        self.disk.read_hint(path)
     }
 
     fn size(&self, path: &Path) -> io::Result<u64> {
