@@ -107,11 +107,14 @@ fn has_same_texts(old: &Sources, new: &Sources) -> bool {
 
 /// Whether a deploy of the old files would do the same to an object.
 fn is_repeated(change: &Change, outcome: &Judgment) -> bool {
+    if change.is_unread() {
+        return change.fields.iter().all(|it| it.outcome == Outcome::Unknown);
+    }
     change.fields.is_empty()
         && match change.outcome {
             Outcome::None => true,
             Outcome::Fails => outcome.concerns().iter().all(|it| !it.finding.is_new),
-            _ => change.is_unread() || change.remarks.contains(&Remark::RunsAgain),
+            _ => change.remarks.contains(&Remark::RunsAgain),
         }
 }
 
