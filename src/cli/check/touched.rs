@@ -162,6 +162,11 @@ pub(super) fn narrow(
     Ok(touched)
 }
 
+/// Returns the absolute paths of the stack files of a deploy.
+fn stack_files(deploy: &StackDeploy) -> impl Iterator<Item = PathBuf> {
+    deploy.files.iter().filter_map(|it| disk::absolute(it).ok()).map(|it| disk::clean(&it))
+}
+
 /// Decides how a change affects each stack.
 struct Judge<'a> {
     args: &'a Arguments,
@@ -209,10 +214,9 @@ impl Judge<'_> {
         touched.moves_neighbors = touched.moves_neighbors
             || new.nodes.as_ref().is_some_and(|it| change.has(it))
             || Reads::of(&old, base).affects_others(reads);
-        let mut files =
-            new.files.iter().filter_map(|it| disk::absolute(it).ok()).map(|it| disk::clean(&it));
         let is_named = self.given.is_some_and(|given| {
-            files.any(|it| given.contains(&it) && !change.has(&it) && !change.has_staged(&it))
+            stack_files(new)
+                .any(|it| given.contains(&it) && !change.has(&it) && !change.has_staged(&it))
         });
         Past {
             old: Some(old),
@@ -222,11 +226,9 @@ impl Judge<'_> {
 
     /// Returns `false` for a stack that no script deploys and whose files have only unstaged changes.
     fn is_part_of_change(&self, new: &StackDeploy, change: &Change) -> bool {
-        let files =
-            new.files.iter().filter_map(|it| disk::absolute(it).ok()).map(|it| disk::clean(&it));
         self.given.is_none()
             || new.script().is_some()
-            || files.into_iter().any(|it| !change.has(&it) || change.has_staged(&it))
+            || stack_files(new).any(|it| !change.has(&it) || change.has_staged(&it))
     }
 
     /// Whether the file that deploys or lists a stack is among the given paths.
