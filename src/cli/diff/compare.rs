@@ -86,11 +86,11 @@ pub(super) fn compare<T>(
         let review = Review { not_checked: NotChecked::default(), ..reviewed.review.clone() };
         show(&Reviewed { review: &review, ..*reviewed }).map(Compared::Shown)
     };
+    let answer = OnceCell::new();
     if let Old::Revision { deploy: Some(earlier), files: old_files, name } = &old
         && (if_same != IfSame::Compare || args.changed)
         && !is_affected
     {
-        let answer = OnceCell::new();
         let ask = |stack: &Stack| {
             *answer
                 .get_or_init(|| change::is_untouched(&inputs, stack, &files, (earlier, old_files)))
@@ -121,6 +121,13 @@ pub(super) fn compare<T>(
         return Err(Error::usage(message));
     }
     let old = old_state(old, &inputs, args, global)?;
+    let show = |reviewed: &Reviewed| {
+        if answer.get() != Some(&true) {
+            return show(reviewed);
+        }
+        let review = Review { is_untouched: true, ..reviewed.review.clone() };
+        show(&Reviewed { review: &review, ..*reviewed })
+    };
     compare::compare(&inputs, &old, options, show).unwrap_or_else(|refused| {
         if args.has_overview() {
             return Ok(Compared::Refused(refusal::finding(

@@ -107,9 +107,6 @@ fn has_same_texts(old: &Sources, new: &Sources) -> bool {
 
 /// Whether a deploy of the old files would do the same to an object.
 fn is_repeated(change: &Change, outcome: &Judgment) -> bool {
-    if change.is_unread() {
-        return change.fields.iter().all(|it| it.outcome == Outcome::Unknown);
-    }
     change.fields.is_empty()
         && match change.outcome {
             Outcome::None => true,
