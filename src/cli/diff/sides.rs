@@ -76,16 +76,17 @@ pub(super) fn take_revision(args: &mut Arguments, projects: &mut Projects) -> Re
         let is_revision = name.starts_with("HEAD")
             || is_known(&name)
             || is_known(&format!("refs/remotes/origin/{name}"));
-        let is_alone = args.sides.len() == 1 && !choose::is_file(word) && is_known("HEAD");
+        let is_alone = args.sides.len() == 1 && !choose::is_file(word);
         if (is_revision || is_alone) && choose::named(word, projects)?.is_empty() {
-            if !is_revision {
+            if is_revision {
+                args.git = Some(name);
+                args.sides.remove(0);
+            } else if is_known("HEAD") {
                 return Err(Error::usage(format!(
                     "no stack `{name}` found, and Git has no such revision; pass the files of a \
                      stack with `-c FILE`"
                 )));
             }
-            args.git = Some(name);
-            args.sides.remove(0);
         }
     }
     if args.changed && args.git.is_none() {

@@ -1,5 +1,6 @@
 //! The `Next:` section of a report: suggested commands that can be pasted into a shell.
 
+use std::collections::BTreeSet;
 use std::io;
 
 use swarm_plan_core::plural;
@@ -79,11 +80,13 @@ fn for_fixes(again: &Again, report: CheckView) -> Again {
     let has_fix = |(_, it): &(usize, &Checked)| it.diagnostics.iter().any(|it| it.fix.is_some());
     let stacks = report.stacks.iter().enumerate().filter(has_fix);
     let stacks: Vec<_> = stacks.map(|(at, _)| files(report, at)).collect();
+    let given: BTreeSet<_> = again.paths.iter().collect();
     let mut narrowed = again.clone();
     if again.options.iter().any(|it| it == "--changed")
-        && stacks.iter().all(|files| files.iter().any(|it| again.paths.contains(it)))
+        && stacks.iter().all(|files| files.iter().any(|it| given.contains(it)))
     {
-        narrowed.paths.retain(|path| stacks.iter().any(|it| it.contains(path)));
+        let needed: BTreeSet<_> = stacks.iter().flatten().collect();
+        narrowed.paths.retain(|it| needed.contains(it));
     }
     narrowed
 }
