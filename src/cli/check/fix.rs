@@ -9,7 +9,9 @@ use swarm_plan_core::source::{SourceId, Sources};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::is_true;
 
+use crate::analysis::Analysis;
 use crate::analysis::fix::{self, Applied, Fixed};
+use crate::analysis::tally::Tally;
 use crate::cli::args::{Color, Global};
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::checked_stack::CheckedStack;
@@ -39,6 +41,8 @@ pub(super) struct Fixer {
     max_safety: Safety,
     /// The lowest severity that the report shows. Findings below it are not fixed.
     least: Severity,
+    /// With `--new`, the findings that each stack had before the change. These are not fixed either.
+    earlier: Vec<Option<Tally>>,
     diff: bool,
     show_secrets: bool,
     quiet: bool,
@@ -65,6 +69,7 @@ impl Fixer {
         (args.fix || args.diff).then(|| Self {
             max_safety: if args.unsafe_fixes { Safety::Unsafe } else { Safety::Safe },
             least,
+            earlier: Vec::new(),
             diff: args.diff,
             show_secrets: args.stack.show_secrets,
             quiet: global.quiet,
@@ -77,6 +82,11 @@ impl Fixer {
             worst_left: None,
             secrets: BTreeSet::new(),
         })
+    }
+
+    /// Leaves the `earlier` findings of each stack as they are.
+    pub(super) fn keep(&mut self, earlier: Vec<Option<Tally>>) {
+        self.earlier = earlier;
     }
 
     pub(super) fn stdout(&self) -> StdoutContent {
@@ -92,10 +102,11 @@ impl Fixer {
         self.diff && self.count > 0
     }
 
-    /// Fixes a stack, and returns the findings that remain. Fails if a file cannot be read or
-    /// written.
+    /// Fixes the stack at `index` of the run, and returns the findings that remain. Fails if a file
+    /// cannot be read or written.
     pub(super) fn apply(
         &mut self,
+        index: usize,
         deploy: StackDeploy,
         terminal: &mut Terminal,
     ) -> Result<CheckedStack, Error> {
@@ -104,7 +115,15 @@ impl Fixer {
         let files = inputs.files.clone();
         let before = self.patch.applied_to(std::mem::take(&mut inputs.sources), &files);
         let mut analyze = |sources: &mut Sources| {
-            let mut analysis = inputs.analyze(sources);
+            let mut analyzed = inputs.findings(sources);
+            if let Some(Some(earlier)) = self.earlier.get(index) {
+                let services = analyzed.stack.services.iter();
+                let services: BTreeSet<_> = services.map(|it| it.name.value.as_str()).collect();
+                let findings = &mut analyzed.report.findings;
+                earlier.mark_new(findings, |it| services.contains(it), sources);
+                findings.iter_mut().filter(|it| !it.is_new).for_each(|it| it.diagnostic.fix = None);
+            }
+            let mut analysis = Analysis::of(analyzed);
             for finding in analysis.diagnostics.iter_mut().filter(|it| it.severity < self.least) {
                 finding.fix = None;
             }

@@ -82,6 +82,11 @@ pub(super) fn run(
     let least = if shows(Section::All) { Severity::Hint } else { fail_on.min(Severity::Warning) };
     let least_listed = if shows(Section::Info) { Severity::Hint } else { least };
     let mut fixer = Fixer::from_args(args, global, least_listed);
+    if let Some((fixer, touched)) = fixer.as_mut().zip(selection.touched.as_ref())
+        && args.new.is_some()
+    {
+        fixer.keep(novelty::earlier_findings(touched, &selection.deploys));
+    }
     let changed = selection.touched.map(|it| (it, selection.deploys.clone()));
     let deploys = selection.deploys.into_iter().zip(0..).map(|(it, at)| (it, loaded.remove(&at)));
     let (mut checked, has_errors) =
@@ -172,8 +177,8 @@ fn check_all(
     let (mut checked, mut errors) = (Vec::new(), Vec::new());
     if let Some(fixer) = fixer {
         // A fix can change a file that a later stack was loaded from.
-        for (deploy, _) in deploys {
-            match fixer.apply(deploy, terminal) {
+        for (index, (deploy, _)) in deploys.into_iter().enumerate() {
+            match fixer.apply(index, deploy, terminal) {
                 Ok(stack) => checked.push(stack),
                 Err(error) => errors.push(error),
             }

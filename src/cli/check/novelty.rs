@@ -7,10 +7,10 @@ use swarm_plan_core::parallel::in_parallel;
 
 use crate::analysis::Depth;
 use crate::analysis::not_checked::NotChecked;
-use crate::analysis::tally::Repaired;
+use crate::analysis::tally::{Repaired, Tally};
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::checked_stack::CheckedStack;
-use crate::cli::check::touched::{Relation, Touched};
+use crate::cli::check::touched::{Past, Relation, Touched};
 use crate::cli::error::Error;
 use crate::cli::terminal;
 use crate::deploy::change::{Earlier, consequences};
@@ -79,6 +79,15 @@ pub(super) fn mark(
     });
     let counts_all = !relations.is_empty() && relations.iter().all(|it| *it == Relation::Named);
     (!counts_all).then(|| Novelty { repaired: repaired.len(), ..Novelty::default() })
+}
+
+/// Returns the findings that each of `deploys` had before the change, or `None` if all its findings count.
+pub(super) fn earlier_findings(touched: &Touched, deploys: &[StackDeploy]) -> Vec<Option<Tally>> {
+    in_parallel(touched.pasts.iter().zip(deploys).collect(), |(past, new): (&Past, _)| {
+        let old = past.old.clone().filter(|_| past.relation != Relation::Named)?;
+        let loaded = Loaded::read(old.among_neighbors_of(new), touched.base.as_ref()?);
+        Some(Earlier::of(loaded.ok()?).findings)
+    })
 }
 
 /// The comparison of one stack with its earlier version.
