@@ -37,6 +37,7 @@
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::loader::{ComposeForm, Likelihood};
 
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 
@@ -56,21 +57,22 @@ fn check(stack: &Stack, found: &mut Findings) {
     let outputs = &stack.tool.compose_output;
     for output in outputs.iter().filter(|it| it.likelihood != Likelihood::Unknown) {
         let (form, help) = describe(output.form);
-        let finding =
-            found.report(output.span, format!("Compose prints {form}, which Docker refuses"));
+        let finding = found
+            .draft()
+            .assuming_if(output.likelihood == Likelihood::Likely, Assumption::Likely)
+            .report(output.span, format!("Compose prints {form}, which Docker refuses"));
         finding
             .help(help)
             .note("The deploy passes the output of `docker compose config` to Docker.");
         if output.likelihood == Likelihood::Likely {
-            finding
-                .at_most(Severity::Warning)
-                .note("For an exact answer, pipe that output to `swarm-plan check -`.");
+            finding.note("For an exact answer, pipe that output to `swarm-plan check -`.");
         }
     }
     if let Some(output) = outputs.iter().find(|it| it.likelihood == Likelihood::Unknown) {
         found
+            .draft()
+            .assuming(Assumption::Possible)
             .report(output.span, "cannot tell whether Docker accepts the output of Compose")
-            .at_most(Severity::Info)
             .help("check the real output by piping it to `swarm-plan check -`")
             .note("The version of Compose or the effect of a filter is not known.");
     }

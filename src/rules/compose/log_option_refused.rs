@@ -45,6 +45,7 @@ use swarm_plan_core::value::release::Version;
 
 use crate::rules::constraints::has_unknown_constraint;
 use crate::rules::engines::{described, running};
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
@@ -169,7 +170,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             let name = option.name.value.as_str();
             let is_known = DRIVERS.iter().flat_map(Driver::all_options).any(|it| it == name);
             if !is_known && nearest(name, JSON_FILE.all_options()).is_some() {
-                report_unknown(option, &JSON_FILE, Severity::Warning, found);
+                report_unknown(option, &JSON_FILE, Some(Assumption::Likely), found);
             }
         }
         return;
@@ -182,7 +183,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let mut has_unknown = false;
     for option in options.iter().filter(|it| !it.name.value.starts_with("cache-")) {
         if !driver.all_options().any(|it| it == option.name.value) {
-            report_unknown(option, driver, Severity::Error, found);
+            report_unknown(option, driver, None, found);
             has_unknown = true;
         } else if let Some(expected) = expected_value(&option.name.value, &option.value, driver) {
             let message = format!(
@@ -221,14 +222,18 @@ fn check_versions(service: &Named<Service>, deployment: &Deployment, found: &mut
         let Some(node) = lacking.first() else { continue };
         let message =
             format!("the `{driver}` driver of {} has no option {}", described(node), code(name));
-        let finding = found.report(&option.name, message).help(help);
+        // An unknown constraint may keep the tasks off that node.
+        let doubt =
+            if has_unknown_constraint(service) { Assumption::Possible } else { Assumption::Likely };
+        let finding = found
+            .draft()
+            .assuming_if(lacking.len() < nodes.len(), doubt)
+            .report(&option.name, message)
+            .help(help);
         if lacking.len() == nodes.len() {
             finding.note("The nodes reject every task of the service.");
         } else {
-            // An unknown constraint may keep the tasks off that node.
-            let most =
-                if has_unknown_constraint(service) { Severity::Info } else { Severity::Warning };
-            finding.note("That node rejects the tasks that it gets.").at_most(most);
+            finding.note("That node rejects the tasks that it gets.");
         }
     }
 }
@@ -259,17 +264,23 @@ fn check_conflicts(options: &[Named<Text>], stack: &Stack, found: &mut Findings)
     }
 }
 
-fn report_unknown(option: &Named<Text>, driver: &Driver, severity: Severity, found: &mut Findings) {
+fn report_unknown(
+    option: &Named<Text>,
+    driver: &Driver,
+    doubt: Option<Assumption>,
+    found: &mut Findings,
+) {
     let name = &option.name;
     let near = nearest(&name.value, driver.all_options());
     let patch = near.and_then(|it| found.corrected(name.span(), &name.value, it));
     let others = || format!("remove it, or use one of {}", listed(driver.all_options())).into();
     found
+        .draft()
+        .assuming(doubt)
         .report(name, format!("the `{}` driver has no option {}", driver.name, code(&name.value)))
         .note("The nodes reject every task of the service.")
         .help(near.map_or_else(others, guess))
-        .fix(Patch::risky(patch, change_to(near)))
-        .at_most(severity);
+        .fix(Patch::risky(patch, change_to(near)));
 }
 
 /// Describes the valid values of an option if `value` is not one of them.
@@ -331,10 +342,11 @@ fn check_together(name: &Text, options: &[Named<Text>], driver: &Driver, found: 
     let value = |name: &str| text(option(name).map(|it| &it.value));
     let mut report = |at: &Text, what: &str, help: &str| {
         found
+            .draft()
+            .assuming(Assumption::Likely)
             .report(at, format!("the `{}` driver needs {what}", driver.name))
             .note("The nodes reject every task, unless their `daemon.json` sets the option.")
-            .help(help)
-            .at_most(Severity::Warning);
+            .help(help);
     };
     for missing in driver.required.split_whitespace().filter(|it| option(it).is_none()) {
         report(name, &format!("the option `{missing}`"), "add it under `logging.options`");

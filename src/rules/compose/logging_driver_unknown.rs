@@ -38,6 +38,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::release::Version;
 
 use crate::rules::engines::{described, running};
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
@@ -93,8 +94,9 @@ fn check_removed(service: &Named<Service>, deployment: &Deployment, found: &mut 
     let lacking = running(&eligible(service, deployment.cluster), |it| it >= *since);
     let Some(node) = lacking.first() else { return };
     found
+        .draft()
+        .assuming(Assumption::Likely)
         .report(driver, format!("{} has no logging driver `{name}`", described(node)))
         .note("No task starts on that node, unless it has a plugin of this name.")
-        .help("use another driver, such as `syslog`")
-        .at_most(Severity::Warning);
+        .help("use another driver, such as `syslog`");
 }

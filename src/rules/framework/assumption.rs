@@ -9,6 +9,10 @@ use crate::rules::framework::rule::{Stops, Traits};
 /// Something that a finding rests on, and that the files do not prove.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Assumption {
+    /// Something that is usually true, such as that a program reads a file. The rule says what, in its own words.
+    Likely,
+    /// Like [`Self::Likely`], for something that is just as often false.
+    Possible,
     /// The swarm has more nodes than are assumed without an inventory. Holds what is assumed, such as `one node`.
     MoreNodes(&'static str),
     /// Only one node can run the service.
@@ -69,7 +73,7 @@ impl Assumption {
     /// Returns the highest level of a finding that assumes this, or `None` if it is not worth reporting.
     fn limit(&self, finding: &Finding, rule: Option<Standing>) -> Option<Severity> {
         match self {
-            Self::MoreNodes(_) => Some(Severity::Info),
+            Self::MoreNodes(_) | Self::Possible => Some(Severity::Info),
             Self::NoBaseFile | Self::StandIn | Self::UnreadLinesDoNotMatter => None,
             Self::WholeStack { is_unseen: true, .. } => {
                 let rule = rule?;
@@ -121,7 +125,11 @@ impl Assumption {
             }
             Self::BaseRuns => "This applies if the previous version is what runs.",
             Self::NoPlaceholder => "This looks like a placeholder, which the deploy may replace.",
-            Self::NoBaseFile | Self::StandIn | Self::UnreadLinesDoNotMatter => return None,
+            Self::Likely
+            | Self::Possible
+            | Self::NoBaseFile
+            | Self::StandIn
+            | Self::UnreadLinesDoNotMatter => return None,
         };
         Some(note.to_owned())
     }
@@ -134,12 +142,12 @@ impl Assumption {
 pub(crate) fn decide(
     finding: &mut Finding,
     rule: Option<Standing>,
-    configured: impl FnOnce(Severity, Severity) -> Option<Severity>,
+    configured: impl Fn(Severity, Severity) -> Option<Severity>,
 ) -> Decision {
     let mut usual = rule.map_or(finding.severity, |it| it.usual);
     let traits = rule.map_or(Traits::STOPS_NOTHING, |it| it.traits);
     finding.harm = traits.harm;
-    // A finding that its rule has lowered is a milder case. One that is only less certain has an assumption.
+    // Only a milder case has a lower level so far. One that is less certain has an assumption.
     let stops = if finding.severity < usual { Stops::Nothing } else { traits.stops };
     finding.stops = finding.stated_stops.unwrap_or(stops);
     let mut assumptions = std::mem::take(&mut finding.assumptions);
@@ -167,6 +175,10 @@ pub(crate) fn decide(
         matters
     });
     finding.assumptions = assumptions;
+    if finding.level_if_added.is_some() {
+        finding.level_if_added = configured(usual, finding.severity);
+        finding.at_most(Severity::Info);
+    }
     finding.is_certain = finding.severity == Severity::Error;
     match configured(usual, finding.severity).filter(|_| !is_hidden) {
         Some(level) => {

@@ -6,7 +6,7 @@ use swarm_plan_core::source::Sources;
 
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::copies::Copies;
-use crate::rules::framework::diagnostic::Diagnostic;
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::rule::{Harm, Stops};
 use crate::rules::framework::subject::Subject;
 
@@ -32,6 +32,8 @@ pub(crate) struct Finding {
     pub unlisted: Option<usize>,
     /// Whether it is an error whatever the settings say.
     pub is_certain: bool,
+    /// Its level in the change that adds it, if it is milder in a stack that already has it.
+    pub level_if_added: Option<Severity>,
     /// Whether the state before a change lacks it.
     pub is_new: bool,
 }
@@ -62,6 +64,7 @@ impl Finding {
             origin: Origin::State,
             unlisted: None,
             is_certain: false,
+            level_if_added: None,
             is_new: false,
         }
     }

@@ -49,6 +49,7 @@
 use swarm_plan_core::image;
 use swarm_plan_core::plan::diff::{Diff, Object};
 
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::data_mount;
@@ -90,15 +91,12 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             continue;
         }
         let Some(span) = field.span.or(change.span) else { continue };
-        let finding = found.report(
+        // A copy in a private registry may migrate the data itself.
+        let finding = found.draft().assuming_if(known.is_copy(), Assumption::Likely).report(
             span,
             format!("{product} {is} does not start with the data of {product} {was}"),
         );
         finding.service.clone_from(&change.key);
-        // A copy in a private registry may migrate the data itself.
-        if known.is_copy() {
-            finding.at_most(Severity::Warning);
-        }
         finding.help(if was < is && max_jump > 0 {
             "update one major version at a time"
         } else {

@@ -40,6 +40,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::images::is_certainly_missing;
 
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::reference;
@@ -70,12 +71,13 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         }
     };
     let name = code(&image.familiar_name());
-    let finding = found.report(written, format!("the registry has no image {name} {version}"));
+    // A variable in the name can have a different value in the real deploy.
+    let may_exist = !is_certainly_missing(stack, service);
+    let finding = found
+        .draft()
+        .assuming_if(may_exist, Assumption::Likely)
+        .report(written, format!("the registry has no image {name} {version}"));
     finding
         .note("The deploy succeeds, but the nodes cannot pull the image, so no new task starts.");
     finding.help("correct the name or the tag, or push the image before the deploy");
-    // A variable in the name can have a different value in the real deploy.
-    if !is_certainly_missing(stack, service) {
-        finding.at_most(Severity::Warning);
-    }
 }

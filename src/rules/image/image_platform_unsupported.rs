@@ -50,6 +50,7 @@ use swarm_plan_core::stack::Service;
 use swarm_plan_core::swarm::images;
 
 use crate::rules::constraints::has_unknown_constraint;
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::placement::placing::eligible;
@@ -95,7 +96,10 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
         if is_total { "its nodes" } else { "some of its nodes" },
         together(platforms.iter().map(String::as_str))
     );
-    let finding = found.report(head(service), message);
+    // The next build can replace the image in the registry.
+    let may_run = !is_avoided || deployment.stack.images.is_built(service);
+    let finding =
+        found.draft().assuming_if(may_run, Assumption::Likely).report(head(service), message);
     finding.help(if is_total {
         "build the image for the platform of the nodes, with `docker buildx build --platform`"
     } else {
@@ -108,10 +112,6 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
             "Swarm does not learn the platform of this image. Its tasks fail on such a node, unless \
              the node emulates the platform.",
         );
-    }
-    // The next build can replace the image in the registry.
-    if !is_avoided || deployment.stack.images.is_built(service) {
-        finding.at_most(Severity::Warning);
     }
 }
 

@@ -38,6 +38,7 @@ use swarm_plan_core::stack::nodes::Holds;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::image::Image;
 
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::image::registry_login_needed::PUBLIC;
@@ -89,14 +90,12 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         }
         _ => return,
     };
-    let finding = found.report(written, message);
+    let finding =
+        found.draft().assuming_if(!is_likely, Assumption::Possible).report(written, message);
     if lacks_flag {
         finding.help("add `--with-registry-auth` to `docker stack deploy`");
     } else {
         finding.help("deploy with `--with-registry-auth`, after `docker login`");
-    }
-    if !is_likely {
-        finding.at_most(Severity::Info);
     }
 }
 

@@ -46,15 +46,17 @@ pub(crate) const TRAITS: Traits = Traits { suggests_spelling: true, ..Traits::BR
 
 fn check(problem: &Problem, found: &mut Findings) {
     let Some(help) = help(&problem.kind) else { return };
-    let finding = found.report(problem.span, problem.message());
+    let is_readable = matches!(problem.kind, Kind::LabelNotText { .. });
+    let finding = found
+        .draft()
+        .milder_if(is_readable, Severity::Warning)
+        .report(problem.span, problem.message());
     finding.help(help);
     match &problem.kind {
         Kind::DuplicateKey { first, .. } | Kind::DuplicateNode { first, .. } => {
             finding.related(*first, "the first definition");
         }
-        Kind::LabelNotText { .. } => {
-            finding.at_most(Severity::Warning);
-        }
+
         _ => {}
     }
 }

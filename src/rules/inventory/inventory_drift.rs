@@ -59,11 +59,11 @@ pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(problem: &Problem, found: &mut Findings) {
     let Kind::Drift(drift) = &problem.kind else { return };
-    let finding = found.report(problem.span, problem.message());
+    let finding = found
+        .draft()
+        .milder_if(!affects_placement(drift), Severity::Warning)
+        .report(problem.span, problem.message());
     finding.help(help(drift));
-    if !affects_placement(drift) {
-        finding.at_most(Severity::Warning);
-    }
 }
 
 /// Returns whether a difference can change where tasks are placed.

@@ -172,13 +172,13 @@ fn published(service: &Named<Service>, deployment: &Deployment, found: &mut Find
             "port {ports} is published, but the firewall blocks it on {}",
             nodes_named(closed)
         );
-        let finding = found.report(at, message);
+        // Clients may be configured to use only the nodes on which the port is open.
+        let severity = if port.is_ingress() { Severity::Info } else { Severity::Warning };
+        let finding = found.draft().milder_if(!is_everywhere, severity).report(at, message);
         finding.service = Some(service.name.value.clone());
         finding.help("open the port to its clients, or do not publish it");
         if !is_everywhere {
-            // Clients may be configured to use only the nodes on which the port is open.
-            let severity = if port.is_ingress() { Severity::Info } else { Severity::Warning };
-            finding.at_most(severity).note("Clients must use a different node.");
+            finding.note("Clients must use a different node.");
         }
     }
 }

@@ -40,6 +40,7 @@ use swarm_plan_core::cluster::firewall::{Peer, Policy, Ports, Transport};
 use swarm_plan_core::cluster::{Cluster, Node};
 use swarm_plan_core::value::constraint::{Address, Role};
 
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::inventory_facts::data_path_port;
@@ -63,8 +64,9 @@ fn check(deployment: &Deployment, found: &mut Findings) {
         if firewall.default.value == Policy::Allow {
             let message = "the firewall allows everything, including the ports of the swarm";
             found
+                .draft()
+                .assuming(Assumption::Likely)
                 .report(&firewall.default, message)
-                .at_most(Severity::Warning)
                 .help("use `default: deny` and list the allowed ports, or remove `firewall`");
             continue;
         }

@@ -76,16 +76,16 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             place = Place { span: target.span().part(at, at + number.len()), ..target.place };
         }
         let node = if host_port(port).is_some() { "its node" } else { "a node" };
-        let finding = found
+        // A server with its own certificate is meant for clients outside the swarm.
+        let has_tls = command_line(service).any(|it| it.contains("--tls") || it.contains("ssl=on"));
+        found
+            .draft()
+            .milder_if(has_tls, Severity::Info)
             .report(
                 place,
                 format!("everyone who can reach {node} can connect to {}", product.speaks),
             )
             .note("Docker opens published ports before `ufw` and `firewalld` can block them.")
             .help("remove `ports`; services on the same network can connect without it");
-        // A server with its own certificate is meant for clients outside the swarm.
-        if command_line(service).any(|it| it.contains("--tls") || it.contains("ssl=on")) {
-            finding.at_most(Severity::Info);
-        }
     }
 }

@@ -58,17 +58,16 @@ fn check(stack: &Stack, found: &mut Findings) {
     for network in stack.networks.iter().filter(|it| is_true(&it.external)) {
         for (key, place) in options(network) {
             let patch = entry(key, place, found).and_then(|it| it.remove());
-            let finding = found
+            // Services can join a network whether or not it is attachable.
+            found
+                .draft()
+                .milder_if(key == "attachable", Severity::Info)
                 .report(
                     place,
                     format!("Docker ignores {} because the network is external", code(key)),
                 )
                 .help(format!("remove {}, and set it when you create the network", code(key)))
                 .fix(Patch::risky(patch, format!("remove {}", code(key))));
-            // Services can join a network whether or not it is attachable.
-            if key == "attachable" {
-                finding.at_most(Severity::Info);
-            }
         }
     }
 }

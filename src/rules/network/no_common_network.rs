@@ -47,6 +47,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::calls::NameKind;
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::references::{called_service_removed, nginx_upstream_unresolved};
@@ -76,8 +77,10 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         } else {
             "they do not share a network"
         };
-        let finding =
-            found.report_call(call, format!("{name} cannot connect to {host}, because {reason}"));
+        let finding = found
+            .draft()
+            .assuming_if(stack.tool.adds_networks, Assumption::Possible)
+            .report_call(call, format!("{name} cannot connect to {host}, because {reason}"));
         if let Some(other) =
             stack.service(&target.service.service).filter(|_| !target.is_in_other_stack)
         {
@@ -86,8 +89,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         finding.help("add both services to the same network");
         if stack.tool.adds_networks {
             finding
-                .note("The deploy tool can add a network, for example to a service with a domain.")
-                .at_most(Severity::Info);
+                .note("The deploy tool can add a network, for example to a service with a domain.");
         }
     }
 }

@@ -44,6 +44,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -123,13 +124,14 @@ fn report(
     if meant.is_none() && !is_covered && !is_misplaced(word) {
         let [major, minor] = NEWEST_TRAEFIK;
         found
+            .draft()
+            .assuming(Assumption::Possible)
             .report(
                 label.name.place,
                 format!("Traefik {major}.{minor} has no option {}", code(word)),
             )
             .note("A Traefik that does not know an option ignores all labels of the service.")
-            .help("check the label in the manual of your version of Traefik")
-            .at_most(Severity::Info);
+            .help("check the label in the manual of your version of Traefik");
         return;
     }
     let help = match (meant, unknown.known) {

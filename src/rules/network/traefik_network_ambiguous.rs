@@ -54,6 +54,7 @@
 
 use swarm_plan_core::stack::Stack;
 
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::reach::Proxy;
@@ -96,7 +97,7 @@ fn check(stack: &Stack, found: &mut Findings) {
         if names_network || has_open_label(service) || networks(service).len() < 2 {
             continue;
         }
-        let finding = found.report(
+        let finding = found.draft().assuming_if(!is_sure, Assumption::Possible).report(
             first.name.place,
             format!("Traefik does not know which network of {} to use", code(&service.name.value)),
         );
@@ -109,9 +110,6 @@ fn check(stack: &Stack, found: &mut Findings) {
             "add the label `traefik.swarm.network=NETWORK` (Traefik 2: \
              `traefik.docker.network=NETWORK`)",
         );
-        if !is_sure {
-            finding.at_most(Severity::Info);
-        }
     }
 }
 

@@ -90,7 +90,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             continue;
         }
         let is_harmless = has_no_choice(service, wanted, stack);
-        let finding = found.report(
+        let finding = found.draft().milder_if(is_harmless, Severity::Info).report(
             place,
             format!(
                 "{} is not on a network with the name {}",
@@ -98,9 +98,6 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
                 code(wanted)
             ),
         );
-        if is_harmless {
-            finding.at_most(Severity::Info);
-        }
         if keys.contains(&wanted) {
             finding.help(format!(
                 "use {}, or add {} to the network",

@@ -39,6 +39,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::files::config_path;
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::texts;
@@ -118,15 +119,16 @@ fn check_provider(service: &Named<Service>, stack: &Stack, found: &mut Findings)
         if is_default || find(&format!("providers.swarm.{lower}")).is_some() {
             continue;
         }
-        let finding = found
+        let may_be_meant = wants_containers && *name != "exposedByDefault";
+        let place = texts::word(written, found);
+        found
+            .draft()
+            .assuming_if(may_be_meant, Assumption::Possible)
             .report(
-                texts::word(written, found),
+                place,
                 format!("`providers.docker.{name}` does not apply to the services of the swarm"),
             )
             .help(format!("set `providers.swarm.{name}`"));
-        if wants_containers && *name != "exposedByDefault" {
-            finding.at_most(Severity::Info);
-        }
     }
 }
 

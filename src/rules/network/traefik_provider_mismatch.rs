@@ -39,6 +39,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::command_line;
@@ -129,21 +130,21 @@ fn check_options(service: &Service, version: u32, stack: &Stack, found: &mut Fin
         let Some((word, known)) = unknown_install_option(name) else { continue };
         let known = || known.iter().map(String::as_str);
         let meant = nearest(word, known());
-        let severity = match (release, meant) {
-            (Some(release), _) if meant.is_some() || !MAINTAINED.contains(&release) => {
-                Severity::Error
-            }
-            (None, None) => Severity::Info,
-            _ => Severity::Warning,
+        let doubt = match (release, meant) {
+            (Some(release), _) if meant.is_some() || !MAINTAINED.contains(&release) => None,
+            (None, None) => Some(Assumption::Possible),
+            _ => Some(Assumption::Likely),
         };
+        let place = texts::word(written, found);
         found
-            .report(texts::word(written, found), format!("Traefik has no option {}", code(name)))
+            .draft()
+            .assuming(doubt)
+            .report(place, format!("Traefik has no option {}", code(name)))
             .note("Traefik does not start with an option that it does not know.")
             .help(meant.map_or_else(
                 || format!("replace {} with one of {}", code(word), listed(known())).into(),
                 guess,
-            ))
-            .at_most(severity);
+            ));
     }
 }
 

@@ -49,6 +49,7 @@
 
 use swarm_plan_core::stack::Stack;
 
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::reach::Peer;
@@ -76,7 +77,12 @@ fn check(stack: &Stack, found: &mut Findings) {
         let reasons: Option<Vec<_>> =
             proxies.iter().map(|it| skipped(it.service(), service)).collect();
         let Some(reason) = reasons.and_then(|it| it.into_iter().next()) else { continue };
-        let finding = found.report(
+        // Constraints can divide services among several proxies, and we may not know all of them.
+        let may_have_other = matches!(
+            (&reason, proxies.first()),
+            (Skipped::Constraints(_), Some(Peer::Neighbor(_)))
+        );
+        let finding = found.draft().assuming_if(may_have_other, Assumption::Possible).report(
             router.name.place,
             format!("Traefik does not read the labels of {}", named(service)),
         );
@@ -92,11 +98,6 @@ fn check(stack: &Stack, found: &mut Findings) {
                     "add the labels that Traefik's constraints require: {}",
                     advice(expression)
                 ));
-                // Constraints can divide services among several proxies, and we may not know all of
-                // them.
-                if matches!(proxies.first(), Some(Peer::Neighbor(_))) {
-                    finding.at_most(Severity::Info);
-                }
             }
         }
     }

@@ -44,6 +44,7 @@ use swarm_plan_core::stack::field::Field;
 
 use crate::rules::amounts::{cpus, nodes_named};
 use crate::rules::constraints::has_unknown_constraint;
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::placement::placing::{eligible, first_obstacle};
@@ -86,7 +87,8 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
     let names = nodes_named(small.iter().map(|it| it.name.value.as_str()));
     let have = if small.len() == 1 { "has" } else { "have" };
     let most = cpus(most);
-    let finding = found.report(
+    let has_larger_node = small.len() < nodes.len();
+    let finding = found.draft().assuming_if(has_larger_node, Assumption::Likely).report(
         written,
         format!(
             "{names} {have} only {most}, but the limit of {} is {}",
@@ -100,7 +102,4 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
              Swarm tries again.",
         )
         .help("use a lower limit, or add a constraint for larger nodes");
-    if small.len() < nodes.len() {
-        finding.at_most(Severity::Warning);
-    }
 }

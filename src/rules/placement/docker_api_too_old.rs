@@ -48,6 +48,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::release::Version;
 
 use crate::rules::engines::{self, described};
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::inventory_facts::managers;
@@ -111,11 +112,13 @@ impl Request {
         self,
         service: &Named<Service>,
         refuser: &str,
-        severity: Severity,
+        doubt: Option<Assumption>,
         found: &mut Findings,
     ) {
         let version = self.version;
         found
+            .draft()
+            .assuming(doubt)
             .report(
                 self.place,
                 format!(
@@ -124,16 +127,15 @@ impl Request {
                 ),
             )
             .note(format!("Docker answers \"client version {version} is too old\"."))
-            .help(self.help)
-            .at_most(severity);
+            .help(self.help);
     }
 
     /// Reports the request as info if some release of Docker refuses it.
     fn report_for_any(self, service: &Named<Service>, found: &mut Findings) {
         if self.is_refused_by(OLDEST_API[0].0) {
-            self.report(service, "Docker 29", Severity::Info, found);
+            self.report(service, "Docker 29", Some(Assumption::Possible), found);
         } else if self.is_refused_by(OLDEST_API[1].0) {
-            self.report(service, "Docker 29 before 29.3", Severity::Info, found);
+            self.report(service, "Docker 29 before 29.3", Some(Assumption::Possible), found);
         }
     }
 }
@@ -145,7 +147,7 @@ fn check_without_nodes(service: &Named<Service>, stack: &Stack, found: &mut Find
     let Some(request) = Request::of(service) else { return };
     match stack.surroundings.engine {
         Some(engine) if request.is_refused_by(engine) => {
-            request.report(service, &format!("Docker {engine}"), Severity::Warning, found);
+            request.report(service, &format!("Docker {engine}"), None, found);
         }
         Some(_) => {}
         None => request.report_for_any(service, found),
@@ -159,7 +161,7 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
     let refusing =
         nodes.iter().find(|it| engines::version(it).is_some_and(|it| request.is_refused_by(it)));
     if let Some(node) = refusing {
-        request.report(service, &described(node), Severity::Warning, found);
+        request.report(service, &described(node), None, found);
     } else if nodes.iter().all(|it| it.engine.is_none()) {
         request.report_for_any(service, found);
     }

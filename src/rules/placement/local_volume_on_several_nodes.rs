@@ -48,6 +48,7 @@ use swarm_plan_core::stack::Service;
 
 use crate::rules::amounts::nodes_named;
 use crate::rules::constraints::has_unknown_constraint;
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::{data_mount, is_writable, local_volume};
@@ -84,14 +85,11 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
         return;
     }
     let names = nodes_named(nodes.iter().map(|it| it.name.value.as_str()));
-    let finding = found.report(
+    let finding = found.draft().assuming_if(data.is_none(), Assumption::Possible).report(
         volume,
         format!("{} is a separate volume on each of {} nodes", code(&volume.value), nodes.len()),
     );
     finding
         .note(format!("The constraints allow {names}."))
         .help("add a constraint that only the node with the data meets");
-    if data.is_none() {
-        finding.at_most(Severity::Info);
-    }
 }

@@ -72,16 +72,16 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         let known = ["node.labels.", "engine.labels."];
         if !known.iter().any(|prefix| key.len() > prefix.len() && key.starts_with(prefix)) {
             let patch = found.site(it.span()).and_then(|it| it.up()?.remove());
+            // Swarm spreads tasks over nodes anyway, so this preference is harmless.
+            let is_harmless = matches!(key.as_str(), "node.id" | "node.hostname");
             let finding = found
+                .draft()
+                .milder_if(is_harmless, Severity::Info)
                 .report(it, format!("Swarm ignores {}", code(&format!("spread: {}", it.value))));
             finding
                 .note("Swarm always spreads tasks over nodes. A preference can only use a label.")
                 .help("remove the preference, or use a node label, such as `node.labels.zone`")
                 .fix(Patch::risky(patch, "remove the preference"));
-            // Swarm spreads tasks over nodes anyway, so this preference is harmless.
-            if matches!(key.as_str(), "node.id" | "node.hostname") {
-                finding.at_most(Severity::Info);
-            }
         }
     }
 }

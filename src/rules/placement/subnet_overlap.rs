@@ -111,6 +111,8 @@ fn check(deployment: &Deployment, found: &mut Findings) {
     for it in &all {
         let Some(node) = node_in(it.subnet, deployment.cluster) else { continue };
         found
+            .draft()
+            .milder(Severity::Warning)
             .report(
                 it.place,
                 format!(
@@ -119,7 +121,6 @@ fn check(deployment: &Deployment, found: &mut Findings) {
                     code(&node.name.value)
                 ),
             )
-            .at_most(Severity::Warning)
             .related(node.address.place.span, "the address of the node")
             .help(HELP);
     }

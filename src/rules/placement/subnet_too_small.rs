@@ -83,7 +83,10 @@ fn check(deployment: &Deployment, found: &mut Findings) {
         };
         let message =
             format!("network {} has {size} addresses, but needs {wanted}{when}", code(&it.name));
-        let finding = found.report(place, message);
+        let finding = found
+            .draft()
+            .milder_if(!it.is_exhausted(), Severity::of(Cause::AddressesInUpdate))
+            .report(place, message);
         finding.note(format!(
             "It needs 1 address for each of {}, {} and {}.",
             count(it.tasks, "task"),
@@ -91,9 +94,6 @@ fn check(deployment: &Deployment, found: &mut Findings) {
             count(it.nodes, "node")
         ));
         finding.help("use a larger subnet, or `endpoint_mode: dnsrr` for some services");
-        if !it.is_exhausted() {
-            finding.at_most(Severity::of(Cause::AddressesInUpdate));
-        }
     }
 }
 

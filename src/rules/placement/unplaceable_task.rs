@@ -123,12 +123,14 @@ fn report(
         _ => format!("{pending} of {all} tasks of {name} are pending"),
     };
     let why_all = shared(&verdicts).map_or(String::new(), |it| format!(": {it}"));
-    let finding = found.report(blame.place, format!("{tasks}{why_all}"));
     let is_moving = scheduled.tasks.iter().any(|it| matches!(it.fate, Fate::Placed | Fate::Kept));
-    if scheduled.spec.mode.is_job() && is_moving {
-        finding
-            .at_most(Severity::Info)
-            .note("They can start when other tasks of the job have ended.");
+    let only_waits = scheduled.spec.mode.is_job() && is_moving;
+    let finding = found
+        .draft()
+        .milder_if(only_waits, Severity::Info)
+        .report(blame.place, format!("{tasks}{why_all}"));
+    if only_waits {
+        finding.note("They can start when other tasks of the job have ended.");
     }
     let mut reasons: BTreeMap<String, Vec<u32>> = BTreeMap::new();
     for it in &verdicts {

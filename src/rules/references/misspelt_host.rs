@@ -40,6 +40,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::calls::{Call, Resolution, Role};
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::{known, program};
@@ -86,12 +87,12 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let is_meant =
             |it: &Call| it.target().is_some_and(|it| it.service.service == meant.name.value);
         let is_image = runs(call, meant) && !found.calls_of(service).iter().any(is_meant);
-        let finding = found
+        let may_exist = same.is_none() && !is_image && call.resolution == Resolution::Unseen;
+        found
+            .draft()
+            .assuming_if(may_exist, Assumption::Possible)
             .report_call(call, format!("there is no service {} in this stack", code(host)))
             .help(guess(&meant.name.value));
-        if same.is_none() && !is_image && call.resolution == Resolution::Unseen {
-            finding.at_most(Severity::Info);
-        }
     }
 }
 

@@ -46,6 +46,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::calls::config::marked_for_nginx;
 use crate::rules::files::config_path;
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::ending;
@@ -95,10 +96,11 @@ fn check_mark(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for place in marked_for_nginx(service, stack) {
         // Not every file in its directory is included.
         found
+            .draft()
+            .assuming(Assumption::Likely)
             .report(place, "nginx cannot read a file that starts with a byte order mark")
             .note("nginx exits with \"unknown directive\".")
-            .help("save the file as UTF-8 without BOM")
-            .at_most(Severity::Warning);
+            .help("save the file as UTF-8 without BOM");
     }
 }
 

@@ -43,6 +43,7 @@ use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::files::{is_same_secret, may_exist, secret_path};
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -99,16 +100,14 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             Some(near) => format!("use {}", code(near)),
             None => "add the secret to `secrets` of the service".to_owned(),
         };
-        let finding = found.report(
+        let may_be_unread = !is_secret || !variable.name.value.to_lowercase().ends_with("file");
+        let finding = found.draft().assuming_if(may_be_unread, Assumption::Likely).report(
             value,
             format!("{} does not have the secret file {}", named(service), code(path)),
         );
         finding
             .help(help)
             .fix(Patch::risky(renamed, "use the path of the secret that the service has"));
-        if !is_secret || !variable.name.value.to_lowercase().ends_with("file") {
-            finding.at_most(Severity::Warning);
-        }
     }
 }
 

@@ -48,12 +48,12 @@ pub(super) fn report<'a>(
         };
         let patch = found.site(name.span()).and_then(|it| it.remove());
         let shown = code(&name.value);
-        let finding = found.report(name.place, format!("no service uses the {word} {shown}"));
-        finding.note(note);
         // Nobody has asked about this stack, and it works as it is.
-        if stack.unknown.variables {
-            finding.at_most(Severity::Info);
-        }
+        let finding = found
+            .draft()
+            .milder_if(stack.unknown.variables, Severity::Info)
+            .report(name.place, format!("no service uses the {word} {shown}"));
+        finding.note(note);
         finding.help(format!("remove {shown}, or add it to the service that needs it"));
         finding.fix(Patch::risky(patch, format!("remove the {word}")));
     }

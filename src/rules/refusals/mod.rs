@@ -28,6 +28,7 @@ use swarm_plan_core::stack::fact::{Fact, Other};
 use swarm_plan_core::stack::problem::Problem;
 
 use crate::rules::entry::Page;
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::{Fix, Severity};
 use crate::rules::framework::rule::Group::{Compose, References, Swarm, Variables, Yaml};
 use crate::rules::framework::rule::{Findings, Group};
@@ -93,12 +94,12 @@ impl ProblemReporter<'_, '_, '_> {
     }
 
     fn report(&mut self, words: Words) {
-        let draft = self.found.draft().about(words.subject);
+        let draft = self.found.draft().about(words.subject).assuming(words.doubt);
         let finding = match words.at {
             Some(span) => draft.report(span, words.message),
             None => draft.report(self.problem, words.message),
         };
-        finding.help(words.help).fix(words.fix).at_most(words.severity);
+        finding.help(words.help).fix(words.fix);
         if let Some(note) = words.note {
             finding.note(note);
         }
@@ -127,7 +128,7 @@ struct Words {
     subject: Option<Subject>,
     related: Option<(Span, String)>,
     fix: Option<Fix>,
-    severity: Severity,
+    doubt: Option<Assumption>,
 }
 
 fn words(message: impl Into<Sentence>, help: impl Into<Sentence>) -> Words {
@@ -140,7 +141,7 @@ fn words(message: impl Into<Sentence>, help: impl Into<Sentence>) -> Words {
         subject: None,
         related: None,
         fix: None,
-        severity: Severity::Error,
+        doubt: None,
     }
 }
 
@@ -164,8 +165,7 @@ impl Words {
     /// Lowers the severity to a warning if `is_mild` is set, for problems that Docker refuses only
     /// in some cases.
     fn mild(self, is_mild: bool) -> Self {
-        let severity = if is_mild { Severity::Warning } else { Severity::Error };
-        Self { severity, ..self }
+        Self { doubt: is_mild.then_some(Assumption::Likely), ..self }
     }
 }
 

@@ -85,13 +85,13 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     if has_limit || has_capability {
         return;
     }
-    let finding = found
+    let is_single_node = text(variable(service, "discovery.type")) == "single-node";
+    found
+        .draft()
+        .milder_if(is_single_node, Severity::Info)
         .report(
             setting,
             format!("{} cannot lock its memory, because `memlock` is limited", named(service)),
         )
         .help("add `memlock: {soft: -1, hard: -1}` under `ulimits`");
-    if text(variable(service, "discovery.type")) == "single-node" {
-        finding.at_most(Severity::Info);
-    }
 }

@@ -42,6 +42,7 @@ use swarm_plan_core::image::program::Role;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::health::{HealthCommand, health_calls};
@@ -79,14 +80,12 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             .any(|it| it.trim_start_matches('/') == "0.0.0.0")
     };
     let Some(address) = texts.find(|it| has_any_address(&it.value)) else { return };
-    let finding = found.report(
+    // A custom image can contain GNU wget, or a server that also accepts IPv6.
+    let may_connect = base.is_some() || !image::has_role(name, Role::Ipv4Runtime);
+    let finding = found.draft().assuming_if(may_connect, Assumption::Possible).report(
         command.place_of("localhost"),
         "`wget` connects to `localhost` over IPv6, but the server listens only on IPv4",
     );
     finding.related(address.span(), "the address of the server");
     finding.help("use `127.0.0.1` instead of `localhost` in the health check");
-    // A custom image can contain GNU wget, or a server that also accepts IPv6.
-    if base.is_some() || !image::has_role(name, Role::Ipv4Runtime) {
-        finding.at_most(Severity::Info);
-    }
 }

@@ -51,6 +51,7 @@ use swarm_plan_core::swarm::spec::{Mode, Mount, ServiceSpec};
 
 use crate::deployers::command::Command;
 use crate::rules::built::known_or_base;
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
@@ -79,12 +80,10 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     }
     let patch = found.site(order.place.span).and_then(|it| it.replace("stop-first"));
     // An image that is built on a database can be a tool that only reads its files.
-    let most = if stack.images.dockerfile(service).is_some() {
-        Severity::Warning
-    } else {
-        Severity::Error
-    };
+    let is_built = stack.images.dockerfile(service).is_some();
     found
+        .draft()
+        .assuming_if(is_built, Assumption::Likely)
         .report(
             order,
             format!("an update runs 2 copies of {} on the same data", code(&service.name.value)),
@@ -93,8 +92,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             "`start-first` starts the new task before the old one stops. This can damage the data.",
         )
         .help("use `order: stop-first`")
-        .fix(Patch::safe(patch, "use `stop-first`"))
-        .at_most(most);
+        .fix(Patch::safe(patch, "use `stop-first`"));
 }
 
 /// Reports a service that takes the data of one that has left the file, but keeps running.
@@ -125,7 +123,7 @@ fn check_renamed(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         };
         let Some(old) = left.iter().find(writes) else { continue };
         let (name, volume) = (code(&service.name.value), code(&data.source));
-        let finding = found.report(
+        let finding = found.draft().assuming(Assumption::Likely).report(
             mount.place,
             format!("{} keeps running, so it and {name} both write to {volume}", code(&old.name)),
         );
@@ -135,7 +133,6 @@ fn check_renamed(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             .help(format!(
                 "run `{}` before the deploy",
                 Command::remove_service(&old.name, guessed_stack(diff, deployment.stack))
-            ))
-            .at_most(Severity::Warning);
+            ));
     }
 }

@@ -68,8 +68,6 @@ fn check(service: &Named<Service>, _stack: &Stack, found: &mut Findings) {
     let message = format!(
         "Swarm starts a new task of {name} after 1m, even if the old one is still stopping"
     );
-    let finding = found.report(grace, message);
-    finding.help("use `1m` or less, or make sure that 2 tasks can run at the same time");
     let writes = service.volumes.iter().any(|it| {
         let has_source = it.source.as_ref().is_some_and(|it| !it.value.is_empty());
         // A socket holds no data.
@@ -78,7 +76,7 @@ fn check(service: &Named<Service>, _stack: &Stack, found: &mut Findings) {
         has_source && is_writable(it) && !is_socket
     });
     // Overlapping tasks are harmless if they write no shared data, and intended with `start-first`.
-    if !writes || may_start_first(service) {
-        finding.at_most(Severity::Info);
-    }
+    let is_harmless = !writes || may_start_first(service);
+    let finding = found.draft().milder_if(is_harmless, Severity::Info).report(grace, message);
+    finding.help("use `1m` or less, or make sure that 2 tasks can run at the same time");
 }

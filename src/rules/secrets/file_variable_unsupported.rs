@@ -95,14 +95,11 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             let patch = known.and_then(|it| rename_variable(found, service, name, it));
             let stops = row.name.is_none() && row.both == Both::Fails;
             let what = if stops { "does not start with" } else { "ignores" };
-            let finding = found.report(
+            let finding = found.draft().milder_if(!stops, Severity::Warning).report(
                 variable.name.place,
                 format!("{} {what} {}", code(&image.value), code(name)),
             );
             finding.help(help).fix(Patch::risky(patch, "rename the variable"));
-            if !stops {
-                finding.at_most(Severity::Warning);
-            }
         }
     }
 }

@@ -6,6 +6,7 @@ use swarm_plan_core::stack::exposure::{Exposure, Section};
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Stack, VariableUse};
 
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::rule::Findings;
 use crate::rules::words::{advice, code};
@@ -24,13 +25,20 @@ pub(super) fn report<'f>(
     if leak.name.as_ref().is_some_and(|it| found.allows(it)) {
         return None;
     }
-    let finding = found.report(exposure.span, message(exposure));
+    let is_replaced = || leak.in_default && may_replace_default(exposure, stack);
+    let draft = if is_certain(exposure) {
+        found.draft()
+    } else if is_harmless(exposure) {
+        found.draft().milder(Severity::Info)
+    } else {
+        found.draft().assuming(if is_replaced() {
+            Assumption::Possible
+        } else {
+            Assumption::Likely
+        })
+    };
+    let finding = draft.report(exposure.span, message(exposure));
     finding.note(readers(exposure));
-    if !is_certain(exposure) {
-        let is_replaced = leak.in_default && may_replace_default(exposure, stack);
-        let is_minor = is_replaced || is_harmless(exposure);
-        finding.at_most(if is_minor { Severity::Info } else { Severity::Warning });
-    }
     Some(finding)
 }
 

@@ -54,6 +54,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::rules::built::is_built;
 use crate::rules::files::secret_path;
 use crate::rules::fixes::rename_variable;
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -102,13 +103,13 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
                     "{} is set to a path, which most programs use as the {what}",
                     code(name)
                 );
-                let level = match (is_built(service, stack), stack.surroundings.reads_secret_paths)
+                let doubt = match (is_built(service, stack), stack.surroundings.reads_secret_paths)
                 {
                     (true, Some(true)) => continue,
-                    (true, None) => Severity::Info,
-                    (true, Some(false)) | (false, _) => Severity::Warning,
+                    (true, None) => Assumption::Possible,
+                    (true, Some(false)) | (false, _) => Assumption::Likely,
                 };
-                found.report(value, message).at_most(level).help(format!(
+                found.draft().assuming(doubt).report(value, message).help(format!(
                     "use {file} if the image supports it, or read the file in an entrypoint script"
                 ));
             }

@@ -105,7 +105,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         if let Some((name, _, what)) = row {
             let setting = code(&format!("{name}={given}"));
             let help = format!("remove {setting}, and set a password");
-            report(value.place, &format!("{setting} {what}"), help, service, found);
+            report(value.place, &format!("{setting} {what}"), help, is_internal(service), found);
         }
     }
     for (name, ports) in APIS {
@@ -143,11 +143,13 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         };
         if let Some((what, help)) = always.or_else(opened) {
             let place = texts::word(written, found);
-            let finding = report(place, &format!("{setting} {what}"), help, service, found);
+            let is_closed = name == "api.insecure"
+                && !is_published(service, TRAEFIK)
+                && !is_routed_to(service, TRAEFIK);
+            let is_internal = is_closed || is_internal(service);
+            let finding = report(place, &format!("{setting} {what}"), help, is_internal, found);
             if name == "api.insecure" && is_published(service, TRAEFIK) {
                 finding.at_least(Severity::Error);
-            } else if name == "api.insecure" && !is_routed_to(service, TRAEFIK) {
-                finding.at_most(Severity::Info);
             }
         }
     }
@@ -192,14 +194,12 @@ fn check_published_page(service: &Named<Service>, _: &Stack, found: &mut Finding
     let has_own_finding =
         || options(service).any(|(option, _)| opening(service, &option).is_some());
     let Some(port) = port.filter(|_| has_no_login(service) && !has_own_finding()) else { return };
-    let finding = found
-        .report(published_at(port), format!("everyone who can reach a node can use {} without a login", named(service)))
+    // Metrics are published so that a program outside the swarm can read them.
+    let is_metrics = is_node_agent(&image.value, false) || has_role(image, Role::Metrics);
+    found
+        .draft().milder_if(is_metrics, Severity::Info).report(published_at(port), format!("everyone who can reach a node can use {} without a login", named(service)))
         .note("Docker opens published ports before `ufw` and `firewalld` can block them.")
         .help("remove the port, or set up a login; services on the same network can connect without `ports`");
-    // Metrics are published so that a program outside the swarm can read them.
-    if is_node_agent(&image.value, false) || has_role(image, Role::Metrics) {
-        finding.at_most(Severity::Info);
-    }
 }
 
 /// Whether a port of the container is published.
@@ -225,15 +225,10 @@ fn report<'a>(
     place: Place,
     message: &str,
     help: String,
-    service: &Service,
+    is_internal: bool,
     found: &'a mut Findings,
 ) -> &'a mut Diagnostic {
-    let finding = found.report(place, message);
-    finding.help(help);
-    if is_internal(service) {
-        finding.at_most(Severity::Info);
-    }
-    finding
+    found.draft().milder_if(is_internal, Severity::Info).report(place, message).help(help)
 }
 
 /// Returns whether a service is reachable only from its own networks: it has no published port and

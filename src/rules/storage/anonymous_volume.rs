@@ -39,6 +39,7 @@ use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::{could_mount, holds, volume};
@@ -78,16 +79,16 @@ fn check_image(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         }
         let parent = targets().find(|it| holds(&it.value, path));
         let place = parent.map_or_else(|| head(service), |it| it.place);
-        let finding =
-            found.report(place, format!("each new task starts with an empty {}", code(path)));
+        let finding = found
+            .draft()
+            .assuming_if(parent.is_none(), Assumption::Possible)
+            .report(place, format!("each new task starts with an empty {}", code(path)));
         finding.help(format!("mount a named volume at {}", code(path)));
         finding.note(
             "The image declares a `VOLUME` there, so Docker creates a new volume for each task.",
         );
         if parent.is_some() {
             finding.note("A mount at a parent directory does not contain this volume.");
-        } else {
-            finding.at_most(Severity::Info);
         }
     }
 }

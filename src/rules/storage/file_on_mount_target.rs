@@ -49,6 +49,7 @@ use swarm_plan_core::stack::model::{Text, text};
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::files::{config_path, secret_path};
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::may_be_on_windows;
@@ -86,17 +87,19 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             directory.starts_with(&cleaned).then(|| (mount, target, directory == cleaned))
         });
         let Some((mount, target, is_same)) = conflict else { continue };
+        let may_be_file =
+            is_same && !matches!(text(mount.kind.as_ref()), "volume" | "tmpfs" | "cluster");
         let finding = found
+            .draft()
+            .assuming_if(may_be_file, Assumption::Likely)
             .report(
                 written,
                 format!("the {object} is the file {}, where the service has a mount", path(&file)),
             )
             .related(target.span(), "the mount")
             .help("set `target` to the full path of a file, which can be inside the mount");
-        if is_same && !matches!(text(mount.kind.as_ref()), "volume" | "tmpfs" | "cluster") {
-            finding
-                .note("If the source of the mount is a directory, every task fails.")
-                .at_most(Severity::Warning);
+        if may_be_file {
+            finding.note("If the source of the mount is a directory, every task fails.");
         } else {
             finding.note("Every task fails with \"not a directory\".");
         }
@@ -113,9 +116,10 @@ fn check_read_only(service: &Named<Service>, stack: &Stack, found: &mut Findings
         let target = path(text(inner.target.as_ref()));
         // The node may have a directory that the repository lacks.
         found
+            .draft()
+            .assuming(Assumption::Likely)
             .report(inner.place, format!("Docker cannot create {target} inside a read-only mount"))
             .related(outer.place.span, "the read-only mount, whose source lacks this path")
-            .help("create the path in the source of the outer mount, or use another target")
-            .at_most(Severity::Warning);
+            .help("create the path in the source of the outer mount, or use another target");
     }
 }

@@ -87,20 +87,21 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             }
             _ => return,
         };
-    let finding = found.given(moves).assuming(assumption).report(
-        volume,
-        format!(
-            "if {} starts on another node, its volume {} is empty there",
-            named(service),
-            code(&volume.value)
-        ),
-    );
+    // For an unknown image, the volume may hold only files that can be recreated.
+    let finding = found
+        .given(moves)
+        .assuming(assumption)
+        .assuming_if(data.is_none(), Assumption::Possible)
+        .report(
+            volume,
+            format!(
+                "if {} starts on another node, its volume {} is empty there",
+                named(service),
+                code(&volume.value)
+            ),
+        );
     finding.note("Each node has its own local volumes. The old data stays on the old node.");
     finding.help("add a placement constraint for the node that has the data");
-    // For an unknown image, the volume may hold only files that can be recreated.
-    if data.is_none() {
-        finding.at_most(Severity::Info);
-    }
 }
 
 /// A volume that [`local_volume`] does not cover, and that also stays on its node.

@@ -108,6 +108,8 @@ fn check(stack: &Stack, found: &mut Findings) {
             let start = text.value.value.find("soft").unwrap_or_default();
             let patch = Patch::part(text.value.place, &(start..start + 4), "hard");
             found
+                .draft()
+                .milder(Severity::Warning)
                 .report_known_part(
                     text.value.place,
                     format!("writes to the volume {name} fail if its server is slow"),
@@ -117,8 +119,7 @@ fn check(stack: &Stack, found: &mut Findings) {
                      and lose data.",
                 )
                 .help("replace `soft` with `hard`")
-                .fix(Patch::risky(patch, "use `hard`").filter(|_| is_known))
-                .at_most(Severity::Warning);
+                .fix(Patch::risky(patch, "use `hard`").filter(|_| is_known));
         }
     }
 }

@@ -83,7 +83,10 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             path(written)
         );
         let moves = stack.surroundings.nodes.let_move(service);
-        let finding = found.given(moves).report(source, message);
+        let finding = found
+            .given(moves)
+            .milder_if(moves == Holds::No, Severity::Info)
+            .report(source, message);
         finding
             .note("Docker resolves the path on the machine that runs the deploy, not on the node.");
         finding.help(if is_settings(mount) {
@@ -91,9 +94,6 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         } else {
             "use a named volume, or an absolute path that exists on every node"
         });
-        if moves == Holds::No {
-            finding.at_most(Severity::Info);
-        }
     }
 }
 

@@ -46,6 +46,7 @@ use swarm_plan_core::stack::field::could_be_anything;
 use swarm_plan_core::stack::model::Mount;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{New, Patch};
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -85,13 +86,10 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     } else {
         None
     };
-    let finding = found.report(
+    let finding = found.draft().assuming_if(!is_sure, Assumption::Likely).report(
         at.map_or(mount.place, |it| it.place),
         format!("{count} replicas of {} write to the same data directory{shared}", named(service)),
     );
-    if !is_sure {
-        finding.at_most(Severity::Warning);
-    }
     finding
         .related(mount.place.span, "the data directory")
         .note("The second replica does not start, or it damages the data.")

@@ -47,6 +47,7 @@ use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::neighborhood::Key;
 use swarm_plan_core::stack::neighbors::{NeighborStack, Tie, created};
 
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Stops, Traits};
 use crate::rules::framework::subject::Subject;
@@ -120,8 +121,7 @@ fn check_prefixes(stack: &Stack, found: &mut Findings) {
             continue;
         }
         let (file, real) = (code(&other.file), format!("{}_{}", other.name, name.value));
-        found.draft().stopping(Stops::Deploy).report(network.name.place, format!("{file} creates {}, not {}", code(&real), code(name)))
-            .at_most(Severity::Warning)
+        found.draft().stopping(Stops::Deploy).assuming(Assumption::Likely).report(network.name.place, format!("{file} creates {}, not {}", code(&real), code(name)))
             .note("Docker puts the name of the stack before the name of each network that it creates.")
             .help(format!("add `name: {real}`"));
     }

@@ -96,6 +96,7 @@ fn check(stack: &Stack, found: &mut Findings) {
         let finding = found
             .draft()
             .about(Subject::named(name))
+            .milder_if(docker.is_none(), Severity::Warning)
             .report(at, format!("variable {} is not set and has no default", code(name)));
         match docker {
             Some(docker) => finding.note(format!(
@@ -103,7 +104,6 @@ fn check(stack: &Stack, found: &mut Findings) {
                 docker.in_one_line().shortened()
             )),
             None => finding
-                .at_most(Severity::Warning)
                 .note("Docker uses an empty string instead. It prints no error."),
         };
         finding.note(GIVEN);
@@ -132,11 +132,11 @@ fn report_misspelled(
     found
         .draft()
         .about(Subject::named(name))
+        .milder(Severity::Warning)
         .report(
             Place { span: variable.span, ..variable.place },
             format!("nothing sets variable {}, but {} is set", code(name), code(meant)),
         )
-        .at_most(Severity::Warning)
         .note(GIVEN)
         .help(if stack.variables.iter().any(|it| it.name == meant) {
             guess(meant)

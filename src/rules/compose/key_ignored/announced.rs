@@ -38,15 +38,17 @@ pub(super) fn check(problem: &Problem, found: &mut Findings) {
         && found.is_established()
         && value.and_then(Node::as_list).is_some_and(|it| it.iter().all(hardens));
     let is_replaced = found.seen(problem.span).is_some_and(|it| is_replaced(key, &it));
-    let finding = found.report(problem, format!("Swarm ignores {}", code(key)));
+    let is_minor = is_harmless || is_replaced;
+    let finding = found
+        .draft()
+        .milder_if(is_minor, Severity::Info)
+        .mild_unless_added_if(is_dispensable)
+        .report(problem, format!("Swarm ignores {}", code(key)));
     let help = value
         .and_then(|it| instead(key, it))
         .filter(|_| !is_default)
         .map_or_else(|| format!("remove {}", code(key)), str::to_owned);
     finding.help(help).fix(fix);
-    if is_harmless || is_dispensable || is_replaced {
-        finding.at_most(Severity::Info);
-    }
 }
 
 /// Whether a key gives the container another name than its service, which others may call.

@@ -34,12 +34,14 @@ pub(super) fn check(problem: &Problem, found: &mut Findings) {
     };
     let is_dispensable = key == "depends_on" && found.is_established();
     let is_replaced = found.seen(problem.span).is_some_and(|it| is_replaced(key, &it));
-    let finding = found.report(problem, format!("Swarm ignores {}", code(key)));
+    let is_minor = is_harmless || is_replaced;
+    let finding = found
+        .draft()
+        .milder_if(is_minor, Severity::Info)
+        .mild_unless_added_if(is_dispensable)
+        .report(problem, format!("Swarm ignores {}", code(key)));
     finding.note("Docker prints no warning about this key.").help(help);
     finding.fix(Patch::risky(patch, format!("remove {}", code(key))).map(Fix::without_effect));
-    if is_harmless || is_dispensable || is_replaced {
-        finding.at_most(Severity::Info);
-    }
 }
 
 /// Returns whether a service restarts after a failure, so that it recovers if it starts before its

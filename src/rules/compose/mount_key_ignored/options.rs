@@ -24,12 +24,12 @@ pub(super) fn check(problem: &Problem, found: &mut Findings) {
     };
     let meant = nearest(option, KNOWN.iter().copied());
     let patch = meant.and_then(|it| found.corrected(problem.span, option, it));
-    let finding =
-        found.report(problem, format!("Docker ignores the mount option {}", code(option)));
+    let is_harmless = WITHOUT_HARM.contains(&option.as_str());
+    let finding = found
+        .draft()
+        .milder_if(is_harmless, Severity::Info)
+        .report(problem, format!("Docker ignores the mount option {}", code(option)));
     finding.help(help).fix(Patch::risky(patch, change_to(meant)));
-    if WITHOUT_HARM.contains(&option.as_str()) {
-        finding.at_most(Severity::Info);
-    }
 }
 
 /// Options that made mounts faster on macOS, or that matter only on a node with `SELinux`.

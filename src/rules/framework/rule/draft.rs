@@ -5,7 +5,7 @@ use swarm_plan_core::stack::nodes::Holds;
 
 use crate::rules::calls::Call;
 use crate::rules::framework::assumption::Assumption;
-use crate::rules::framework::diagnostic::{Diagnostic, Spot};
+use crate::rules::framework::diagnostic::{Diagnostic, Severity, Spot};
 use crate::rules::framework::finding::Origin;
 use crate::rules::framework::rule::{Findings, Stops};
 use crate::rules::framework::subject::Subject;
@@ -15,6 +15,8 @@ use crate::rules::framework::subject::Subject;
 pub(super) struct Facts {
     pub(super) subject: Option<Subject>,
     pub(super) assumptions: Vec<Assumption>,
+    pub(super) level: Option<Severity>,
+    pub(super) is_mild_unless_added: bool,
     pub(super) stops: Option<Stops>,
     pub(super) origin: Option<Origin>,
 }
@@ -39,6 +41,34 @@ impl<'a> Findings<'a> {
 }
 
 impl<'f> Draft<'f, '_> {
+    /// Says that the finding is a milder case than the usual one of its rule: it is certain, but stops nothing.
+    pub(crate) fn milder(mut self, level: Severity) -> Self {
+        self.facts.level = Some(self.facts.level.map_or(level, |it| it.min(level)));
+        self
+    }
+
+    /// Like [`Self::milder`], if `condition` holds.
+    pub(crate) fn milder_if(self, condition: bool, level: Severity) -> Self {
+        if condition { self.milder(level) } else { self }
+    }
+
+    /// Says that people live with the finding. It is info, except in the change that adds it.
+    pub(crate) fn mild_unless_added(mut self) -> Self {
+        self.facts.is_mild_unless_added = true;
+        self
+    }
+
+    /// Like [`Self::mild_unless_added`], if `condition` holds.
+    pub(crate) fn mild_unless_added_if(self, condition: bool) -> Self {
+        if condition { self.mild_unless_added() } else { self }
+    }
+
+    /// Like [`Self::assuming`], if `condition` holds.
+    pub(crate) fn assuming_if(self, condition: bool, assumption: Assumption) -> Self {
+        self.assuming(condition.then_some(assumption))
+    }
+
+    /// Says that the finding is less certain than the usual one of its rule. If it holds, it stops the same.
     pub(crate) fn assuming(mut self, assumption: impl Into<Option<Assumption>>) -> Self {
         self.facts.assumptions.extend(assumption.into());
         self

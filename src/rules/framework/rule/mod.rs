@@ -313,6 +313,7 @@ impl<'a> Findings<'a> {
             self.is_full |= self.out.len() - self.before >= MOST;
         }
         let Rule { id, severity, .. } = *self.rule;
+        let severity = facts.level.map_or(severity, |it| it.min(severity));
         let diagnostic = Diagnostic::new(id, severity, at.span, message.shortened());
         let mut finding = Finding::new(diagnostic);
         finding.subjects.extend(facts.subject);
@@ -320,6 +321,7 @@ impl<'a> Findings<'a> {
         if let Some(Fact::ExternalMissing { name, .. }) = self.problem.map(|it| &it.fact) {
             finding.values = step(0, name);
         }
+        finding.level_if_added = facts.is_mild_unless_added.then_some(severity);
         finding.stated_stops = facts.stops;
         finding.origin = facts.origin.unwrap_or(self.origin);
         finding.service = self.service.map(str::to_owned);

@@ -5,7 +5,7 @@
 /// Each rule's file defines `TRAITS` next to `RULE`, starting from the constant that says what it stops.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Traits {
-    /// What its findings stop. A finding that the rule lowers stops nothing, unless the rule says otherwise.
+    /// What its findings stop. A milder case stops nothing, unless the rule says otherwise.
     pub(crate) stops: Stops,
     /// What those of its findings cost that stop nothing.
     pub(crate) harm: Harm,

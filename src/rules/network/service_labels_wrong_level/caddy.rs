@@ -8,7 +8,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::rules::caddy::{is_label, proxies};
 use crate::rules::constraints::has_unknown_constraint;
 use crate::rules::fixes::labels_to_deploy;
-use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
 use crate::rules::services::has_one_node;
@@ -36,17 +36,17 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
         return;
     }
     let patch = labels_to_deploy(found, service, is_label);
-    let finding = found
-        .report(first.name.place, "Caddy reads `labels` only of containers on its own node")
-        .help("move the Caddy labels to `deploy.labels`")
-        .fix(Patch::risky(patch, "move the labels to `deploy.labels`"));
     // The same constraints can mean the same node.
     let may_share_node = |proxy: &Service| {
         !constraints(proxy).is_empty() && constraints(proxy) == constraints(service)
     };
-    if proxies.iter().all(|it| may_share_node(it.service())) {
-        finding.at_most(Severity::Info);
-    }
+    let may_be_read = proxies.iter().all(|it| may_share_node(it.service()));
+    found
+        .draft()
+        .assuming_if(may_be_read, Assumption::Possible)
+        .report(first.name.place, "Caddy reads `labels` only of containers on its own node")
+        .help("move the Caddy labels to `deploy.labels`")
+        .fix(Patch::risky(patch, "move the labels to `deploy.labels`"));
 }
 
 /// The placement constraints of a service, without spaces.

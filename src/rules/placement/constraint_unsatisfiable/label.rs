@@ -20,19 +20,20 @@ pub(super) fn check(service: &Named<Service>, deployment: &Deployment, found: &m
         let length = label.len().min(key.text.len());
         let meant = format!("{}{label}", &key.text[..key.text.len() - length]);
         let at = it.part(key);
-        let finding = found.report(
-            at,
-            format!(
-                "nodes have the label {}, not {}",
-                code(&label),
-                code(&key.text[key.text.len() - length..])
-            ),
-        );
+        let finding = found
+            .draft()
+            .milder_if(it.constraint.operator == Operator::NotEqual, Severity::Warning)
+            .report(
+                at,
+                format!(
+                    "nodes have the label {}, not {}",
+                    code(&label),
+                    code(&key.text[key.text.len() - length..])
+                ),
+            );
         finding.help(format!("use {}", code(&meant)));
         if it.constraint.operator == Operator::NotEqual {
-            finding
-                .at_most(Severity::Warning)
-                .note("Every node matches the constraint as it is now.");
+            finding.note("Every node matches the constraint as it is now.");
         }
         let patch = Patch::part(it.text.place, &key.range, &meant);
         finding.fix(Patch::risky(patch, format!("use {}", code(&meant))));

@@ -42,9 +42,12 @@ pub(super) fn check(service: &Named<Service>, deployment: &Deployment, found: &m
         .then(|| nearest(value, values.iter().map(String::as_str)))
         .flatten();
     let patch = meant.and_then(|it| found.corrected(blamed.text.span(), value, it));
-    let finding = found.report(blamed.text.place, message);
+    let finding = found
+        .draft()
+        .milder_if(may_be_global(service), Severity::Warning)
+        .report(blamed.text.place, message);
     if may_be_global(service) {
-        finding.at_most(Severity::Warning).note("A global service then has no tasks.");
+        finding.note("A global service then has no tasks.");
     } else {
         finding.note("The deploy succeeds, but the tasks stay pending.");
     }

@@ -107,15 +107,15 @@ fn check(deployment: &Deployment, found: &mut Findings) {
 }
 
 fn report(fault: &Fault, place: Place, nodes: &Nodes, peer: &str, found: &mut Findings) {
-    let finding = found.report(place, format!("{} {}{peer}", described(nodes[0]), fault.effect));
+    let finding = found
+        .draft()
+        .milder(fault.severity)
+        .report(place, format!("{} {}{peer}", described(nodes[0]), fault.effect));
     if nodes.len() > 1 {
         let others = together(nodes[1..].iter().map(|it| it.name.value.as_str()));
         finding.note(format!("This is also true for {others}."));
     }
-    finding
-        .note(format!("Source: {}.", fault.source))
-        .help(Command::within(fault.help))
-        .at_most(fault.severity);
+    finding.note(format!("Source: {}.", fault.source)).help(Command::within(fault.help));
 }
 
 /// Returns each place where the stack uses a feature, with the nodes that take part.

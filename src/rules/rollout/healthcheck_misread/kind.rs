@@ -26,11 +26,12 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         None => begun_with(kind, first.span(), found),
     };
     found
+        .draft()
+        .milder(Severity::Warning)
         .report(first, format!("the health check of {} never runs", code(&service.name.value)))
         .note("Docker ignores a `test` list that starts with neither `CMD` nor `CMD-SHELL`.")
         .help(format!("start the list with `{kind}`"))
-        .fix(Patch::risky(patch, format!("start the list with `{kind}`")))
-        .at_most(Severity::Warning);
+        .fix(Patch::risky(patch, format!("start the list with `{kind}`")));
 }
 
 /// Returns a patch that inserts `kind` before the first item of a list.

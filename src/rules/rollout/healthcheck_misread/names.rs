@@ -9,7 +9,7 @@ use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::calls::{Answer, Call, Source};
-use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::rule::Findings;
 use crate::rules::health::HealthCommand;
 use crate::rules::services::{known, replicas};
@@ -37,6 +37,8 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
             && is_member(service, stack)
         {
             found
+                .draft()
+                .assuming(Assumption::Likely)
                 .report(
                     place(&check.test, sign),
                     "this health check passes only if the cluster is complete",
@@ -44,8 +46,7 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
                 .note(
                     "The members can find each other by name only after their health checks pass.",
                 )
-                .help("check only whether this one process answers")
-                .at_most(Severity::Warning);
+                .help("check only whether this one process answers");
         }
     }
 }
@@ -63,23 +64,27 @@ fn check_names(service: &Named<Service>, stack: &Stack, found: &mut Findings) ->
             "this health check always fails, because it uses the name {}",
             code(&call.host)
         );
-        let finding = found.report(call, message).note(note).help("use `localhost`");
         // Only the program knows whether it connects to a plain word.
-        if call.scheme.is_empty() || call.source == Source::ImageHealthCheck {
-            finding.at_most(Severity::Warning);
-        }
+        let may_be_word = call.scheme.is_empty() || call.source == Source::ImageHealthCheck;
+        found
+            .draft()
+            .assuming_if(may_be_word, Assumption::Likely)
+            .report(call, message)
+            .note(note)
+            .help("use `localhost`");
     } else if circle.iter().all(|it| it.caller > call.caller) {
         let names = std::iter::once(call)
             .chain(circle.iter().copied())
             .map(|it| it.caller.service.as_str());
         let finding = found
+            .draft()
+            .assuming(Assumption::Likely)
             .report_call(
                 call,
                 format!("the health checks of {} wait for each other", together(names)),
             )
             .note(format!("{note} None of them starts while all are down."))
-            .help("check only whether this one process answers")
-            .at_most(Severity::Warning);
+            .help("check only whether this one process answers");
         for other in circle {
             finding.related(other.place.span, format!("this check calls {}", code(&other.host)));
         }

@@ -5,7 +5,7 @@ use swarm_plan_core::stack::field::has_unknown;
 use swarm_plan_core::stack::model::{Healthcheck, Text};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
 use crate::rules::rollout::healthcheck_misread::shell;
@@ -107,14 +107,12 @@ fn one_word(kind: &Text, script: &Text, arguments: &[Text], found: &mut Findings
         Patch::risky(patch, "replace `CMD-SHELL` with `CMD`")
     };
     let message = format!("the shell runs {} without its arguments", code(&script.value));
-    let finding = found.report(kind, message);
+    // Other programs may do something useful without arguments.
+    let may_work = !matches!(script.value.as_str(), "curl" | "wget");
+    let finding = found.draft().assuming_if(may_work, Assumption::Likely).report(kind, message);
     finding
         .help("replace `CMD-SHELL` with `CMD`, or write the whole command as one string")
         .fix(fix);
-    // Other programs may do something useful without arguments.
-    if !matches!(script.value.as_str(), "curl" | "wget") {
-        finding.at_most(Severity::Warning);
-    }
 }
 
 /// Reports shell syntax after `CMD`, which runs no shell.
@@ -137,6 +135,8 @@ fn without_shell(kind: &Text, program: &Text, arguments: &[Text], found: &mut Fi
     let fix = if needs_bash { None } else { shell::as_text(kind, program, arguments, found) };
     let (program, sign) = (code(&program.value), code(sign));
     found
+        .draft()
+        .assuming(Assumption::Likely)
         .report(
             word,
             format!("{program} gets {sign} as an argument, because `CMD` does not use a shell"),
@@ -146,6 +146,5 @@ fn without_shell(kind: &Text, program: &Text, arguments: &[Text], found: &mut Fi
         } else {
             "write the whole command as one string"
         })
-        .fix(fix)
-        .at_most(Severity::Warning);
+        .fix(fix);
 }

@@ -29,12 +29,17 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
     let message = format!(
         "{name} has no health check, so Swarm cannot detect a version that starts but does not work"
     );
-    let finding = found.report(at.unwrap_or(image), message);
     // Docker's official images have no health check, so a Dockerfile based on one inherits none.
     let image_has_none = stack.images.config(service).map(|config| {
         let is_official = |base: &str| image::is_official(image::repository(base));
         config.healthcheck.is_some() || config.base.as_deref().is_none_or(is_official)
     });
+    // People rarely write a check for a program that is not theirs.
+    let is_stock = stack.images.dockerfile(service).is_none()
+        && (is_official(image) || known(service).is_some());
+    let is_minor = !relies || is_stock || image_has_none != Some(true);
+    let finding =
+        found.draft().milder_if(is_minor, Severity::Info).report(at.unwrap_or(image), message);
     finding.help(if image_has_none == Some(true) {
         "add a `healthcheck`; the image does not define one"
     } else {
@@ -44,10 +49,4 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
         "Swarm treats a task as healthy as soon as its process starts. Then it stops the old task, \
          and it does not roll back.",
     );
-    // People rarely write a check for a program that is not theirs.
-    let is_stock = stack.images.dockerfile(service).is_none()
-        && (is_official(image) || known(service).is_some());
-    if !relies || is_stock || image_has_none != Some(true) {
-        finding.at_most(Severity::Info);
-    }
 }

@@ -9,7 +9,6 @@ use swarm_plan_core::stack::Service;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::rules::eligible;
-use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Deployment, Findings};
 use crate::rules::services::named;
 use crate::rules::words::code;
@@ -50,9 +49,7 @@ pub(super) fn to_earlier_node(
         ),
     );
     finding.service = Some(service.name.value.clone());
-    finding
-        .at_most(Severity::Warning)
-        .note(format!("What it has written since it moved stays on {now}."));
+    finding.note(format!("What it has written since it moved stays on {now}."));
     finding
         .help(format!("save what you need from {now}, but do not overwrite the volume on {there}"));
     true

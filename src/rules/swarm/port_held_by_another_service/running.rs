@@ -2,7 +2,7 @@
 
 use swarm_plan_core::plan::diff::{Diff, Remark};
 
-use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::rule::{Deployment, Findings, Stops};
 use crate::rules::words::code;
 
@@ -25,13 +25,14 @@ pub(super) fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) 
         };
         let port = it.fields.iter().find(|it| it.path.contains("Ports[") && it.new.is_some());
         let Some(span) = port.and_then(|it| it.span).or(it.span) else { continue };
-        let finding = found.draft().stopping(Stops::Deploy).report(span, message);
+        // Docker may update the other service first.
+        let finding = found
+            .draft()
+            .stopping(Stops::Deploy)
+            .assuming_if(it.may_fail(), Assumption::Likely)
+            .report(span, message);
         finding.service.clone_from(&it.key);
         finding.help("publish a different port, or free the port in an earlier deploy");
-        // Docker may update the other service first.
-        if it.may_fail() {
-            finding.at_most(Severity::Warning);
-        }
         let word = if it.may_fail() { "Docker's possible error" } else { "Docker's error" };
         if let Some(error) = it.message() {
             finding.note(format!("{word}: {error}"));
