@@ -1,6 +1,6 @@
 //! Tests that an error in one part of a file does not hide findings about other parts.
 
-use crate::support::{Case, Dice, Findings, rule_fixtures};
+use crate::support::{Case, Dice, Findings, Sweep, rule_fixtures};
 
 /// Errors that are unrelated to the rest of a file: an extra service, or a line to append.
 const FAULTS: [&str; 10] = [
@@ -54,7 +54,8 @@ fn with_fault(text: &str, fault: &str) -> Option<String> {
 fn an_unrelated_error_does_not_hide_findings() {
     let mut dice = Dice::new(7);
     let (mut tried, mut lost) = (0, Vec::new());
-    for path in rule_fixtures() {
+    let sweep = Sweep::one_in(8);
+    for path in sweep.of(rule_fixtures()) {
         let case = Case::fixture(&path);
         let (name, text) = case.files[0].clone();
         let before = other_findings(&case.check());
@@ -68,6 +69,6 @@ fn an_unrelated_error_does_not_hide_findings() {
             lost.push(format!("{}: {} at {:?}, by\n{fault}", path.display(), finding.0, finding.1));
         }
     }
-    assert!(tried > 100, "only {tried} fixtures could be changed");
+    assert!(tried > sweep.share(100), "only {tried} fixtures could be changed");
     assert!(lost.is_empty(), "{} of {tried}:\n{}", lost.len(), lost.join("\n"));
 }

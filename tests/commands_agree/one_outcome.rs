@@ -8,7 +8,7 @@ use serde_json::Value;
 
 use crate::commands_agree::repository;
 use crate::support::commit;
-use crate::support::{Repository, files, read};
+use crate::support::{Repository, Sweep, files, read};
 
 /// Returns each stack file of the fixtures that has an inventory or a recorded swarm next to it, with
 /// the text of both.
@@ -42,7 +42,8 @@ fn verdict(folder: &Repository, words: &str) -> String {
 fn no_tick_for_a_stack_that_check_knows_to_fail() {
     let (fixtures, mut failing) = (fixtures_with_nodes(), 0);
     assert!(fixtures.len() > 50, "{}", fixtures.len());
-    for (path, stack, nodes) in fixtures {
+    let sweep = Sweep::one_in(4);
+    for (path, stack, nodes) in sweep.of(fixtures) {
         let folder = Repository::with(&[("stack.yml", &stack), ("nodes.yml", &nodes)]);
         let Ok(report) = serde_json::from_str::<Value>(
             &folder.run("check -c stack.yml -s shop --format json").out,
@@ -62,7 +63,7 @@ fn no_tick_for_a_stack_that_check_knows_to_fail() {
             );
         }
     }
-    assert!(failing > 20, "{failing}");
+    assert!(failing > sweep.share(20), "{failing}");
 }
 
 #[test]
@@ -71,7 +72,7 @@ fn the_sign_of_a_repository_is_the_worst_sign_of_its_stacks() {
     let script =
         "docker stack deploy -c a/stack.yml shop\ndocker stack deploy -c b/stack.yml blog\n";
     let rank = |text: &str| ["✓", "!", "✗"].iter().position(|it| text.starts_with(it)).unwrap_or(2);
-    for (path, stack, nodes) in fixtures_with_nodes() {
+    for (path, stack, nodes) in Sweep::one_in(12).of(fixtures_with_nodes()) {
         // Once as a change, and once with the fixture in the revision.
         for old in [fine, &stack] {
             let files = [

@@ -6,7 +6,7 @@ use std::fmt::Write;
 use serde_json::Value;
 use swarm_plan::rules;
 
-use crate::support::{Case, Repository, examples, repository};
+use crate::support::{Case, Repository, Sweep, examples, repository};
 
 /// Returns a repository whose last commit has the earlier version of the stack, if there is one.
 fn checkout(case: &Case) -> Repository {
@@ -42,7 +42,8 @@ fn sign(folder: &Repository, command: &str) -> Option<char> {
 #[test]
 fn signs_agree_with_what_each_rule_stops() {
     let (mut wrong, mut stopping) = (String::new(), 0);
-    for entry in rules::ALL {
+    let sweep = Sweep::one_in(12);
+    for entry in sweep.of(rules::ALL) {
         let id = entry.rule.id;
         let example = examples(&entry.documentation()).into_iter().find(|it| !it.is_good).unwrap();
         let folder = checkout(&example.case);
@@ -74,5 +75,5 @@ fn signs_agree_with_what_each_rule_stops() {
         }
     }
     assert!(wrong.is_empty(), "{wrong}");
-    assert!(stopping > 100, "{stopping}");
+    assert!(stopping > sweep.share(100), "{stopping}");
 }

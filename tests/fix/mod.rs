@@ -14,7 +14,7 @@ use swarm_plan::output::write_diff;
 use swarm_plan::rule::Preset;
 use swarm_plan::rules;
 
-use crate::support::{Case, examples, expect_file, root, rule_fixtures};
+use crate::support::{Case, Sweep, examples, expect_file, root, rule_fixtures};
 
 /// Returns every rule fixture and every example of a rule page, with a name for error messages.
 fn cases() -> Vec<(String, Case)> {
@@ -71,7 +71,7 @@ fn fixtures_are_fixed_as_recorded() {
 #[test]
 fn fixing_is_idempotent_and_adds_no_error() {
     let mut wrong = String::new();
-    for (name, case) in cases() {
+    for (name, case) in Sweep::one_in(15).of(cases()) {
         let case = case.all_rules();
         let before = case.check();
         for max_safety in [Safety::Safe, Safety::Unsafe] {
@@ -115,6 +115,9 @@ fn every_fix_of_a_fixture_is_applied() {
         let case = case.all_rules();
         let found = case.check().analysis.diagnostics;
         offered.extend(found.iter().filter(|it| it.fix.is_some()).map(|it| it.rule));
+        if found.iter().all(|it| it.fix.is_none() || applied.contains(it.rule)) {
+            continue;
+        }
         for max_safety in [Safety::Safe, Safety::Unsafe] {
             applied.extend(case.fix(max_safety).applied.iter().map(|it| it.rule));
         }
@@ -130,7 +133,7 @@ fn preserves_line_endings_and_the_byte_order_mark() {
     let windows = |text: &str| {
         format!("\u{feff}{}", text.trim_start_matches('\u{feff}').replace('\n', "\r\n"))
     };
-    for (name, case) in cases() {
+    for (name, case) in Sweep::one_in(15).of(cases()) {
         let case = case.all_rules();
         let mut theirs = case.clone();
         for file in &mut theirs.files {

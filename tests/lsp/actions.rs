@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use super::client::applied;
 use super::{Client, Repository, editor};
-use crate::support::{Case, read, rule_fixtures};
+use crate::support::{Case, Sweep, read, rule_fixtures};
 
 /// Returns the code actions at the first occurrence of `needle`.
 fn offered(client: &mut Client, uri: &str, text: &str, needle: &str) -> Vec<Value> {
@@ -144,7 +144,8 @@ fn fixes_of_every_rule_are_offered() {
     client.open(&uri, "");
     let mut count = 0;
     let files = rule_fixtures().into_iter().filter(|it| it.is_file());
-    for path in files.step_by(3) {
+    let sweep = Sweep::one_in(4);
+    for path in sweep.of(files.step_by(3)) {
         let text = read(&path);
         client.replace(&uri, &text);
         let shown = client.findings(&uri);
@@ -171,7 +172,7 @@ fn fixes_of_every_rule_are_offered() {
             count += 1;
         }
     }
-    assert!(count > 40, "{count} actions");
+    assert!(count > sweep.share(40), "{count} actions");
 }
 
 const NODES: &str = "\

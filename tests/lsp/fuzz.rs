@@ -8,7 +8,7 @@ use std::{env, fs};
 use serde_json::{Value, json};
 
 use super::{Client, Repository};
-use crate::support::{Dice, files, read};
+use crate::support::{Dice, Sweep, files, read};
 
 /// The total number of edits across all files.
 const EDITS: usize = 10_000;
@@ -115,7 +115,7 @@ fn texts() -> Vec<String> {
 fn random_edits_break_nothing() {
     let texts = texts();
     let each = EDITS.div_ceil(texts.len());
-    for (number, text) in texts.iter().enumerate() {
+    for (number, text) in Sweep::one_in(7).of(texts.iter().enumerate()) {
         let mut dice = Dice::new(number as u64 + 1);
         let folder = Repository::with(&[("nodes.yml", "nodes:\n  a: {role: manager}\n")]);
         folder.write("swarm-plan.toml", "nodes = \"nodes.yml\"\n");

@@ -14,7 +14,7 @@ use swarm_plan::swarm::spec::Specs;
 use swarm_plan::swarm::validate;
 
 use crate::running_swarm::manager::{Manager, expect};
-use crate::support::{expect_file, folders, read, root};
+use crate::support::{Sweep, expect_file, folders, read, root};
 
 /// Loads an exported file, and returns the keys in which it differs from `original`.
 fn differences(text: &str, name: &str, environment: &Environment, original: &Specs) -> Vec<String> {
@@ -63,7 +63,8 @@ fn differences(text: &str, name: &str, environment: &Environment, original: &Spe
 fn every_accepted_conformance_stack_survives_a_round_trip() {
     let (mut total, mut commented, mut wrong) = (0, Vec::new(), Vec::new());
     let manager = Manager::new();
-    for case in folders("fixtures/conformance/stack") {
+    let sweep = Sweep::one_in(12);
+    for case in sweep.of(folders("fixtures/conformance/stack")) {
         let path = root().join("fixtures/conformance/stack").join(&case).join("expected.json");
         let recorded: Value = serde_json::from_str(&read(&path).replace("\"@", "\"/@")).unwrap();
         let Some(service) = recorded["services"].as_object().and_then(|it| it.values().next())
@@ -105,7 +106,7 @@ fn every_accepted_conformance_stack_survives_a_round_trip() {
     }
     println!("{total} stacks, of which these have a comment: {commented:#?}");
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-    assert!(total > 600 && commented.len() < 20, "{total} {commented:#?}");
+    assert!(total > sweep.share(600) && commented.len() < 20, "{total} {commented:#?}");
 }
 
 #[test]

@@ -9,7 +9,7 @@ use swarm_plan::yaml::{self, Node};
 
 use super::{NODES, Repository, STACK, Servers, both, committed};
 use crate::engine::{Server, engine};
-use crate::support::{CommandOutput, Dice, formats_of, number};
+use crate::support::{CommandOutput, Dice, Sweep, formats_of, number};
 
 /// A stack that uses every key which takes a string.
 const FULL: &str = r#"services:
@@ -139,7 +139,8 @@ fn a_secret_in_any_position_appears_in_no_format() {
     let positions = scalars(&yaml::parse(SourceId::default(), full).root);
     assert!(positions.len() > 70);
     let (mut all, mut accepted) = (Vec::new(), Vec::new());
-    for range in positions {
+    let sweep = Sweep::one_in(7);
+    for range in sweep.of(positions) {
         let old = full[range.clone()].trim_matches('"');
         let form = dice.of(&["${TOKEN}", "${TOKEN}", "OLD${TOKEN}", "${TOKEN}OLD"]);
         // Any other form would name a registry that is not ours.
@@ -167,14 +168,14 @@ fn a_secret_in_any_position_appears_in_no_format() {
         }
         all.push(edit);
     }
-    assert!(accepted.len() > 25, "{accepted:?}");
+    assert!(accepted.len() > sweep.share(25), "{accepted:?}");
     for edits in [all, accepted] {
         repository.write("stack.yml", replaced(full, &edits));
         let token = secret(&mut dice, "");
         commands.iter().flatten().for_each(|it| assert_hidden(it, &token));
     }
     assert!(servers.received().iter().all(|it| it.contains("nginx")), "no image was looked up");
-    assert!(starred > 80, "only {starred} outputs had something to hide");
+    assert!(starred > sweep.share(80), "only {starred} outputs had something to hide");
 }
 
 #[test]

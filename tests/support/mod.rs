@@ -4,6 +4,7 @@ mod dice;
 mod examples;
 mod git;
 mod repository;
+mod sweep;
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -33,6 +34,7 @@ pub use dice::Dice;
 pub use examples::examples;
 pub use git::{commit, git, repository};
 pub use repository::{CommandOutput, Repository};
+pub use sweep::Sweep;
 
 pub fn root() -> PathBuf {
     env!("CARGO_MANIFEST_DIR").into()

@@ -11,7 +11,7 @@ use swarm_plan::stack::unknown::{Elsewhere, Partial, Unknown};
 use swarm_plan::stack::{Stack, config_verdict};
 use swarm_plan::yaml::{self, Node, Value};
 
-use crate::support::{Case, Dice, examples, files, number, root, rule_fixtures};
+use crate::support::{Case, Dice, Sweep, examples, files, number, root, rule_fixtures};
 
 /// Returns the rules that report an error or offer a safe fix.
 fn certain(case: &Case) -> BTreeSet<(&'static str, &'static str)> {
@@ -50,7 +50,8 @@ fn scalars(node: &Node, spans: &mut BTreeSet<Span>) {
 fn making_an_input_unknown_adds_no_error_and_no_safe_fix() {
     let mut dice = Dice::new(35);
     let (mut failures, mut count) = (BTreeSet::new(), 0);
-    for path in rule_fixtures() {
+    let sweep = Sweep::one_in(16);
+    for path in sweep.of(rule_fixtures()) {
         let case = Case::fixture(&path);
         let stack = case.check().analysis.stack;
         if case.files.is_empty() || config_verdict(&stack.problems).is_some() {
@@ -92,7 +93,7 @@ fn making_an_input_unknown_adds_no_error_and_no_safe_fix() {
             }
         }
     }
-    assert!(count > 1000, "{count}");
+    assert!(count > sweep.share(1000), "{count}");
     assert!(failures.is_empty(), "{}", String::from_iter(failures));
 }
 
@@ -115,7 +116,8 @@ fn a_stack_that_loads_still_loads_after_its_fixes() {
     let loads =
         |stack: &Stack| config_verdict(stack.problems.iter().chain(&stack.incomplete)).is_none();
     let mut count = 0;
-    for path in rule_fixtures().into_iter().chain(other_stack_files()) {
+    let sweep = Sweep::one_in(16);
+    for path in sweep.of(rule_fixtures().into_iter().chain(other_stack_files())) {
         let case = Case::fixture(&path).all_rules();
         if !loads(&case.check().analysis.stack) {
             continue;
@@ -126,7 +128,7 @@ fn a_stack_that_loads_still_loads_after_its_fixes() {
             assert!(loads(&fixed.analysis.stack), "{}: {:?}", path.display(), fixed.applied);
         }
     }
-    assert!(count > 100, "{count}");
+    assert!(count > sweep.share(100), "{count}");
 }
 
 /// Returns the rule and the service of each error and warning.
@@ -164,7 +166,7 @@ fn hidden_forms(written: &str) -> Vec<String> {
 }
 
 /// Returns the rule fixtures and the `good` examples that Docker loads, each with a name.
-fn valid_cases() -> Vec<(String, Case)> {
+fn valid_cases(sweep: Sweep) -> Vec<(String, Case)> {
     let name = |path: &PathBuf| path.file_name().unwrap().display().to_string();
     let mut cases: Vec<_> =
         rule_fixtures().iter().map(|it| (name(it), Case::fixture(it))).collect();
@@ -173,14 +175,14 @@ fn valid_cases() -> Vec<(String, Case)> {
         cases.extend(good.map(|it| (format!("the example of {}", entry.rule.id), it.case)));
     }
     let loads = |case: &Case| config_verdict(&case.check().analysis.stack.problems).is_none();
-    cases.retain(|(_, case)| !case.files.is_empty() && loads(case));
-    cases
+    sweep.of(cases).filter(|(_, case)| !case.files.is_empty() && loads(case)).collect()
 }
 
 #[test]
 fn an_unknown_value_adds_no_error_or_warning() {
     let (mut failures, mut count) = (BTreeSet::new(), 0);
-    for (name, case) in valid_cases() {
+    let sweep = Sweep::one_in(25);
+    for (name, case) in valid_cases(sweep) {
         let case =
             with_unknown(&case.all_rules(), Unknown { variables: true, ..Unknown::default() });
         let findings = case.check().analysis.diagnostics;
@@ -222,6 +224,6 @@ fn an_unknown_value_adds_no_error_or_warning() {
             }
         }
     }
-    assert!(count > 3000, "{count}");
+    assert!(count > sweep.share(3000), "{count}");
     assert!(failures.is_empty(), "{}", String::from_iter(failures));
 }

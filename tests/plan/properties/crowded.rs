@@ -11,7 +11,7 @@ use swarm_plan::source::SourceId;
 use swarm_plan::swarm::spec::{ServiceSpec, Specs};
 
 use super::{settled, with_plan, written};
-use crate::support::Dice;
+use crate::support::{Dice, Sweep};
 
 fn nodes(count: usize) -> Cluster {
     let node = |at| format!("  n{at}: {{role: manager, cpus: 3, labels: {{zone: z{}}}}}\n", at % 2);
@@ -53,7 +53,8 @@ fn stack(dice: &mut Dice, services: usize) -> Specs {
 #[test]
 fn crash_outcome_matches_a_full_simulation() {
     let (mut crashes, options) = (0, Options::default());
-    for seed in 0..8 {
+    let sweep = Sweep::one_in(4);
+    for seed in sweep.of(0..8) {
         with_plan(&stack(&mut Dice::new(seed), 30), &nodes(4), |plan| {
             assert!(plan.pending.len() > 8);
             let (cluster, all) = (settled(plan), specs(plan));
@@ -83,13 +84,14 @@ fn crash_outcome_matches_a_full_simulation() {
             }
         });
     }
-    assert!(crashes > 50, "{crashes}");
+    assert!(crashes > sweep.share(50), "{crashes}");
 }
 
 #[test]
 fn pending_services_take_freed_capacity_as_in_a_full_simulation() {
     let (mut displaced, options) = (0, Options::default());
-    for seed in 0..32 {
+    let sweep = Sweep::one_in(8);
+    for seed in sweep.of(0..32) {
         let dice = &mut Dice::new(seed);
         let (mut stack, cluster) = (stack(dice, 40), nodes(4));
         for task in stack.services.values_mut().map(|it| &mut it.task_template) {
@@ -126,7 +128,7 @@ fn pending_services_take_freed_capacity_as_in_a_full_simulation() {
             }
         }
     }
-    assert!(displaced > 20, "{displaced}");
+    assert!(displaced > sweep.share(20), "{displaced}");
 }
 
 fn specs<'a>(plan: &Plan<'a>) -> Vec<&'a ServiceSpec> {

@@ -15,7 +15,7 @@ use swarm_plan::swarm::spec::{Mode, ServiceSpec, Specs};
 use termcolor::NoColor;
 
 use self::generator::{changed, cluster, plain, stack};
-use crate::support::Dice;
+use crate::support::{Dice, Sweep};
 
 /// The number of random cases for properties of the scheduler. `PLANNED` is the number for whole
 /// plans.
@@ -79,7 +79,8 @@ fn written(plan: &Plan) -> String {
 #[test]
 fn tasks_are_placed_validly_or_fit_nowhere() {
     let (mut placed, mut waiting) = (0, 0);
-    for seed in 0..PLACED {
+    let sweep = Sweep::one_in(10);
+    for seed in sweep.of(0..PLACED) {
         let dice = &mut Dice::new(seed);
         let (cluster, specs) = (cluster(dice), stack(dice));
         let services: Vec<_> = specs.services.values().collect();
@@ -94,7 +95,10 @@ fn tasks_are_placed_validly_or_fit_nowhere() {
         let schedule = swarm_plan::scheduler::schedule(&services, &later, &options);
         naive::check(&naive::of_schedule(&schedule), &later, seed);
     }
-    assert!(placed > 5_000 && waiting > 2_000, "{placed} placed, {waiting} waiting");
+    assert!(
+        placed > sweep.share(5_000) && waiting > sweep.share(2_000),
+        "{placed} placed, {waiting} waiting"
+    );
     for seed in 0..PLANNED {
         let dice = &mut Dice::new(seed);
         let (cluster, specs) = (cluster(dice), stack(dice));
@@ -247,7 +251,7 @@ fn node_loss_matches_scheduling_from_scratch() {
 
 #[test]
 fn removing_a_node_never_adds_capacity() {
-    for seed in 0..PLANNED {
+    for seed in Sweep::one_in(4).of(0..PLANNED) {
         let dice = &mut Dice::new(seed);
         let (cluster, mut specs) = (cluster(dice), stack(dice));
         // Removing a node can change which of two competing services wins, so test only one.

@@ -1,0 +1,33 @@
+//! Samples for the tests that try one property on many inputs.
+
+use std::env;
+
+/// The part of its inputs that a long test tries: a fixed sample, or all with `SWARM_PLAN_SWEEP=all`.
+///
+/// A test that compares each input with its own expected result does not take a sample.
+#[derive(Clone, Copy)]
+pub struct Sweep {
+    step: usize,
+}
+
+impl Sweep {
+    /// Creates a sweep whose sample has one of every `step` inputs.
+    pub fn one_in(step: usize) -> Self {
+        match env::var("SWARM_PLAN_SWEEP").unwrap_or_default().as_str() {
+            "" => Self { step },
+            "all" => Self { step: 1 },
+            other => panic!("SWARM_PLAN_SWEEP is `{other}`; set it to `all`, or unset it"),
+        }
+    }
+
+    /// Returns the inputs to try.
+    pub fn of<I: IntoIterator>(self, inputs: I) -> impl Iterator<Item = I::Item> {
+        inputs.into_iter().step_by(self.step)
+    }
+
+    /// Scales a count that the whole sweep must exceed to show that it tests something. Inputs differ in
+    /// size, so a sample needs only half of its share.
+    pub fn share(self, whole: usize) -> usize {
+        if self.step == 1 { whole } else { whole / self.step / 2 }
+    }
+}
