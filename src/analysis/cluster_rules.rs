@@ -98,7 +98,7 @@ pub(super) fn run(
     else {
         return;
     };
-    let mut more = Collected::default();
+    let mut more = Collected::for_swarm(prepared.context.swarm);
     let deployment = Deployment { schedule: Some(last.schedule()), ..deployment };
     let mut capacity_rules =
         rules::about(Subjects::CLUSTER).filter(|it| rules::traits(it.id).depends_on_capacity);

@@ -19,7 +19,6 @@ use crate::analysis::settings::Levels;
 use crate::analysis::suppressions::{classify_unused, directives, take_refused};
 use crate::analysis::unparsed::UnparsedLines;
 use crate::analysis::{Prepared, Request, cluster_rules};
-use crate::deployers::command::ScriptedSwarm;
 use crate::rules;
 use crate::rules::framework::assumption::{self, Assumption, Decision, Standing};
 use crate::rules::framework::collected::{self, Collected};
@@ -87,8 +86,12 @@ pub(crate) fn judge_all<'a, 's>(
     deploys: impl IntoIterator<Item = (&'a Prepared<'a>, &'s Sources)>,
     scope: Scope,
 ) -> Vec<Judgment<'a>> {
-    let trial =
-        |(prepared, sources)| Trial { prepared, sources, scope, found: Collected::default() };
+    let trial = |(prepared, sources): (&'a Prepared<'a>, _)| Trial {
+        prepared,
+        sources,
+        scope,
+        found: Collected::for_swarm(prepared.context.swarm),
+    };
     let mut trials: Vec<_> = deploys.into_iter().map(trial).collect();
     let available = trials.iter().map(Trial::subjects).fold(Subjects::default(), Subjects::and);
     for rule in rules::about(available).filter(|it| scope.includes(it)) {
@@ -152,7 +155,6 @@ impl<'a> Trial<'a, '_> {
         if levels.is_off(rule) {
             return;
         }
-        let _swarm = ScriptedSwarm::enter(self.prepared.context.method.swarm.as_ref());
         let options = levels.options(rule.id);
         let Prepared { stack, calls, .. } = self.prepared;
         rule.run_with(stack, calls, self.sources, options, &mut self.found);
@@ -162,7 +164,6 @@ impl<'a> Trial<'a, '_> {
     }
 
     fn finish(self) -> Judgment<'a> {
-        let _swarm = ScriptedSwarm::enter(self.prepared.context.method.swarm.as_ref());
         let (diff, plan) = (
             self.prepared.diff(),
             self.scope.simulation.and_then(|it| self.prepared.plan(self.sources, it)),

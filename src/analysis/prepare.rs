@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
-use std::sync::{LazyLock, Mutex, OnceLock};
+use std::sync::{Arc, LazyLock, Mutex, OnceLock};
 
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::cluster::running::Running;
@@ -23,6 +23,7 @@ use crate::analysis::inventory::Inventory;
 use crate::analysis::problems::{drop_consequences, is_independent_of_variables};
 use crate::analysis::swarm::{Member, StackInSwarm};
 use crate::analysis::{Request, adapt, clearance};
+use crate::deployers::command::SwarmSelection;
 use crate::deployers::{Flags, Method};
 use crate::rules;
 use crate::rules::calls::{self, Calls};
@@ -44,6 +45,8 @@ pub(crate) struct Context<'a> {
     pub node_signs: NodeSigns,
     /// The tool that deploys.
     pub method: &'a Method,
+    /// The swarm that suggested commands reach. `None` is the default swarm.
+    pub swarm: Option<&'a Arc<SwarmSelection>>,
     pub flags: Flags,
     pub contents: Contents<'a>,
     /// The stack, if it has been loaded from the same sources. Preparing takes it.
@@ -214,6 +217,7 @@ impl<'a> Context<'a> {
             neighbors,
             shared_paths: &DOCKER.1,
             method: &DOCKER.0,
+            swarm: None,
             flags: Flags::DOCKER,
             contents: Contents::IfCompared,
             earlier: SpecFacts::NONE,

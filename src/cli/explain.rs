@@ -13,6 +13,7 @@ use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::rules as listing;
 use crate::cli::terminal::{self, Terminal};
+use crate::deployers::command::SwarmSelection;
 use crate::output::explain::{Explanation, Match, matches};
 use crate::output::{escaped, wrap_to};
 use crate::repository::disk;
@@ -54,7 +55,7 @@ pub(super) fn run(
         );
     }
     let text = if args.text == ["-"] { standard_input()? } else { args.text.join(" ") };
-    let found = matches(&text);
+    let found = matches(SwarmSelection::DEFAULT, &text);
     if found.is_empty() {
         return Err(Error::usage(
             "no explanation found; paste the whole message, such as one from `docker service ps \

@@ -26,7 +26,9 @@ pub(super) fn asked_for(
 ) -> Result<Option<Arc<LiveSwarm>>, Error> {
     if live {
         let snapshot = snapshot(engine, global)?;
-        return Ok(Some(Arc::new(LiveSwarm::as_inventory(cluster(&snapshot)?, &snapshot.source))));
+        let swarm =
+            LiveSwarm::as_inventory(cluster(&snapshot)?, &snapshot.source, engine.selection());
+        return Ok(Some(Arc::new(swarm)));
     }
     if engine.host.is_some() || engine.context.is_some() {
         return Err(Error::usage("`--host` and `--context` need `--live`"));

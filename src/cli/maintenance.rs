@@ -5,6 +5,7 @@ use swarm_plan_core::swarm::facts::SpecFacts;
 
 use crate::cli::error::Error;
 use crate::cli::swarm_args::Live;
+use crate::deployers::command::SwarmSelection;
 use crate::output::{MaintenanceReport, Managers, PlanExtras, PlanFormat};
 use crate::remote::engine::Session;
 
@@ -15,6 +16,7 @@ use crate::remote::engine::Session;
 /// If the format is HTML, the nodes are only assumed, the manager cannot be read, or the swarm is too large.
 pub(super) fn report<'a>(
     plan: &'a Plan,
+    swarm: &SwarmSelection,
     facts: &SpecFacts,
     extras: PlanExtras<'a>,
     live: &Live,
@@ -39,5 +41,5 @@ pub(super) fn report<'a>(
             "the swarm is too large for `--maintenance`; use `--drain NODE` for single nodes",
         )
     })?;
-    Ok(MaintenanceReport::new(plan, &maintenance, Managers { leader, has_autolock }, extras))
+    Ok(MaintenanceReport::new(plan, swarm, &maintenance, Managers { leader, has_autolock }, extras))
 }

@@ -164,6 +164,7 @@ fn check(args: &NodesCheck, global: &Global, terminal: &mut Terminal) -> Result<
         if let (Some(swarm), Some(cluster)) = (&swarm, &ready.cluster) {
             let live = swarm.cluster(&mut Sources::default());
             ready.inventory.extend(drift(cluster, source, &live));
+            ready.deploy.method.swarm = Some(Arc::clone(&swarm.selection));
         }
         let mut found = ready.analyze(&mut sources).diagnostics;
         // No stack is loaded, so findings about stacks are meaningless.

@@ -23,7 +23,7 @@ use crate::cli::terminal::{self, Terminal};
 use crate::cli::{choose, maintenance, swarm};
 use crate::deploy::chosen::Deploys;
 use crate::deploy::{StackDeploy, lookups};
-use crate::deployers::command::{ScriptedSwarm, SwarmSelection};
+use crate::deployers::command::SwarmSelection;
 use crate::output::views::pages::Pages;
 use crate::output::views::planned::Planned;
 use crate::output::{PlanExtras, PlanFormat, PlanSection, PlanView, few};
@@ -227,8 +227,8 @@ fn of_swarm(
         Some(SkippedInventory::Assumed(path)) => Some(error::shown(path)),
         _ => None,
     });
-    let swarm = SwarmSelection::common(deploys.chosen().filter_map(|it| it.method.swarm.as_ref()));
-    let _swarm = ScriptedSwarm::enter(swarm.as_ref());
+    let scripted = SwarmSelection::common(deploys.chosen().filter_map(StackDeploy::swarm));
+    let swarm = args.live.selection().or(scripted).unwrap_or_default();
     let Prepared { planned, refused, source, what_if } =
         prepare(deploys, failures, args, global, projects)?;
     if planned.accepted.is_empty() {
@@ -285,6 +285,7 @@ fn of_swarm(
         if args.maintenance {
             let report = maintenance::report(
                 &plan,
+                &swarm,
                 planned.swarm.whole().facts(),
                 extras,
                 &args.live,
@@ -299,9 +300,15 @@ fn of_swarm(
         }
         match target {
             Target::Stream { out, .. } => {
-                format.write_with(&plan, &PlanView { sections, width }, Some(extras), out)?;
+                format.write_with(
+                    &plan,
+                    &swarm,
+                    &PlanView { sections, width },
+                    Some(extras),
+                    out,
+                )?;
             }
-            Target::Page(pages, index) => pages.set(index, &plan, extras)?,
+            Target::Page(pages, index) => pages.set(index, &plan, &swarm, extras)?,
         }
     }
     Ok(succeeds)

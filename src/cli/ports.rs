@@ -131,7 +131,9 @@ pub(super) fn run(
             // Rules are for one swarm.
             next: (inventories(&swarms).len() <= 1).then(|| {
                 let stacks = args.words.iter().map(|it| it.to_string_lossy());
-                let ports = Command::swarm_plan("ports").with_same_inputs();
+                let ports =
+                    Command::swarm_plan(&args.live.selection().unwrap_or_default(), "ports")
+                        .with_same_inputs();
                 ports.text("--as nftables").arguments(stacks).into()
             }),
             notes: global.verbose || !args.show.is_empty(),

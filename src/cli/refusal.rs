@@ -25,7 +25,7 @@ pub(super) fn report(inputs: &Inputs, refused: Refused, args: &args::Stack) {
     let mut options = args::Stack { files: files.collect(), ..args.clone() }.options();
     // Standard input cannot be read again.
     options.retain(|it| it.1 != "<stdin>");
-    let check = Command::swarm_plan("check");
+    let check = Command::swarm_plan(&inputs.deploy.swarm().cloned().unwrap_or_default(), "check");
     let check = options.iter().fold(check, |it, (name, value)| it.option(name, value));
     terminal::tell(&format!("run `{check}` to see all problems and how to fix them"));
 }

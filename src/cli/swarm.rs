@@ -82,6 +82,11 @@ pub(super) fn nodes(
     global: &Global,
 ) -> Result<(Cluster, NodeSource), Error> {
     let live = live::wanted(live, global)?;
+    if let Some(live) = &live {
+        for (deploy, _) in &mut deploys.all {
+            deploy.method.swarm = Some(Arc::clone(&live.selection));
+        }
+    }
     let path = match deploys.all.first() {
         _ if live.is_some() => None,
         Some((first, _)) => first.nodes.clone(),

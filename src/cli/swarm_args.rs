@@ -1,6 +1,7 @@
 //! Command-line options for connecting to a running swarm.
 
 use std::path::PathBuf;
+use std::sync::Arc;
 
 use clap::Args;
 
@@ -23,18 +24,22 @@ pub(super) struct Engine {
 
 impl Engine {
     /// Resolves the address like the Docker CLI. Fails if the address or the context is invalid.
-    ///
-    /// The commands that are printed from now on reach the same swarm.
     pub(super) fn target(&self) -> Result<Target, engine::Error> {
-        let target = self.client.target(self.host.as_deref(), self.context.as_deref())?;
-        let selection = SwarmSelection {
-            host: self.host.is_some().then(|| target.to_string()),
+        self.client.target(self.host.as_deref(), self.context.as_deref())
+    }
+
+    /// Returns what a suggested command needs to reach the same swarm.
+    pub(super) fn selection(&self) -> Arc<SwarmSelection> {
+        // Unlike the option, the target shows no password.
+        let host =
+            || self.target().map_or(SwarmSelection::SOME_HOST.to_owned(), |it| it.to_string());
+        Arc::new(SwarmSelection {
+            host: self.host.is_some().then(host),
             context: self.context.clone(),
             config: self.client.config.as_ref().map(|it| it.to_string_lossy().into_owned()),
             tls: self.client.tls.clone(),
-        };
-        selection.remember();
-        Ok(target)
+            is_read: true,
+        })
     }
 }
 
@@ -46,6 +51,13 @@ pub(super) struct Live {
     pub live: bool,
     #[command(flatten)]
     pub engine: Engine,
+}
+
+impl Live {
+    /// Returns the selection of the running swarm, if it is read.
+    pub(super) fn selection(&self) -> Option<Arc<SwarmSelection>> {
+        self.live.then(|| self.engine.selection())
+    }
 }
 
 /// The options that compare an inventory with a running swarm.

@@ -5,31 +5,31 @@ use swarm_plan_core::cluster::running::{Running, RunningService, Shortfall};
 use swarm_plan_core::plural::count;
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 
-use crate::deployers::command::Command;
+use crate::deployers::command::{Command, SwarmSelection};
 use crate::output::{masked_task_error, missing_tasks};
 
 /// Returns the name of each such service, and what is wrong with it.
-pub(super) fn troubles(running: &Running) -> Vec<(String, String)> {
+pub(super) fn troubles(swarm: &SwarmSelection, running: &Running) -> Vec<(String, String)> {
     let mut found = Vec::new();
     for (name, service) in &running.services {
         if !service.spec.labels.contains_key(NAMESPACE_LABEL) {
             found.push((name.clone(), "was created by hand, and no file has it".to_owned()));
         }
         let shortfall = service.shortfall_among(None, Some(running));
-        found.extend(shortfall.map(|it| (name.clone(), missing(name, &it))));
+        found.extend(shortfall.map(|it| (name.clone(), missing(swarm, name, &it))));
         found.extend(unfinished_update(service).map(|it| (name.clone(), it)));
     }
     found
 }
 
 /// Says how many tasks of a service run, and why the others do not.
-pub(super) fn missing(service: &str, shortfall: &Shortfall) -> String {
+pub(super) fn missing(swarm: &SwarmSelection, service: &str, shortfall: &Shortfall) -> String {
     let error = shortfall.error.as_deref().map(masked_task_error);
     let text = missing_tasks(shortfall.running, shortfall.desired, error.as_deref());
     if !shortfall.has_ended {
         return text;
     }
-    format!("{text}; run `{}`, and use `condition: any`", Command::restart_service(service))
+    format!("{text}; run `{}`, and use `condition: any`", Command::restart_service(swarm, service))
 }
 
 /// Describes an update after which tasks may run another version than the spec of their service.

@@ -74,10 +74,11 @@ pub(super) fn run(
     nodes.sort();
     let report =
         UnusedReport { source: &place, unused: &unused, unknown: &unknown, nodes: &nodes, stacks };
+    let swarm = args.engine.selection();
     match args.format {
-        ListFormat::Json => report.json(terminal.out())?,
+        ListFormat::Json => report.json_for(&swarm, terminal.out())?,
         ListFormat::Human if global.quiet => {}
-        ListFormat::Human => report.human(terminal.room(), terminal.text())?,
+        ListFormat::Human => report.human_for(&swarm, terminal.room(), terminal.text())?,
     }
     Ok(Outcome::Clean)
 }

@@ -110,6 +110,7 @@ impl Inputs {
             neighbors: &deploy.neighbors,
             shared_paths: &deploy.shared_paths,
             method: &deploy.method,
+            swarm: deploy.swarm(),
             flags: deploy.flags(),
             contents: Contents::IfCompared,
             earlier: swarm_plan_core::swarm::facts::SpecFacts::NONE,

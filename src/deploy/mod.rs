@@ -54,6 +54,7 @@ use crate::analysis::settings::Levels;
 use crate::analysis::swarm::StackInSwarm;
 use crate::deploy::footprint::Created;
 use crate::deploy::lookups::Lookups;
+use crate::deployers::command::SwarmSelection;
 use crate::deployers::{Flags, Method};
 use crate::repository::disk;
 use crate::repository::project::{
@@ -199,6 +200,11 @@ impl StackDeploy {
     /// The flags that the deploy runs with.
     pub(crate) fn flags(&self) -> Flags {
         self.requested_flags.or(self.method.flags())
+    }
+
+    /// The swarm that suggested commands reach: the one that was read, or else that of the deploy script.
+    pub(crate) fn swarm(&self) -> Option<&Arc<SwarmSelection>> {
+        self.live.as_ref().map(|it| &it.selection).or(self.method.swarm.as_ref())
     }
 
     /// Treats all inputs as known, as for files that the user names: a variable that this process

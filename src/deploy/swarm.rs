@@ -9,12 +9,15 @@ use swarm_plan_core::source::{Named, SourceId, Sources};
 use swarm_plan_core::value::shared_paths::SharedPaths;
 
 use crate::deploy::memory::{Memory, ParsedNodes};
+use crate::deployers::command::SwarmSelection;
 
 /// The state of a running swarm.
 #[derive(Debug)]
 pub(crate) struct LiveSwarm {
     /// The address of the manager.
     name: String,
+    /// The options with which the user has selected it.
+    pub selection: Arc<SwarmSelection>,
     /// The text that findings about the nodes point into.
     text: String,
     /// The complete services, which an inventory only summarizes.
@@ -28,10 +31,15 @@ pub(crate) struct LiveSwarm {
 
 impl LiveSwarm {
     /// A swarm whose findings quote the inventory that `nodes export` would write.
-    pub(crate) fn as_inventory(cluster: Cluster, source: &str) -> Self {
+    pub(crate) fn as_inventory(
+        cluster: Cluster,
+        source: &str,
+        selection: Arc<SwarmSelection>,
+    ) -> Self {
         let unreachable = cluster.nodes.iter().filter(|it| it.is_unreachable());
         Self {
             name: source.to_owned(),
+            selection,
             text: export::inventory(&cluster, source),
             unreachable: unreachable.map(|it| it.id.value.clone()).collect(),
             services: cluster.services.unwrap_or_default(),
@@ -41,11 +49,12 @@ impl LiveSwarm {
     }
 
     /// A swarm that is read like a saved snapshot. Its nodes may be unknown.
-    pub(crate) fn as_snapshot(snapshot: &Snapshot) -> Self {
+    pub(crate) fn as_snapshot(snapshot: &Snapshot, selection: Arc<SwarmSelection>) -> Self {
         // A snapshot holds JSON values, which always serialize.
         let text = serde_json::to_string(snapshot).unwrap_or_default();
         Self {
             name: snapshot.source.clone(),
+            selection,
             text,
             services: Vec::new(),
             unreachable: Vec::new(),

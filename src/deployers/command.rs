@@ -1,10 +1,8 @@
 //! The commands that reports tell people to run.
 //!
-//! A run reads at most one swarm, so its selection belongs to the process, like standard output. The
-//! program sets it when it connects. A run that reads no swarm can report on the stacks of several, so each
-//! command then addresses the swarm that its stack's deploy script uses, or else the default swarm.
+//! A command for a swarm is given its [`SwarmSelection`]: that of the swarm which the run reads, or else the
+//! one that the stack's deploy script uses, or else the default.
 
-use std::cell::RefCell;
 use std::fmt;
 use std::sync::{Arc, OnceLock};
 
@@ -21,6 +19,8 @@ pub(crate) struct SwarmSelection {
     pub(crate) config: Option<String>,
     /// The options of the Docker CLI that start with `--tls`, as `--name` or `--name=value`.
     pub(crate) tls: Vec<String>,
+    /// Whether this run reads the swarm, so that a suggested `swarm-plan` command has to read it too.
+    pub(crate) is_read: bool,
 }
 
 /// The arguments of this run that a suggested `swarm-plan` command needs to see the same inputs.
@@ -34,37 +34,12 @@ pub(crate) struct Invocation {
     pub(crate) stacks: Vec<String>,
 }
 
-static SWARM: OnceLock<SwarmSelection> = OnceLock::new();
 static INVOCATION: OnceLock<Invocation> = OnceLock::new();
 
-thread_local! {
-    static SCRIPTED: RefCell<Option<Arc<SwarmSelection>>> = const { RefCell::new(None) };
-}
-
-/// Until this is dropped, the commands of its thread reach the swarm of a deploy script, unless the run reads
-/// a swarm.
-#[derive(Debug)]
-#[must_use]
-pub(crate) struct ScriptedSwarm {
-    outer: Option<Arc<SwarmSelection>>,
-}
-
-impl ScriptedSwarm {
-    /// Selects `swarm`. `None` keeps the present selection.
-    pub(crate) fn enter(swarm: Option<&Arc<SwarmSelection>>) -> Self {
-        let outer = SCRIPTED.with_borrow(Clone::clone);
-        SCRIPTED.set(swarm.or(outer.as_ref()).cloned());
-        Self { outer }
-    }
-}
-
-impl Drop for ScriptedSwarm {
-    fn drop(&mut self) {
-        SCRIPTED.set(self.outer.take());
-    }
-}
-
 impl SwarmSelection {
+    /// The swarm that the Docker CLI reaches without options.
+    pub(crate) const DEFAULT: &Self =
+        &Self { host: None, context: None, config: None, tls: Vec::new(), is_read: false };
     /// Stands for a host that is not known. Without it, a command would reach the default swarm.
     pub(crate) const SOME_HOST: &str = "HOST";
     /// Like [`Self::SOME_HOST`], for a context.
@@ -81,11 +56,6 @@ impl SwarmSelection {
                 Arc::new(Self { context: Some(Self::SOME_CONTEXT.to_owned()), ..Self::default() })
             }
         })
-    }
-
-    /// Makes all later commands reach this swarm.
-    pub(crate) fn remember(self) {
-        SWARM.get_or_init(|| self);
     }
 }
 
@@ -113,31 +83,22 @@ impl Command {
     }
 
     /// Starts a command of the Docker CLI for the swarm, such as `service rm`.
-    pub(crate) fn docker(words: &'static str) -> Self {
-        SCRIPTED.with_borrow(|it| Self::client(SWARM.get().or(it.as_deref()))).text(words)
-    }
-
-    /// Makes the commands in a fixed text reach the swarm, except for those that are for a single node.
-    pub(crate) fn within(text: &str) -> String {
-        let client = Self::docker("");
-        let for_managers = ["config", "network create", "node", "secret", "service", "stack"];
-        for_managers.into_iter().fold(text.to_owned(), |text, words| {
-            text.replace(&format!("`docker {words} "), &format!("`{client} {words} "))
-        })
+    pub(crate) fn docker(swarm: &SwarmSelection, words: &'static str) -> Self {
+        Self::client(swarm).text(words)
     }
 
     /// Starts the command that creates an object which all nodes can use. Its name comes next.
-    pub(crate) fn create(object: Object) -> Self {
+    pub(crate) fn create(swarm: &SwarmSelection, object: Object) -> Self {
         match object {
-            Object::Config => Self::docker("config create"),
-            Object::Secret => Self::docker("secret create"),
-            Object::Network => Self::docker("network create -d overlay"),
-            Object::Volume => Self::docker("volume create --type mount"),
+            Object::Config => Self::docker(swarm, "config create"),
+            Object::Secret => Self::docker(swarm, "secret create"),
+            Object::Network => Self::docker(swarm, "network create -d overlay"),
+            Object::Volume => Self::docker(swarm, "volume create --type mount"),
         }
     }
 
-    fn client(swarm: Option<&SwarmSelection>) -> Self {
-        let Some(swarm) = swarm else { return Self::local("docker") };
+    /// Returns `docker` with the options for the swarm. Tables of texts write it as `{docker}`.
+    pub(crate) fn client(swarm: &SwarmSelection) -> Self {
         Self::local("docker")
             .optional("--config", swarm.config.as_deref())
             .optional("-H", swarm.host.as_deref())
@@ -145,19 +106,19 @@ impl Command {
             .words(&swarm.tls)
     }
 
-    /// Starts a command of swarm-plan, with `--live` if this run reads a swarm.
-    pub(crate) fn swarm_plan(name: &'static str) -> Self {
-        Self::own(name, if SWARM.get().is_some() { "--live" } else { "" })
+    /// Starts a command of swarm-plan, with `--live` if this run reads the swarm.
+    pub(crate) fn swarm_plan(swarm: &SwarmSelection, name: &'static str) -> Self {
+        Self::own(swarm, name, if swarm.is_read { "--live" } else { "" })
     }
 
     /// Starts a command of swarm-plan whose `words` already make it read a swarm, such as `nodes export`.
-    pub(crate) fn reading_swarm(words: &'static str) -> Self {
-        Self::own(words, "")
+    pub(crate) fn reading_swarm(swarm: &SwarmSelection, words: &'static str) -> Self {
+        Self::own(swarm, words, "")
     }
 
-    fn own(words: &'static str, flag: &'static str) -> Self {
-        let swarm = SWARM.get().cloned().unwrap_or_default();
-        let variable = swarm.config.map(|it| format!("DOCKER_CONFIG={}", shell::word(&it)));
+    fn own(swarm: &SwarmSelection, words: &'static str, flag: &'static str) -> Self {
+        let swarm = if swarm.is_read { swarm } else { SwarmSelection::DEFAULT };
+        let variable = swarm.config.as_ref().map(|it| format!("DOCKER_CONFIG={}", shell::word(it)));
         Self { text: variable.unwrap_or_default(), has_end_of_options: false }
             .text("swarm-plan")
             .text(words)
@@ -169,8 +130,12 @@ impl Command {
 
     /// Returns `docker service rm` for a service. If `guessed_stack` is the name of its stack, a placeholder
     /// stands for that: another stack may have the name.
-    pub(crate) fn remove_service(service: &str, guessed_stack: Option<&str>) -> Self {
-        Self::docker("service rm").service(service, guessed_stack)
+    pub(crate) fn remove_service(
+        swarm: &SwarmSelection,
+        service: &str,
+        guessed_stack: Option<&str>,
+    ) -> Self {
+        Self::docker(swarm, "service rm").service(service, guessed_stack)
     }
 
     /// Adds the name of a service that loses something, as in [`Self::remove_service`].
@@ -182,8 +147,8 @@ impl Command {
     }
 
     /// Returns the command that replaces all tasks of a service, and starts those that have ended.
-    pub(crate) fn restart_service(service: &str) -> Self {
-        Self::docker("service update --force").argument(service)
+    pub(crate) fn restart_service(swarm: &SwarmSelection, service: &str) -> Self {
+        Self::docker(swarm, "service update --force").argument(service)
     }
 
     /// Adds the options of this run that select the stacks and their inputs.
@@ -263,7 +228,9 @@ mod tests {
 
     #[test]
     fn names_stay_names() {
-        let command = Command::docker("secret rm").arguments(["a b", "-f"]).argument("-g");
+        let command = Command::docker(SwarmSelection::DEFAULT, "secret rm")
+            .arguments(["a b", "-f"])
+            .argument("-g");
         assert_eq!(command.to_string(), "docker secret rm -- 'a b' -f -g");
     }
 
@@ -273,17 +240,18 @@ mod tests {
             host: Some("tcp://m:2376".to_owned()),
             config: Some("my config".to_owned()),
             tls: vec!["--tlsverify".to_owned()],
-            context: None,
+            ..SwarmSelection::default()
         };
         assert_eq!(
-            Command::client(Some(&swarm)).text("node ls").to_string(),
+            Command::client(&swarm).text("node ls").to_string(),
             "docker --config 'my config' -H tcp://m:2376 --tlsverify node ls"
         );
     }
 
     #[test]
     fn nothing_is_removed_by_a_guessed_name() {
-        let removal = |guess| Command::remove_service("shop_web", guess).to_string();
+        let removal =
+            |guess| Command::remove_service(SwarmSelection::DEFAULT, "shop_web", guess).to_string();
         assert_eq!(removal(None), "docker service rm shop_web");
         assert_eq!(removal(Some("shop")), "docker service rm STACK_web");
     }

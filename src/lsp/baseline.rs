@@ -22,7 +22,6 @@ use crate::deploy::change::Change;
 use crate::deploy::footprint::Loaded;
 use crate::deploy::old_state::OldState;
 use crate::deploy::{StackDeploy, Workspace};
-use crate::deployers::command::SwarmSelection;
 use crate::lsp::check::Snapshot;
 use crate::lsp::project::Key;
 use crate::remote::engine::{self, Surroundings, Target};
@@ -205,7 +204,6 @@ fn current_version(snapshot: &Snapshot) -> Version {
 fn read_swarm() -> Result<(String, Baseline), String> {
     let message = |error: engine::Error| error.to_string();
     let target = Target::find(None, None, &Surroundings::of_the_process()).map_err(message)?;
-    SwarmSelection::default().remember();
     let snapshot = engine::read(&target).map_err(message)?.snapshot.without_secrets();
     let json = serde_json::to_string(&snapshot).map_err(|it| it.to_string())?;
     let cluster = inventory::read(SourceId::default(), &json).0;

@@ -12,6 +12,7 @@ use crate::analysis;
 use crate::analysis::PlanRequest;
 use crate::deploy::Inputs;
 use crate::deploy::old_state::OldState;
+use crate::deployers::command::SwarmSelection;
 use crate::lsp::baseline::Baseline;
 use crate::lsp::check::Snapshot;
 use crate::lsp::placement::{self, Placement};
@@ -77,10 +78,12 @@ fn compare_with_baseline(
     snapshot: &Snapshot,
     baseline: Option<&Baseline>,
 ) -> Option<DeployPreview> {
-    let (live, saved);
+    let (mut live, saved);
     let (inputs, old, baseline_name): (&Inputs, _, _) = match baseline {
         Some(Baseline::Swarm(cluster, old)) => {
             live = snapshot.with_cluster((**cluster).clone());
+            let swarm = SwarmSelection { is_read: true, ..SwarmSelection::default() };
+            live.deploy.method.swarm = Some(swarm.into());
             (&live, old, "the running swarm")
         }
         Some(Baseline::Commit(old)) => (snapshot, old, "the last commit"),

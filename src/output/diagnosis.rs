@@ -2,12 +2,13 @@
 
 use std::collections::BTreeMap;
 use std::io;
+use std::sync::Arc;
 
 use serde::Serialize;
 use swarm_plan_core::watch::{Cause, Details, EndedServer, HealthFailure, Progress};
 
-use crate::deployers::command::Command;
-use crate::output::explain::{explain, matches};
+use crate::deployers::command::{Command, SwarmSelection};
+use crate::output::explain::matches;
 use crate::output::plan::{NodeRefusal, Page, time};
 use crate::output::text::column;
 use crate::output::watch::without_secrets;
@@ -35,6 +36,8 @@ pub(crate) struct Evidence {
     pub(crate) logs: Vec<TaskLog>,
     /// The options with which another command finds the stack files, and their values.
     pub(crate) file_options: Vec<String>,
+    /// The swarm that suggested commands reach.
+    pub(crate) swarm: Arc<SwarmSelection>,
 }
 
 impl Evidence {
@@ -81,11 +84,12 @@ pub(super) fn diagnoses<'a>(failed: &[&'a Progress], evidence: &Evidence) -> Vec
         let Some(cause) = &progress.cause else { continue };
         let details = evidence.details.get(&progress.service);
         let texts = match details.map_or((None, None), |it| (it.ended, it.health)) {
-            (Some(reason), _) => vec![ended(reason, &progress.service)],
+            (Some(reason), _) => vec![ended(&evidence.swarm, reason, &progress.service)],
             (None, Some(health)) => vec![unhealthy(health)],
-            (None, None) => {
-                explained.entry(&cause.error).or_insert_with(|| known_texts(cause)).clone()
-            }
+            (None, None) => explained
+                .entry(&cause.error)
+                .or_insert_with(|| known_texts(&evidence.swarm, cause))
+                .clone(),
         };
         for [means, why, remedy] in texts {
             match all.iter_mut().find(|it| it.means == means && it.remedy == remedy) {
@@ -101,17 +105,24 @@ pub(super) fn diagnoses<'a>(failed: &[&'a Progress], evidence: &Evidence) -> Vec
 
 /// Whether all that is known about the error of a service is that its log has the reason.
 fn points_to_log(progress: &Progress) -> bool {
-    let found = progress.cause.iter().flat_map(|it| matches(&without_secrets(&it.error)));
+    let found = progress
+        .cause
+        .iter()
+        .flat_map(|it| matches(SwarmSelection::DEFAULT, &without_secrets(&it.error)));
     found.map(|it| it.points_to_log).reduce(|one, other| one && other).unwrap_or_default()
 }
 
-fn known_texts(cause: &Cause) -> Vec<[String; 3]> {
-    let explanations = explain(&without_secrets(&cause.error));
-    explanations.into_iter().map(|it| [it.means, it.why, it.todo]).collect()
+fn known_texts(swarm: &SwarmSelection, cause: &Cause) -> Vec<[String; 3]> {
+    let explanations = matches(swarm, &without_secrets(&cause.error));
+    explanations
+        .into_iter()
+        .map(|it| it.explanation)
+        .map(|it| [it.means, it.why, it.todo])
+        .collect()
 }
 
 /// Returns the meaning, the cause and the remedy of a server that has exited with 0.
-fn ended(reason: EndedServer, service: &str) -> [String; 3] {
+fn ended(swarm: &SwarmSelection, reason: EndedServer, service: &str) -> [String; 3] {
     let (why, first) = match reason {
         EndedServer::Unhealthy => (
             "It has probably failed its health check, after which Swarm stops a task. A restart of \
@@ -130,7 +141,7 @@ fn ended(reason: EndedServer, service: &str) -> [String; 3] {
         why.to_owned(),
         format!(
             "{first}Set `deploy.restart_policy.condition` to `any`. Until then, `{}` starts the tasks again.",
-            Command::restart_service(service)
+            Command::restart_service(swarm, service)
         ),
     ]
 }
@@ -188,7 +199,8 @@ pub(super) fn write(failed: &[&Progress], evidence: &Evidence, page: &mut Page) 
         }
     }
     if !evidence.refusals.is_empty() {
-        let plan = Command::reading_swarm("plan --live").words(&evidence.file_options);
+        let plan =
+            Command::reading_swarm(&evidence.swarm, "plan --live").words(&evidence.file_options);
         page.line(0, &format!("`{plan}` suggests fixes."))?;
     }
     // The reasons of the nodes replace the list of all possible causes.

@@ -2,13 +2,14 @@
 //! mail.
 
 use std::io;
+use std::sync::Arc;
 
 use swarm_plan_core::plural::count;
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::outcome;
-use crate::deployers::command::Command;
+use crate::deployers::command::{Command, SwarmSelection};
 use crate::output::not_checked;
 use crate::output::plan::Page;
 use crate::output::signs::Sign;
@@ -76,6 +77,8 @@ pub(crate) struct DriftExtras {
     /// The secrets and configs whose content the swarm does not show.
     pub unread: Vec<String>,
     pub not_checked: NotChecked,
+    /// The swarm that suggested commands reach.
+    pub swarm: Arc<SwarmSelection>,
 }
 
 impl Drift {
@@ -116,14 +119,18 @@ impl Drift {
         page.verdict(extras.sign.max(outcome::DeploySign::Risk).into(), &(verdict + &clause))?;
         self.limits(extras, page)?;
         page.blank()?;
-        let lines: Vec<(String, String)> =
-            differs.iter().flat_map(|it| lines(it)).chain(troubles.iter().cloned()).collect();
+        let lines: Vec<(String, String)> = differs
+            .iter()
+            .flat_map(|it| lines(&extras.swarm, it))
+            .chain(troubles.iter().cloned())
+            .collect();
         page.items(0, &lines, usize::MAX)?;
         let is_compared = |it: &&&StackDrift| matches!(it.state, Drifted::Services(_));
         let Some(first) = differs.iter().find(is_compared) else { return Ok(()) };
         page.blank()?;
-        let next =
-            Command::reading_swarm("diff --live").with_same_inputs().option("-s", &first.name);
+        let next = Command::reading_swarm(&extras.swarm, "diff --live")
+            .with_same_inputs()
+            .option("-s", &first.name);
         page.command(0, &format!("Next: {next}"))
     }
 
@@ -142,12 +149,12 @@ impl Drift {
     }
 }
 
-fn lines(stack: &StackDrift) -> Vec<(String, String)> {
+fn lines(swarm: &SwarmSelection, stack: &StackDrift) -> Vec<(String, String)> {
     let text = match &stack.state {
         Drifted::No => return Vec::new(),
         Drifted::Refused => format!(
             "Docker refuses the files; see `{}`",
-            Command::swarm_plan("check").with_same_inputs()
+            Command::swarm_plan(swarm, "check").with_same_inputs()
         ),
         Drifted::NotDeployed(files) => format!("is not deployed ({})", few(files)),
         Drifted::NoFile(services) => format!("runs, but no file has it ({})", few(services)),

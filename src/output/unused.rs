@@ -6,7 +6,7 @@ use std::io;
 use serde::Serialize;
 use termcolor::WriteColor;
 
-use crate::deployers::command::Command;
+use crate::deployers::command::{Command, SwarmSelection};
 use crate::output::plan::Page;
 #[cfg(test)]
 use crate::output::schema;
@@ -82,6 +82,15 @@ struct Volumes<'a> {
 
 impl UnusedReport<'_> {
     pub fn json(&self, out: &mut dyn WriteColor) -> io::Result<()> {
+        self.json_for(SwarmSelection::DEFAULT, out)
+    }
+
+    /// Like [`Self::json`], with commands that reach `swarm`.
+    pub(crate) fn json_for(
+        &self,
+        swarm: &SwarmSelection,
+        out: &mut dyn WriteColor,
+    ) -> io::Result<()> {
         let unused = self.unused.iter().map(|it| Entry {
             object: it.object.word(),
             id: &it.id,
@@ -94,7 +103,7 @@ impl UnusedReport<'_> {
             source: self.source,
             stacks: self.stacks,
             unused: unused.collect(),
-            commands: self.commands(),
+            commands: self.commands(swarm),
             unknown: self.unknown,
             volumes: Volumes { nodes: self.nodes, command: VOLUMES },
         };
@@ -104,6 +113,16 @@ impl UnusedReport<'_> {
 
     /// Writes the report as text, in lines of `width` columns.
     pub fn human(&self, width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
+        self.human_for(SwarmSelection::DEFAULT, width, out)
+    }
+
+    /// Like [`Self::human`], with commands that reach `swarm`.
+    pub(crate) fn human_for(
+        &self,
+        swarm: &SwarmSelection,
+        width: usize,
+        out: &mut dyn WriteColor,
+    ) -> io::Result<()> {
         let page = &mut Page { out, width };
         let seen = KINDS.iter().filter(|it| !self.unknown.contains(&list(**it)));
         if self.unused.is_empty() {
@@ -116,7 +135,7 @@ impl UnusedReport<'_> {
             page.verdict(Sign::Risk, &format!("{} {verb} unused", listed(&counts)))?;
             page.blank()?;
             page.line(0, "To remove everything that is unused:")?;
-            for it in self.commands() {
+            for it in self.commands(swarm) {
                 page.command(2, &it)?;
             }
         }
@@ -139,14 +158,14 @@ impl UnusedReport<'_> {
 
     /// Returns an `rm` command for each kind. The objects do not depend on each other, so any order
     /// works.
-    fn commands(&self) -> Vec<String> {
+    fn commands(&self, swarm: &SwarmSelection) -> Vec<String> {
         let command = |kind: &Object| {
             self.of(*kind).next()?;
             let names = self.of(*kind).map(|it| if it.is_ambiguous { &it.id } else { &it.name });
             let removal = match kind {
-                Object::Config => Command::docker("config rm"),
-                Object::Secret => Command::docker("secret rm"),
-                Object::Network => Command::docker("network rm"),
+                Object::Config => Command::docker(swarm, "config rm"),
+                Object::Secret => Command::docker(swarm, "secret rm"),
+                Object::Network => Command::docker(swarm, "network rm"),
                 Object::Volume => return None,
             };
             Some(removal.arguments(names).into())

@@ -9,7 +9,7 @@ use serde_json::json;
 use swarm_plan_core::cluster::hide;
 use termcolor::WriteColor;
 
-use crate::deployers::command::Command;
+use crate::deployers::command::{Command, SwarmSelection};
 use crate::output::diagnosis::{self, Diagnosis, Evidence, TaskLog, has_log, long_error};
 use crate::output::escaped;
 use crate::output::plan::{NodeRefusal, Page, time};
@@ -456,7 +456,8 @@ impl WatchView {
                 };
                 page.items(0, &them.iter().map(line).collect::<Vec<_>>(), usize::MAX)?;
                 page.blank()?;
-                let mut diff = Command::reading_swarm("diff --live").words(&evidence.file_options);
+                let mut diff = Command::reading_swarm(&evidence.swarm, "diff --live")
+                    .words(&evidence.file_options);
                 // Without a name, `diff` compares all stacks of the repository.
                 if !name.contains(", ") {
                     diff = diff.option("-s", name);
@@ -485,7 +486,7 @@ impl WatchView {
                 };
                 let Some(first) = unconverged.iter().find(is_open) else { return Ok(()) };
                 page.blank()?;
-                page.command(0, &format!("Next: {}", next(first)))
+                page.command(0, &format!("Next: {}", next(&evidence.swarm, first)))
             }
         }
     }
@@ -532,12 +533,12 @@ fn all(end: &WatchEnd) -> usize {
 }
 
 /// Returns the Docker command that shows details of a failure.
-fn next(it: &Progress) -> Command {
+fn next(swarm: &SwarmSelection, it: &Progress) -> Command {
     let has_log = it.cause.as_ref().is_some_and(has_log);
     let command = if has_log {
-        Command::docker("service logs --tail 20")
+        Command::docker(swarm, "service logs --tail 20")
     } else {
-        Command::docker("service ps --no-trunc")
+        Command::docker(swarm, "service ps --no-trunc")
     };
     command.argument(&it.service)
 }

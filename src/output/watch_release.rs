@@ -110,11 +110,12 @@ impl Evidence {
                 )));
             }
             _ if details.is_one_shot => return None,
-            (State::RollbackPaused, _) => {
-                (Command::docker("service update --detach"), "resumes the rollback".to_owned())
-            }
+            (State::RollbackPaused, _) => (
+                Command::docker(&self.swarm, "service update --detach"),
+                "resumes the rollback".to_owned(),
+            ),
             _ if details.is_rolling_back => return None,
-            _ if is_new => (Command::docker("service rm"), "it is new".to_owned()),
+            _ if is_new => (Command::docker(&self.swarm, "service rm"), "it is new".to_owned()),
             (_, Earlier::Other(image)) => {
                 if let Some((old, new)) = major_versions(image, &details.image) {
                     return Some(Undo::Withheld(format!(
@@ -123,7 +124,7 @@ impl Evidence {
                     )));
                 }
                 (
-                    Command::docker("service rollback --detach"),
+                    Command::docker(&self.swarm, "service rollback --detach"),
                     format!("to {}", without_digest(image)),
                 )
             }

@@ -80,6 +80,10 @@ const ONLY_NAMED: &[&str] = &["network create", "service scale"];
 static NEXT_OPTION: LazyLock<Regex> =
     LazyLock::new(|| Regex::new(r#""\)[^";]*\.option\(""#).unwrap());
 
+/// What stands for `docker` and the options that select a swarm, in code and in tables.
+static CLIENT: LazyLock<Regex> =
+    LazyLock::new(|| Regex::new(r#"(?:Command|Self)::docker\([^,"]+, "|\{docker\} "#).unwrap());
+
 /// Whether a command, without `docker` and its options, starts with the words of a kind.
 pub fn is_of_kind(command: &str, kind: &str) -> bool {
     command.strip_prefix(kind).is_some_and(|it| it.is_empty() || it.starts_with(' '))
@@ -103,7 +107,7 @@ fn printed_text(path: &Path) -> String {
     let words: Vec<&str> = lines.flat_map(str::split_whitespace).collect();
     let text = words.join(" ");
     let text = NEXT_OPTION.replace_all(&text, " ");
-    text.replace("Command::docker(\"", "docker ").replace("Self::docker(\"", "docker ")
+    CLIENT.replace_all(&text, "docker ").into_owned()
 }
 
 #[test]

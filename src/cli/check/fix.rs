@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 use std::path::PathBuf;
+use std::sync::Arc;
 
 use swarm_plan_core::hidden::{Clues, Hidden};
 use swarm_plan_core::plural;
@@ -17,7 +18,7 @@ use crate::cli::check::arguments::Arguments;
 use crate::cli::check::checked_stack::CheckedStack;
 use crate::cli::check::patch::{self, Patch, Version};
 use crate::cli::error::Error;
-use crate::deployers::command::Command;
+use crate::deployers::command::{Command, SwarmSelection};
 
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::write;
@@ -60,6 +61,8 @@ pub(super) struct Fixer {
     worst_left: Option<Severity>,
     /// The external secrets that the fixes introduced. The user must create them before deploying.
     secrets: BTreeSet<String>,
+    /// The swarm in which to create them.
+    swarm: Arc<SwarmSelection>,
 }
 
 impl Fixer {
@@ -81,6 +84,7 @@ impl Fixer {
             unsafe_count: 0,
             worst_left: None,
             secrets: BTreeSet::new(),
+            swarm: args.live.selection().unwrap_or_default(),
         })
     }
 
@@ -248,7 +252,7 @@ impl Fixer {
         }
         let verb = if self.diff { "would be" } else { "was" };
         for secret in &self.secrets {
-            let create = Command::docker("secret create").argument(secret).text("-");
+            let create = Command::docker(&self.swarm, "secret create").argument(secret).text("-");
             terminal::tell(&format!(
                 "before the deploy, run `{create}` with the value that {verb} \
                  removed from the file"

@@ -41,7 +41,9 @@ pub(super) fn drift(
     let Some(running) = running(pairs) else { return Ok(None) };
     let mut stacks = stacks(&running);
     let (mut found, mut revisions) = (Vec::new(), Revisions::new());
-    let mut extras = DriftExtras { troubles: troubles(&running), ..DriftExtras::default() };
+    let swarm = args.live.engine.selection();
+    let mut extras =
+        DriftExtras { troubles: troubles(&swarm, &running), swarm, ..DriftExtras::default() };
     for (old, deploy) in pairs.iter().filter_map(|it| Some((&it.old, it.new.as_ref()?))) {
         let about = deploy.about();
         let state = if stacks.remove(about.name.as_str()).is_some() || is_seen(&found, &about.name)
@@ -157,7 +159,9 @@ fn differences(outcome: &Reviewed, extras: &mut DriftExtras) -> Differences {
     for (name, service) in diff.running.services_of(diff.name) {
         let is_new = |_: &_| extras.troubles.iter().all(|it| it.0 != name);
         let ended = rules::ended_server(service, diff).filter(is_new);
-        extras.troubles.extend(ended.map(|it| (name.to_owned(), missing(name, &it))));
+        extras
+            .troubles
+            .extend(ended.map(|it| (name.to_owned(), missing(&extras.swarm, name, &it))));
     }
     let undeclared = drift::undeclared(diff).into_iter();
     extras

@@ -17,7 +17,6 @@ use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::terminal::Terminal;
 use crate::deploy::{StackDeploy, Texts, Workspace};
-use crate::deployers::command::ScriptedSwarm;
 use crate::output::{
     Drift, DriftExtras, Drifted, Overview, PlanFormat, Reviewed, StackChange, View,
 };
@@ -61,9 +60,16 @@ pub(super) fn run(
         if let (Old::Revision { deploy: Some(deploy), files, .. }, None) = (&pair.old, &pair.new) {
             let services = services(deploy, files)?;
             let is_named = deploy.name.is_some() && !deploy.unknown.name;
-            let gone = if is_named { StackChange::gone } else { StackChange::gone_without_name };
-            let _swarm = ScriptedSwarm::enter(deploy.method.swarm.as_ref());
-            stacks.push(gone(about, services).labeled(label));
+            let gone = if is_named {
+                StackChange::gone_from(
+                    &deploy.swarm().cloned().unwrap_or_default(),
+                    about,
+                    services,
+                )
+            } else {
+                StackChange::gone_without_name(about, services)
+            };
+            stacks.push(gone.labeled(label));
             continue;
         }
         let mut show = |it: &Reviewed| {

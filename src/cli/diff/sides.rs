@@ -197,7 +197,7 @@ fn swarm(deploys: &mut [StackDeploy], args: &Arguments, global: &Global) -> Resu
         snapshot = snapshot.without_secrets();
     }
     snapshot.sort();
-    let swarm = Arc::new(LiveSwarm::as_snapshot(&snapshot));
+    let swarm = Arc::new(LiveSwarm::as_snapshot(&snapshot, args.live.engine.selection()));
     for deploy in deploys {
         deploy.live = Some(Arc::clone(&swarm));
     }

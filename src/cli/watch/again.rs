@@ -4,11 +4,12 @@ use swarm_plan_core::secret;
 
 use crate::deploy::StackDeploy;
 use crate::deployers::ResolveImage;
-use crate::deployers::command::Command;
+use crate::deployers::command::{Command, SwarmSelection};
 
 /// Returns the command that repeats a deploy: the one that was run, or else one for the stack files.
 /// Returns `None` if it would show a secret, or if only a script or a tool can repeat the deploy.
 pub(super) fn command(
+    swarm: &SwarmSelection,
     words: &[String],
     deploy: Option<&StackDeploy>,
     stack: &str,
@@ -20,7 +21,7 @@ pub(super) fn command(
         deploy.filter(|it| it.script().is_none() && it.all_env_files().next().is_none())?;
     let files = deploy.files.iter().map(|it| it.to_string_lossy());
     let flags = deploy.flags();
-    let command = Command::docker("stack deploy")
+    let command = Command::docker(swarm, "stack deploy")
         .text(if flags.prune == Some(true) { "--prune" } else { "" })
         .text(if flags.with_registry_auth == Some(true) { "--with-registry-auth" } else { "" })
         .text(match flags.resolve_image {

@@ -51,7 +51,7 @@ impl DeclaredState {
         // The same swarm as for `diff --live`, so that both find the same differences.
         let mut snapshot = live::snapshot(engine, global)?.without_secrets();
         snapshot.sort();
-        let live = Some(Arc::new(LiveSwarm::as_snapshot(&snapshot)));
+        let live = Some(Arc::new(LiveSwarm::as_snapshot(&snapshot, engine.selection())));
         // The deploy may have had variables that are not set here. Treat their values as unknown,
         // so that they do not count as differences.
         let inputs =

@@ -70,22 +70,22 @@ pub(super) fn run(
     global: &Global,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
-    let deploy = DeployCommand::read(&args.command).unwrap_or_default();
-    if deploy.waits {
+    let command_line = DeployCommand::read(&args.command).unwrap_or_default();
+    if command_line.waits {
         return Err(Error::usage(
             "`docker stack deploy --detach=false` can wait forever; leave `--detach` out, as \
              `swarm-plan watch` waits for the services",
         ));
     }
-    let engine = deploy.engine(&args.engine);
-    let name = args.stack.clone().or_else(|| deploy.name.clone());
+    let engine = command_line.engine(&args.engine);
+    let name = args.stack.clone().or_else(|| command_line.name.clone());
     let is_named = name.is_some();
-    let deployed = find_stack(args, &deploy, name.as_deref(), global)?;
+    let known_before = find_stack(args, &command_line, name.as_deref(), global)?;
     let target = engine.target()?;
     let mut manager = Manager::connect(&target)?;
     let before: FxHashMap<String, u64> =
         manager.services()?.into_iter().map(|it| (it.id, it.version)).collect();
-    let files = if let Some(stack) = &deployed {
+    let files = if let Some(stack) = &known_before {
         DeclaredState::read(stack, &engine, global)?
     } else {
         None
@@ -117,22 +117,24 @@ pub(super) fn run(
     let name =
         name.clone().unwrap_or_else(|| stacks.iter().copied().collect::<Vec<_>>().join(", "));
     let mut printer = ProgressPrinter::new(&name, expected, args.format, global);
+    printer.evidence.swarm = engine.selection();
     let (mut end, elapsed) = follow(&services, &mut manager, args.timeout, &mut printer, terminal)?;
     let rolled_back = rolled_back(&end);
     let mut notes = Vec::new();
-    let again = again::command(&args.command, deployed.as_ref(), &name);
-    let mut deploys: Vec<_> = deployed.filter(|_| is_named).into_iter().collect();
+    let again =
+        again::command(&printer.evidence.swarm, &args.command, known_before.as_ref(), &name);
+    let mut followed: Vec<_> = known_before.filter(|_| is_named).into_iter().collect();
     // A script does not name its stacks, so they are known only now.
     for stack in stacks.iter().filter(|_| !is_named && args.files.is_empty()) {
-        deploys.push(
-            find_stack(args, &deploy, Some(stack), global).ok().flatten().unwrap_or_default(),
+        followed.push(
+            find_stack(args, &command_line, Some(stack), global).ok().flatten().unwrap_or_default(),
         );
     }
-    if !is_named && deploys.is_empty() {
-        deploys.extend(find_stack(args, &deploy, stacks.first().copied(), global)?);
+    if !is_named && followed.is_empty() {
+        followed.extend(find_stack(args, &command_line, stacks.first().copied(), global)?);
     }
     if (end == WatchEnd::Converged || !rolled_back.is_empty()) && (!is_named || files.is_some()) {
-        let (compared, is_exact) = compare(&deploys, &engine, global)?;
+        let (compared, is_exact) = compare(&followed, &engine, global)?;
         if rolled_back.is_empty() {
             end = compared;
         } else if is_exact && matches!(compared, WatchEnd::AsDeclared { .. }) {
@@ -145,11 +147,11 @@ pub(super) fn run(
         notes.extend(manager.moved_data(&services).into_iter().map(WatchNote::Moved));
     }
     if let Some(count) = args.logs.filter(|_| !end.is_good()) {
-        let secrets: Vec<String> = deploys.iter().flat_map(files::secret_contents).collect();
+        let secrets: Vec<String> = followed.iter().flat_map(files::secret_contents).collect();
         printer.evidence.logs = manager.logs(&end, &printer.evidence, &secrets, count.into());
     }
     printer.evidence.refusals = refusals(&end, &engine);
-    printer.evidence.file_options = file_options(args, &deploy);
+    printer.evidence.file_options = file_options(args, &command_line);
     let names = |is_wanted: &dyn Fn(&Service) -> bool| {
         let wanted = services.iter().filter(|it| !args.command.is_empty() && is_wanted(it));
         wanted.map(|it| it.name.clone()).collect()

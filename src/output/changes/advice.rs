@@ -6,21 +6,21 @@ use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome, Remark};
 use swarm_plan_core::stack;
 use swarm_plan_core::swarm::spec::PortConfig;
 
-use crate::deployers::command::Command;
+use crate::deployers::command::{Command, SwarmSelection};
 use crate::output::changes::Reviewed;
 
 /// Returns how to avoid the refusal of a change, or `None` if no fix is known. `message` is Docker's
 /// error, with secrets masked.
 pub(super) fn advice(it: &Reviewed, change: &Change, message: Option<&str>) -> Option<String> {
-    let (diff, shares_files) = (it.diff, it.review.shares_files);
+    let (diff, swarm, shares_files) = (it.diff, &*it.review.swarm, it.review.shares_files);
     let has = |path: &str| change.fields.iter().any(|it| it.path == path);
     let is_renamed = |it: &Remark| matches!(it, Remark::RenamedFrom { runs_on: true, .. });
     let guessed_stack = it.review.is_name_guessed.then_some(diff.name);
-    if let Some(commands) = free_ports(diff, change, guessed_stack) {
+    if let Some(commands) = free_ports(swarm, diff, change, guessed_stack) {
         return Some(format!("free the port before the deploy: {commands}"));
     }
     if let Some((object, name)) = message.and_then(missing_object) {
-        let create = Command::create(object).argument(name).text("FILE");
+        let create = Command::create(swarm, object).argument(name).text("FILE");
         return Some(format!("create it before the deploy: {create}"));
     }
     match (change.object, change.outcome) {
@@ -41,7 +41,7 @@ pub(super) fn advice(it: &Reviewed, change: &Change, message: Option<&str>) -> O
         }
         (Object::Service, Outcome::Fails) if has("Mode") => Some(format!(
             "remove the service before the deploy: {}",
-            Command::remove_service(&change.name, guessed_stack)
+            Command::remove_service(swarm, &change.name, guessed_stack)
         )),
         (Object::Service, Outcome::Fails) if change.remarks.iter().any(is_renamed) => {
             Some("deploy with `--prune`, which removes the old service first".to_owned())
@@ -58,7 +58,12 @@ fn missing_object(message: &str) -> Option<(stack::Object, &str)> {
 }
 
 /// Returns the commands that free the ports which a service needs and another one still publishes.
-fn free_ports(diff: &Diff, change: &Change, guessed_stack: Option<&str>) -> Option<String> {
+fn free_ports(
+    swarm: &SwarmSelection,
+    diff: &Diff,
+    change: &Change,
+    guessed_stack: Option<&str>,
+) -> Option<String> {
     let mut holders = BTreeSet::new();
     for remark in &change.remarks {
         match remark {
@@ -80,7 +85,7 @@ fn free_ports(diff: &Diff, change: &Change, guessed_stack: Option<&str>) -> Opti
         let wanted: Vec<_> =
             others.flat_map(|it| &it.endpoint_spec).flat_map(|it| &it.ports).collect();
         let is_wanted = |held: &PortConfig| wanted.iter().any(|it| conflicts(it, held));
-        let updates = unpublish(ports, is_wanted).into_iter();
+        let updates = unpublish(swarm, ports, is_wanted).into_iter();
         Some(updates.map(|it| it.service(holder, guessed_stack).to_string()).collect::<Vec<_>>())
     };
     let commands: Vec<String> = holders.into_iter().filter_map(command).flatten().collect();
@@ -96,7 +101,11 @@ fn conflicts(one: &PortConfig, other: &PortConfig) -> bool {
 
 /// Starts the commands that take some ports from a service and keep its others. Docker removes all ports with
 /// the same target, protocol and mode, and only a second command can add some of them again.
-fn unpublish(ports: &[PortConfig], is_freed: impl Fn(&PortConfig) -> bool) -> Vec<Command> {
+fn unpublish(
+    swarm: &SwarmSelection,
+    ports: &[PortConfig],
+    is_freed: impl Fn(&PortConfig) -> bool,
+) -> Vec<Command> {
     let target = |it: &PortConfig| match (it.is_ingress(), it.transport()) {
         (true, "tcp") => it.target_port.to_string(),
         (true, protocol) => format!("{}/{protocol}", it.target_port),
@@ -112,10 +121,10 @@ fn unpublish(ports: &[PortConfig], is_freed: impl Fn(&PortConfig) -> bool) -> Ve
     let kept: Vec<String> = kept.map(whole).collect();
     let removal = removed
         .iter()
-        .fold(Command::docker("service update"), |it, port| it.option("--publish-rm", port));
-    let addition = kept
-        .iter()
-        .fold(Command::docker("service update"), |it, port| it.option("--publish-add", port));
+        .fold(Command::docker(swarm, "service update"), |it, port| it.option("--publish-rm", port));
+    let addition = kept.iter().fold(Command::docker(swarm, "service update"), |it, port| {
+        it.option("--publish-add", port)
+    });
     let commands =
         [(!removed.is_empty()).then_some(removal), (!kept.is_empty()).then_some(addition)];
     commands.into_iter().flatten().collect()

@@ -1,7 +1,10 @@
 //! The content of a diff report in reading order, shared by the terminal, Markdown and HTML
 //! formats.
 
+use std::sync::Arc;
+
 use crate::analysis::not_checked::NotChecked;
+use crate::deployers::command::SwarmSelection;
 use crate::output::changes::document::{self, Document};
 use crate::output::changes::value::{SAVED_AS_HASH, SecretFilter, duration, pair, written};
 use crate::output::changes::{Reviewed, left, words};
@@ -52,6 +55,8 @@ pub(super) struct Answer {
     pub(super) unchanged: Vec<(Object, Vec<String>)>,
     /// Whether the deploy adds or removes tasks, or gives them a reason to run on other nodes.
     pub(super) moves_tasks: bool,
+    /// The swarm that suggested commands reach.
+    pub(super) swarm: Arc<SwarmSelection>,
 }
 
 /// One object that changes.
@@ -98,6 +103,7 @@ impl Answer {
             sign: reviewed.sign().into(),
             stack: reviewed.review.label.as_deref().unwrap_or(diff.name).to_owned(),
             name: diff.name.to_owned(),
+            swarm: Arc::clone(&reviewed.review.swarm),
             qualifier: reviewed.review.qualifier.clone(),
             verdict: document.summary.text.clone(),
             remark: remark(reviewed),
@@ -242,7 +248,7 @@ struct RowBuilder<'w, 'a> {
 
 impl RowBuilder<'_, '_> {
     /// Returns the row of an object. It `has_fix` unless an earlier row has the same.
-    fn row(&self, change: &diff::Change, shown: &document::Change, has_fix: bool) -> Row {
+    fn row(&self, change: &diff::Change, shown: &document::JsonChange, has_fix: bool) -> Row {
         let (sign, word) = words::sign(change);
         let mut text = self.text(change);
         let mut fields = self.entries(shown);
@@ -348,7 +354,7 @@ impl RowBuilder<'_, '_> {
         }
     }
 
-    fn entries(&self, shown: &document::Change) -> Vec<Entry> {
+    fn entries(&self, shown: &document::JsonChange) -> Vec<Entry> {
         let entry = |field: &document::Field| {
             let (name, text) = if let Some((target, option)) = mount_option(field) {
                 let colon = if field.old.is_some() && field.new.is_some() { ":" } else { "" };

@@ -121,12 +121,12 @@ pub(super) struct Step<'a> {
     done: &'static str,
     /// The effect if the deploy stops in this step; otherwise empty.
     pub(super) halt: Vec<String>,
-    pub(super) changes: Vec<Change<'a>>,
+    pub(super) changes: Vec<JsonChange<'a>>,
 }
 
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-pub(super) struct Change<'a> {
+pub(super) struct JsonChange<'a> {
     #[cfg_attr(test, schemars(extend("enum" = OBJECTS.map(Object::word))))]
     object: &'static str,
     /// The name in the swarm.
@@ -269,7 +269,7 @@ impl<'a> Document<'a> {
             not_checked: &it.review.not_checked,
             connections: &it.review.connections,
             versions: diff.running.versions(),
-            plan: it.plan.map(PlanJson),
+            plan: it.plan.map(|plan| PlanJson { plan, swarm: &it.review.swarm }),
             undeclared: Vec::new(),
             standalone_services: Vec::new(),
         }
@@ -300,7 +300,7 @@ impl<'a> StepBuilder<'_, 'a> {
         }
     }
 
-    fn change(&self, it: &'a diff::Change) -> Change<'a> {
+    fn change(&self, it: &'a diff::Change) -> JsonChange<'a> {
         let note = |it: &diff::Remark| Some(self.veil.text(&words::note(it)?));
         let service_note =
             |it: &diff::ServiceNote| Some(self.veil.text(&service_note::sentence(it)?));
@@ -323,7 +323,7 @@ impl<'a> StepBuilder<'_, 'a> {
         let advice = advice::advice(self.comparison, it, message.as_deref());
         let more = it.service_notes.iter().filter_map(service_note).chain(reason);
         let notes = it.remarks.iter().filter_map(note).chain(more).chain(advice.clone()).collect();
-        Change {
+        JsonChange {
             object: it.object.word(),
             name: &it.name,
             key: it.key.as_deref(),

@@ -46,7 +46,7 @@ fn placement_problems(
     if !answer.halt.is_empty() && (has_problems || view.placement) {
         writeln!(out, "\nIf the deploy did not stop:")?;
     }
-    problems(plan, out)?;
+    problems(plan, &answer.swarm, out)?;
     if view.placement {
         placement(plan, out)?;
     }

@@ -97,10 +97,11 @@ impl PlanText {
             for (_, sign, cause) in causes(plan) {
                 text.problems.push(format!("\n{} {}\n", plain(sign), with_code(&cause)));
             }
-            text.problems.push(text_of(|out| markdown_problems(plan, out))?);
+            text.problems.push(text_of(|out| markdown_problems(plan, &answer.swarm, out))?);
         }
         if view.placement {
-            text.after = Some(text_of(|out| PlanFormat::Markdown.write(plan, out))?);
+            text.after =
+                Some(text_of(|out| PlanFormat::Markdown.write_for(plan, &answer.swarm, out))?);
         } else if answer.halt.is_empty() && answer.moves_tasks {
             text.after = Some(text_of(|out| markdown_placement(plan, out))?);
         }

@@ -9,7 +9,7 @@ use serde_json::Value;
 use termcolor::{Buffer, ColorSpec, WriteColor};
 
 use crate::analysis::not_checked::NotChecked;
-use crate::deployers::command::Command;
+use crate::deployers::command::{Command, SwarmSelection};
 use crate::output::changes::answer::{Answer, Row};
 use crate::output::changes::document::{Document as StackDocument, Undeclared};
 use crate::output::changes::human::{self, wrap};
@@ -187,7 +187,7 @@ impl StackChange {
             }
             PlanFormat::Human => {
                 if let Some(plan) = plan.filter(|it| !it.pending.is_empty()) {
-                    problems(plan, &mut out)?;
+                    problems(plan, &answer.swarm, &mut out)?;
                 }
                 Some(Details { answer, problems: out.into_inner(), plan: PlanText::default() })
             }
@@ -222,7 +222,12 @@ impl StackChange {
 
     /// Creates the entry for a stack that no file deploys any more. `left` names its services.
     pub fn gone(about: About, left: Vec<String>) -> Self {
-        let removal = Command::docker("stack rm").argument(&about.name);
+        Self::gone_from(SwarmSelection::DEFAULT, about, left)
+    }
+
+    /// Like [`Self::gone`], with a command that reaches `swarm`.
+    pub(crate) fn gone_from(swarm: &SwarmSelection, about: About, left: Vec<String>) -> Self {
+        let removal = Command::docker(swarm, "stack rm").argument(&about.name);
         let verdict = format!("no file deploys it; it runs until `{removal}`");
         Self::without_details(about, State::Gone, verdict, left)
     }

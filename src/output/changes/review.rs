@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::ops::Deref;
+use std::sync::Arc;
 
 use swarm_plan_core::plan::{Cause, Problem};
 
@@ -9,6 +10,7 @@ use crate::analysis::not_checked::Kind;
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::outcome::{self, DeploySign};
 use crate::deploy::ChangedVariable;
+use crate::deployers::command::SwarmSelection;
 use crate::output::changes::{Comparison, words};
 use crate::output::text::few;
 use crate::output::{Connections, ShownConcern, counted};
@@ -41,6 +43,8 @@ pub(crate) struct Review {
     pub is_name_guessed: bool,
     pub not_checked: NotChecked,
     pub connections: Connections,
+    /// The swarm that suggested commands reach.
+    pub swarm: Arc<SwarmSelection>,
 }
 
 /// The outcome of a deploy as `diff` shows it.

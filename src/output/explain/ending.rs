@@ -2,6 +2,7 @@
 
 use std::cmp::Reverse;
 
+use crate::deployers::command::SwarmSelection;
 use crate::output::explain::context::is_start;
 use crate::output::explain::pattern::{self, Captures, Pattern, placeholders};
 use crate::output::explain::{ENTRIES, Entry, Match};
@@ -13,10 +14,13 @@ const MAX_LINES: usize = 50;
 const MIN_WORDS: usize = 7;
 
 /// Explains the first line that starts in the middle of a message that `check` predicts.
-pub(super) fn matches(text: &str) -> Vec<Match> {
+pub(super) fn matches(swarm: &SwarmSelection, text: &str) -> Vec<Match> {
     let mut lines =
         text.lines().take(MAX_LINES).map(|it| it.split_whitespace().collect::<Vec<_>>().join(" "));
-    lines.find_map(|it| by_template(&it).or_else(|| by_example(&it))).into_iter().collect()
+    lines
+        .find_map(|it| by_template(swarm, &it).or_else(|| by_example(swarm, &it)))
+        .into_iter()
+        .collect()
 }
 
 fn entries() -> impl Iterator<Item = &'static Entry> {
@@ -24,7 +28,7 @@ fn entries() -> impl Iterator<Item = &'static Entry> {
 }
 
 /// Returns the entry whose template has most of the words of the line, and of these the shortest.
-fn by_template(line: &str) -> Option<Match> {
+fn by_template(swarm: &SwarmSelection, line: &str) -> Option<Match> {
     let found = entries().filter_map(|entry| {
         Pattern::ends(&entry.says).find_map(|(end, letters)| {
             // Compiling an expression for each end would be slow.
@@ -36,7 +40,7 @@ fn by_template(line: &str) -> Option<Match> {
                 pattern.find(line).into_iter().find(|it| is_start(&line[..it.0.start]))?;
             Some((
                 (Reverse(letters), pattern::letters(&entry.says)),
-                explain(entry, &line[range], &words),
+                explain(swarm, entry, &line[range], &words),
             ))
         })
     });
@@ -44,16 +48,16 @@ fn by_template(line: &str) -> Option<Match> {
 }
 
 /// Returns the only entry with an example that ends like the line. Many templates omit the end.
-fn by_example(line: &str) -> Option<Match> {
+fn by_example(swarm: &SwarmSelection, line: &str) -> Option<Match> {
     let end = line.trim_start_matches(['.', '…', ' ']);
     let mut found = entries().filter(|it| it.examples.iter().any(|it| it.ends_with(end)));
     let entry = found.next().filter(|_| end.split(' ').count() >= MIN_WORDS)?;
-    found.all(|it| it.rule == entry.rule).then(|| explain(entry, end, &Vec::new()))
+    found.all(|it| it.rule == entry.rule).then(|| explain(swarm, entry, end, &Vec::new()))
 }
 
 /// Explains a part of a message. A value that was cut off is written like `SERVICE`.
-fn explain(entry: &'static Entry, text: &str, words: &Captures) -> Match {
+fn explain(swarm: &SwarmSelection, entry: &'static Entry, text: &str, words: &Captures) -> Match {
     let stand_ins: Vec<_> = placeholders(&entry.says).map(|it| (it, it.to_uppercase())).collect();
     let all = words.iter().copied().chain(stand_ins.iter().map(|it| (it.0, it.1.as_str())));
-    entry.explain(text, &all.collect())
+    entry.explain(swarm, text, &all.collect())
 }

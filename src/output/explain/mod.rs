@@ -13,7 +13,7 @@ use std::sync::LazyLock;
 
 use serde::Deserialize;
 
-use crate::deployers::command::Command;
+use crate::deployers::command::{Command, SwarmSelection};
 use crate::output::explain::context::{Context, Input};
 use crate::output::explain::pattern::{Captures, Pattern};
 
@@ -41,6 +41,7 @@ pub struct Entry {
     /// The possible causes, if the message does not show which one applies.
     #[serde(default)]
     causes: Vec<String>,
+    /// The remedy. A command for a manager starts with `{docker}`, and one for a single node with `docker`.
     #[serde(rename = "do")]
     todo: String,
     /// The rule that detects this error in the stack file before a deploy.
@@ -110,7 +111,7 @@ pub(crate) struct Match {
 }
 
 impl Entry {
-    fn explain(&'static self, text: &str, words: &Captures) -> Match {
+    fn explain(&'static self, swarm: &SwarmSelection, text: &str, words: &Captures) -> Match {
         let fill = |text: &String| pattern::fill(text, words);
         let causes: Vec<_> = self.causes.iter().map(fill).collect();
         let why = if causes.is_empty() {
@@ -122,7 +123,7 @@ impl Entry {
             text: pattern::unquoted(text).to_owned(),
             means: fill(&self.means),
             why,
-            todo: fill(&Command::within(&self.todo)),
+            todo: fill(&self.todo.replace("{docker}", &Command::client(swarm).to_string())),
             rule: self.rule.as_deref(),
         };
         let condition = self.only.as_deref();
@@ -138,16 +139,16 @@ impl Entry {
 
 /// Explains every known error message in `text`, in order of appearance.
 pub fn explain(text: &str) -> Vec<Explanation> {
-    matches(text).into_iter().map(|it| it.explanation).collect()
+    matches(SwarmSelection::DEFAULT, text).into_iter().map(|it| it.explanation).collect()
 }
 
-/// Like [`explain`], with all details.
-pub(crate) fn matches(text: &str) -> Vec<Match> {
-    let found = whole_messages(text);
-    if found.is_empty() { ending::matches(text) } else { found }
+/// Like [`explain`], with all details, and with commands that reach `swarm`.
+pub(crate) fn matches(swarm: &SwarmSelection, text: &str) -> Vec<Match> {
+    let found = whole_messages(swarm, text);
+    if found.is_empty() { ending::matches(swarm, text) } else { found }
 }
 
-fn whole_messages(text: &str) -> Vec<Match> {
+fn whole_messages(swarm: &SwarmSelection, text: &str) -> Vec<Match> {
     let input = Input::new(text);
     let text = input.text.as_str();
     let mut found: Vec<(Range<usize>, Match)> = Vec::new();
@@ -166,7 +167,7 @@ fn whole_messages(text: &str) -> Vec<Match> {
                     text[range.clone()].ends_with(char::is_alphabetic)
                         && text[range.end..].starts_with('s'),
                 );
-            let explained = entry.explain(&text[range.start..end], &words);
+            let explained = entry.explain(swarm, &text[range.start..end], &words);
             found.push((range, explained));
         }
     }

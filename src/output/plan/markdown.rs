@@ -5,6 +5,7 @@ use std::io::{self, Write};
 
 use swarm_plan_core::plan::Plan;
 
+use crate::deployers::command::SwarmSelection;
 use crate::output::escaped;
 use crate::output::markdown::plain;
 use crate::output::plan::page::Table;
@@ -14,10 +15,11 @@ use crate::output::signs::Sign;
 
 pub(super) fn write(
     plan: &Plan,
+    swarm: &SwarmSelection,
     extras: Option<PlanExtras>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let verdict = words::verdict_with(plan, extras);
+    let verdict = words::verdict_with(plan, swarm, extras);
     let text = rich(&verdict.text) + &PlanExtras::usual_gaps(extras);
     writeln!(
         out,
@@ -25,7 +27,7 @@ pub(super) fn write(
         sign(verdict.sign),
         code(PlanExtras::title(extras, plan))
     )?;
-    problems(plan, out)?;
+    problems(plan, swarm, out)?;
     for (at, concern) in PlanExtras::shown(extras, plan).iter().enumerate() {
         write!(out, "{}{}", if at == 0 { "\n" } else { "" }, concern.markdown())?;
     }
@@ -90,8 +92,12 @@ pub(super) fn write(
 }
 
 /// Writes the problems of a plan with their reasons and fixes.
-pub(in crate::output) fn problems(plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
-    words::problems(plan).iter().try_for_each(|it| problem(it, out))
+pub(in crate::output) fn problems(
+    plan: &Plan,
+    swarm: &SwarmSelection,
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    words::problems(plan, swarm).iter().try_for_each(|it| problem(it, out))
 }
 
 /// Writes the table of services and their nodes.

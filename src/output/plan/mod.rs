@@ -35,6 +35,7 @@ use termcolor::{Color, WriteColor};
 
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::outcome;
+use crate::deployers::command::SwarmSelection;
 use crate::output::concern::Broken;
 use crate::output::connections::Dependents;
 use crate::output::signs::Sign;
@@ -43,7 +44,7 @@ use crate::output::{Connections, ShownConcern, not_checked};
 /// Returns the color, sign and text of the plan's problems, for display below the headline of a
 /// diff.
 pub(in crate::output) fn causes(plan: &Plan) -> Vec<(Color, &'static str, String)> {
-    let causes = words::verdict(plan).causes.into_iter();
+    let causes = words::verdict(plan, SwarmSelection::DEFAULT).causes.into_iter();
     // The headline of a diff already covers refusals, failing tasks and pending tasks.
     let covered = [Cause::Refused, Cause::NotRunning, Cause::Pending];
     let causes = causes.filter(|it| !covered.contains(&it.0));
@@ -76,13 +77,24 @@ impl PlanFormat {
         view: &PlanView,
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
-        self.write_with(plan, view, None, out)
+        self.write_with(plan, SwarmSelection::DEFAULT, view, None, out)
+    }
+
+    /// Like `write`, with commands that reach `swarm`.
+    pub(in crate::output) fn write_for(
+        self,
+        plan: &Plan,
+        swarm: &SwarmSelection,
+        out: &mut dyn WriteColor,
+    ) -> io::Result<()> {
+        self.write_with(plan, swarm, &PlanView::default(), None, out)
     }
 
     /// Like `write_view`, but includes the `extras` of the `plan` command.
     pub(crate) fn write_with(
         self,
         plan: &Plan,
+        swarm: &SwarmSelection,
         view: &PlanView,
         extras: Option<PlanExtras>,
         out: &mut dyn WriteColor,
@@ -91,15 +103,15 @@ impl PlanFormat {
         let gaps = extras.map_or(&nothing, |it| it.not_checked);
         match self {
             Self::Human => {
-                human::write(plan, extras, view, out)?;
+                human::write(plan, swarm, extras, view, out)?;
                 not_checked::human(gaps, view.width, out)
             }
-            Self::Json => json::write(plan, extras, out),
+            Self::Json => json::write(plan, swarm, extras, out),
             Self::Markdown => {
-                markdown::write(plan, extras, out)?;
+                markdown::write(plan, swarm, extras, out)?;
                 write!(out, "{}", not_checked::markdown(gaps))
             }
-            Self::Html => html::write(plan, extras, out),
+            Self::Html => html::write(plan, swarm, extras, out),
         }
     }
 }

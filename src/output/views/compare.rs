@@ -10,7 +10,6 @@ use crate::analysis::{Judgment, PlanRequest};
 use crate::deploy::compare::{Refused, judge_after, judge_unchanged, not_checked};
 use crate::deploy::old_state::{OldStack, OldState};
 use crate::deploy::{Inputs, digests, make_names_relative};
-use crate::deployers::command::ScriptedSwarm;
 use crate::output::views::{concerns, connections};
 use crate::output::{Checked, Comparison, Review, Reviewed};
 use crate::rules::framework::diagnostic::Severity;
@@ -56,6 +55,7 @@ pub(crate) fn compare<T>(
         let old_variables = old.stack.as_ref().and_then(OldStack::environment);
         let gaps = not_checked(inputs, old, &prepared.stack, sources, diff, plan.is_some());
         let review = Review {
+            swarm: inputs.deploy.swarm().cloned().unwrap_or_default(),
             label: Some(inputs.deploy.label()),
             qualifier: inputs.deploy.qualifier.clone(),
             variables: old_variables
@@ -82,7 +82,6 @@ pub(crate) fn compare<T>(
             is_name_guessed: prepared.stack.unknown.name && !diff.running.is_whole,
             not_checked: gaps,
         };
-        let _swarm = ScriptedSwarm::enter(inputs.deploy.method.swarm.as_ref());
         show(&Reviewed { comparison, review: &review })
     })
 }
@@ -144,7 +143,9 @@ pub(crate) fn unchanged<T>(
             let comparison = Comparison { diff, plan, sources, hidden: Some(&[]) };
             let concerns = concerns::describe(outcome, sources, hidden.as_ref(), inputs);
             let label = Some(inputs.deploy.label());
-            let mut review = Review { label, concerns, is_untouched: true, ..Review::default() };
+            let swarm = inputs.deploy.swarm().cloned().unwrap_or_default();
+            let mut review =
+                Review { label, concerns, swarm, is_untouched: true, ..Review::default() };
             if with_calls {
                 review.connections =
                     connections::describe(prepared, sources, hidden.as_ref(), inputs, &[]);

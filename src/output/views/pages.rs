@@ -5,6 +5,7 @@ use std::io::{self, Write};
 use swarm_plan_core::plan::Plan;
 
 use crate::deploy::chosen::Deploys;
+use crate::deployers::command::SwarmSelection;
 use crate::output::PlanExtras;
 use crate::output::plan::{SwarmPage, write_pages};
 
@@ -18,8 +19,14 @@ impl Pages {
     }
 
     /// Sets the plan of the swarm with this index.
-    pub(crate) fn set(&mut self, swarm: usize, plan: &Plan, extras: PlanExtras) -> io::Result<()> {
-        self.0[swarm].1 = Some(SwarmPage::new(plan, Some(extras))?);
+    pub(crate) fn set(
+        &mut self,
+        index: usize,
+        plan: &Plan,
+        swarm: &SwarmSelection,
+        extras: PlanExtras,
+    ) -> io::Result<()> {
+        self.0[index].1 = Some(SwarmPage::new(plan, swarm, Some(extras))?);
         Ok(())
     }
 

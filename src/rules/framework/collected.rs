@@ -1,9 +1,11 @@
 //! The findings of a stack while its rules run, and the list that is left of them.
 
 use std::collections::hash_map::Entry;
+use std::sync::Arc;
 
 use rustc_hash::FxHashMap;
 
+use crate::deployers::command::SwarmSelection;
 use crate::rules::framework::assumption::decide;
 use crate::rules::framework::diagnostic::{ALSO_HERE, Diagnostic, Label};
 use crate::rules::framework::finding::Finding;
@@ -18,9 +20,16 @@ pub(crate) struct Collected {
     pub listed: Vec<Finding>,
     /// The findings beyond the limit of their rule.
     unlisted: Vec<Finding>,
+    /// The swarm that the commands in the findings reach. `None` is the default swarm.
+    pub swarm: Option<Arc<SwarmSelection>>,
 }
 
 impl Collected {
+    /// Starts the findings about a stack that is deployed to `swarm`.
+    pub(crate) fn for_swarm(swarm: Option<&Arc<SwarmSelection>>) -> Self {
+        Self { swarm: swarm.cloned(), ..Self::default() }
+    }
+
     /// Limits the findings from index `from` on, which must all belong to one rule, to the first [`MOST`] by
     /// location.
     pub(crate) fn settle(&mut self, from: usize) {

@@ -57,7 +57,9 @@ fn check(deployment: &Deployment, found: &mut Findings) {
         Availability::Active => first.state.value.as_str(),
     };
     let rest = if nodes.len() == 1 { "" } else { ", and no other node accepts new tasks" };
-    found
-        .report(at, format!("node {} is {how}{rest}", code(&first.name.value)))
-        .help(format!("run `{}`", Command::docker("node update --availability active NODE")));
+    let swarm = found.swarm();
+    found.report(at, format!("node {} is {how}{rest}", code(&first.name.value))).help(format!(
+        "run `{}`",
+        Command::docker(&swarm, "node update --availability active NODE")
+    ));
 }

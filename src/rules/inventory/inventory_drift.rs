@@ -40,7 +40,7 @@
 use swarm_plan_core::cluster::drift::{Drift, Property};
 use swarm_plan_core::cluster::{Kind, Problem};
 
-use crate::deployers::command::Command;
+use crate::deployers::command::{Command, SwarmSelection};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::advice;
@@ -59,11 +59,12 @@ pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(problem: &Problem, found: &mut Findings) {
     let Kind::Drift(drift) = &problem.kind else { return };
+    let help = help(&found.swarm(), drift);
     let finding = found
         .draft()
         .milder_if(!affects_placement(drift), Severity::Warning)
         .report(problem.span, problem.message());
-    finding.help(help(drift));
+    finding.help(help);
 }
 
 /// Returns whether a difference can change where tasks are placed.
@@ -75,7 +76,7 @@ fn affects_placement(drift: &Drift) -> bool {
     }
 }
 
-fn help(drift: &Drift) -> String {
+fn help(swarm: &SwarmSelection, drift: &Drift) -> String {
     let or =
         |command: Command| format!("correct this file, or run {}", advice(&command.to_string()));
     match drift {
@@ -83,15 +84,18 @@ fn help(drift: &Drift) -> String {
             "remove the node from this file, or let it join the swarm again".to_owned()
         }
         Drift::NodeNew { .. } => {
-            format!("add the node; `{}` writes all nodes", Command::reading_swarm("nodes export"))
+            format!(
+                "add the node; `{}` writes all nodes",
+                Command::reading_swarm(swarm, "nodes export")
+            )
         }
         Drift::Node { node, what: Property::Availability, file, .. } => {
-            or(Command::docker("node update").option("--availability", file).argument(node))
+            or(Command::docker(swarm, "node update").option("--availability", file).argument(node))
         }
         Drift::Node { node, what: Property::Role, file, .. } => {
             let change = match file.as_str() {
-                "manager" => Command::docker("node promote"),
-                _ => Command::docker("node demote"),
+                "manager" => Command::docker(swarm, "node promote"),
+                _ => Command::docker(swarm, "node demote"),
             };
             or(change.argument(node))
         }
@@ -99,11 +103,13 @@ fn help(drift: &Drift) -> String {
         Drift::Label { engine: true, .. } => {
             "correct this file, or `labels` in the `daemon.json` of the node".to_owned()
         }
-        Drift::Label { node, label, file: Some(_), .. } => or(Command::docker("node update")
-            .option("--label-add", &format!("{label}=VALUE"))
-            .argument(node)),
+        Drift::Label { node, label, file: Some(_), .. } => {
+            or(Command::docker(swarm, "node update")
+                .option("--label-add", &format!("{label}=VALUE"))
+                .argument(node))
+        }
         Drift::Label { node, label, file: None, .. } => {
-            or(Command::docker("node update").option("--label-rm", label).argument(node))
+            or(Command::docker(swarm, "node update").option("--label-rm", label).argument(node))
         }
         Drift::Gone { .. } => "remove it from this file, or create it in the swarm".to_owned(),
         Drift::New { what, .. } => format!("add it under `{what}s`"),

@@ -86,8 +86,8 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
                 format!("use {label}; label names are case-sensitive").into()
             }
             None => did_you_mean(name, known.iter().map(String::as_str)).unwrap_or_else(|| {
-                let update =
-                    Command::docker("node update").option("--label-add", &format!("{name}=VALUE"));
+                let update = Command::docker(&found.swarm(), "node update")
+                    .option("--label-add", &format!("{name}=VALUE"));
                 format!("run `{update} NODE` for each node").into()
             }),
         };

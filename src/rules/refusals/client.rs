@@ -219,14 +219,15 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
         }
         Fact::Refused { reason, other } => manager::word(reporter, reason, other.as_ref()),
         Fact::ExternalMissing { name, scope: Some(scope), .. } => {
-            reporter.emit_with(&table::EXTERNAL_NETWORK_SCOPE, |_| {
+            reporter.emit_with(&table::EXTERNAL_NETWORK_SCOPE, |found| {
+let create = Command::create(&found.swarm(), Object::Network);
                 words(
                     format!(
                         "network {} has the scope {}, but services need `swarm`",
                         code(name),
                         code(scope)
                     ),
-                    Command::within("run `docker network create -d overlay NAME`, and use this network"),
+                    format!("run `{create} NAME`, and use this network"),
                 )
             });
         }
@@ -238,7 +239,7 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
                 // Docker does not check that external volumes exist.
                 Object::Volume => return,
             };
-            reporter.emit_with(id, |_| files::absent(*object, name, known));
+            reporter.emit_with(id, |found| files::absent(&found.swarm(), *object, name, known));
         }
         Fact::InvalidStackName { name } => reporter.emit_with(&table::STACK_NAME_INVALID, |_| {
             words(

@@ -4,7 +4,7 @@ use swarm_plan_core::source::{Span, Unreadable};
 use swarm_plan_core::stack::problem::Object;
 use swarm_plan_core::yaml::{Node, Value};
 
-use crate::deployers::command::Command;
+use crate::deployers::command::{Command, SwarmSelection};
 use crate::rules::amounts::bytes;
 use crate::rules::files::is_same_secret;
 use crate::rules::fixes::declare;
@@ -116,9 +116,15 @@ pub(super) fn undeclared(
 }
 
 /// Describes an external object that does not exist in the swarm.
-pub(super) fn absent(object: Object, name: &str, known: &[String]) -> Words {
+pub(super) fn absent(
+    swarm: &SwarmSelection,
+    object: Object,
+    name: &str,
+    known: &[String],
+) -> Words {
     let content = if matches!(object, Object::Config | Object::Secret) { "FILE" } else { "" };
-    let (how, object) = (Command::create(object).argument(name).text(content), object.word());
+    let (how, object) =
+        (Command::create(swarm, object).argument(name).text(content), object.word());
     let help = did_you_mean_of_swarm(name, known).unwrap_or_else(|| format!("run `{how}`").into());
     words(format!("{object} {} does not exist in the swarm", code(name)), help)
 }

@@ -74,7 +74,11 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
                 code(&left.name)
             ),
         };
-        let removal = Command::remove_service(&left.name, guessed_stack(diff, deployment.stack));
+        let removal = Command::remove_service(
+            &found.swarm(),
+            &left.name,
+            guessed_stack(diff, deployment.stack),
+        );
         let help = format!("deploy with `--prune`, or run `{removal}`");
         found.report(span, message).help(help);
     }

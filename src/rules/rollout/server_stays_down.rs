@@ -91,9 +91,13 @@ fn check_tasks(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             shortfall.running,
             shortfall.desired
         );
+        let swarm = found.swarm();
         let finding = found.report(&service.name, message);
         finding.service.clone_from(&change.key);
         finding.note("Swarm takes such a task for complete, and this deploy does not replace it.");
-        finding.help(format!("run `{}`, and {USE_ANY}", Command::restart_service(&change.name)));
+        finding.help(format!(
+            "run `{}`, and {USE_ANY}",
+            Command::restart_service(&swarm, &change.name)
+        ));
     }
 }

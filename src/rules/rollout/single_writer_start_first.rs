@@ -123,6 +123,7 @@ fn check_renamed(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         };
         let Some(old) = left.iter().find(writes) else { continue };
         let (name, volume) = (code(&service.name.value), code(&data.source));
+        let swarm = found.swarm();
         let finding = found.draft().assuming(Assumption::Likely).report(
             mount.place,
             format!("{} keeps running, so it and {name} both write to {volume}", code(&old.name)),
@@ -132,7 +133,7 @@ fn check_renamed(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             .note("On the same node, the new service does not start, or the data is damaged.")
             .help(format!(
                 "run `{}` before the deploy",
-                Command::remove_service(&old.name, guessed_stack(diff, deployment.stack))
+                Command::remove_service(&swarm, &old.name, guessed_stack(diff, deployment.stack))
             ));
     }
 }

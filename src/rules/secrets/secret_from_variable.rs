@@ -92,12 +92,15 @@ fn check(stack: &Stack, found: &mut Findings) {
         }
         let image = stack.service(service).map_or("", |it| text(it.image.as_ref()));
         let file = file_variable(image, name).and_then(|it| it.name);
+        let create = Command::docker(&found.swarm(), "secret create NAME -");
         found
             .report(
                 node.place,
                 format!("`docker service inspect` shows the value of {} in plain text", code(name)),
             )
-            .note(Command::within("`docker secret create NAME -` reads a secret from standard input. List it under `secrets`."))
+            .note(format!(
+                "`{create}` reads a secret from standard input. List it under `secrets`."
+            ))
             .help(match file {
                 Some(file) => format!(
                     "create a Docker secret, and set {}",

@@ -72,7 +72,9 @@ fn own(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             Some(_) => known_items(&volume.value.name).next().map_or("NAME", |it| &it.value),
             None => &volume.name.value,
         };
-        let create = Command::create(Object::Volume).option("--driver", driver).argument(name);
+        let create = Command::create(&found.swarm(), Object::Volume)
+            .option("--driver", driver)
+            .argument(name);
         found
             .report(
                 mount.place,

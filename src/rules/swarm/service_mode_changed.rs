@@ -70,9 +70,13 @@ fn listed(deployment: &Deployment, found: &mut Findings) {
         let mode = service.deploy.as_ref().and_then(|it| it.mode.as_ref());
         let at = mode.map_or(service.name.place, |it| it.place);
         let text = format!("the running service {} has another mode", code(&spec.name));
+        let swarm = found.swarm();
         let finding = found.report(at, text);
         finding.service = Some(service.name.value.clone());
-        finding.help(format!("remove it first: `{}`", Command::remove_service(&spec.name, None)));
+        finding.help(format!(
+            "remove it first: `{}`",
+            Command::remove_service(&swarm, &spec.name, None)
+        ));
         finding.note(format!("Docker says: {message}"));
     }
 }
@@ -86,11 +90,12 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         };
         let (old, new) = (word(&field.old), word(&field.new));
         let message = format!("Swarm cannot change {} from {old} to {new}", code(&it.name));
+        let swarm = found.swarm();
         let finding = found.report(span, message);
         finding.service.clone_from(&it.key);
         finding.help(format!(
             "run `{}` before the deploy",
-            Command::remove_service(&it.name, guessed_stack(diff, deployment.stack))
+            Command::remove_service(&swarm, &it.name, guessed_stack(diff, deployment.stack))
         ));
         if let Some(error) = it.message() {
             finding.note(format!("Docker's error: {error}"));

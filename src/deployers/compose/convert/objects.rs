@@ -4,7 +4,7 @@ use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::Object;
 use swarm_plan_core::yaml::{Entry, Node, Value};
 
-use crate::deployers::command::Command;
+use crate::deployers::command::{Command, SwarmSelection};
 use crate::deployers::compose::convert::converter::{Converter, Topic};
 use crate::deployers::compose::convert::steps::Step;
 use crate::deployers::compose::convert::{Invalid, nodes};
@@ -129,7 +129,8 @@ impl Converter<'_, '_> {
         tree::retain(&mut object.node, |it| it.key.text == "name");
         nodes::set(&mut object.node, &["external"], nodes::new(Value::Bool(true), span));
         let kind = if word == "secret" { Object::Secret } else { Object::Config };
-        let create = Command::create(kind).argument(&self.value(object.node.get("name")));
+        let create = Command::create(SwarmSelection::DEFAULT, kind)
+            .argument(&self.value(object.node.get("name")));
         if entry.key.text == "content" {
             let file = self.add_file(&object.key.text, text.replace("$$", "$"), false);
             let file = self.shown(&self.resolve(&self.expand(&file)));

@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use crate::deployers::command::Command;
+use crate::deployers::command::{Command, SwarmSelection};
 use crate::deployers::compose::convert::converter::Converter;
 
 /// A command that must run before the deploy.
@@ -48,9 +48,16 @@ impl Converter<'_, '_> {
             Step::Directory(path) => Command::local("mkdir -p").argument(path).into(),
             Step::Network(name) => format!(
                 "{} | {} || {}",
-                Command::docker("network ls --filter scope=swarm --format '{{.Name}}'"),
+                Command::docker(
+                    SwarmSelection::DEFAULT,
+                    "network ls --filter scope=swarm --format '{{.Name}}'"
+                ),
                 Command::local("grep -qxF").argument(name),
-                Command::docker("network create --driver overlay --attachable").argument(name)
+                Command::docker(
+                    SwarmSelection::DEFAULT,
+                    "network create --driver overlay --attachable"
+                )
+                .argument(name)
             ),
             Step::Plain(command) => command.clone(),
             Step::Piped { variable, into } => {
@@ -64,9 +71,9 @@ impl Converter<'_, '_> {
             format!("{with_variables}{command}")
         };
         let last = [
-            for_stack(Command::swarm_plan("check")),
+            for_stack(Command::swarm_plan(SwarmSelection::DEFAULT, "check")),
             format!("{compose} down"),
-            for_stack(Command::docker("stack deploy")),
+            for_stack(Command::docker(SwarmSelection::DEFAULT, "stack deploy")),
         ];
         self.steps.iter().map(command).chain(last).collect()
     }

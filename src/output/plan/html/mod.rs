@@ -10,6 +10,7 @@ use swarm_plan_core::plan::Plan;
 use swarm_plan_core::plural::count;
 use termcolor::{NoColor, WriteColor};
 
+use crate::deployers::command::SwarmSelection;
 use crate::output::concern::{ShownConcern, verdict_word};
 use crate::output::not_checked;
 use crate::output::plan::html::map::Map;
@@ -41,15 +42,19 @@ pub(in crate::output) struct SwarmPage {
 }
 
 impl SwarmPage {
-    pub(in crate::output) fn new(plan: &Plan, extras: Option<PlanExtras>) -> io::Result<Self> {
+    pub(in crate::output) fn new(
+        plan: &Plan,
+        swarm: &SwarmSelection,
+        extras: Option<PlanExtras>,
+    ) -> io::Result<Self> {
         let (mut data, mut text) = (NoColor::new(Vec::new()), NoColor::new(Vec::new()));
-        json::write(plan, extras, &mut data)?;
-        human::write(plan, extras, &PlanView::whole(), &mut text)?;
+        json::write(plan, swarm, extras, &mut data)?;
+        human::write(plan, swarm, extras, &PlanView::whole(), &mut text)?;
         Ok(Self {
             title: PlanExtras::title(extras, plan).to_owned(),
-            sign: words::verdict_with(plan, extras).sign,
+            sign: words::verdict_with(plan, swarm, extras).sign,
             data: String::from_utf8_lossy(data.get_ref()).lines().map(str::trim_start).collect(),
-            answer: answer(plan, extras),
+            answer: answer(plan, swarm, extras),
             gaps: extras.map(|it| not_checked::html(it.not_checked)).unwrap_or_default(),
             text: String::from_utf8_lossy(text.get_ref()).into_owned(),
         })
@@ -58,10 +63,11 @@ impl SwarmPage {
 
 pub(super) fn write(
     plan: &Plan,
+    swarm: &SwarmSelection,
     extras: Option<PlanExtras>,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
-    write_pages(&[(String::new(), Some(SwarmPage::new(plan, extras)?))], out)
+    write_pages(&[(String::new(), Some(SwarmPage::new(plan, swarm, extras)?))], out)
 }
 
 /// Writes one page for swarms and their names. Those without a plan are only named, as refused by Docker. If
@@ -108,13 +114,13 @@ pub(in crate::output) fn write_pages(
 }
 
 /// Returns the problems, the service table and the map for the page's script, worded as in the terminal.
-fn answer(plan: &Plan, extras: Option<PlanExtras>) -> Value {
+fn answer(plan: &Plan, swarm: &SwarmSelection, extras: Option<PlanExtras>) -> Value {
     let fix = |it: &Advice| json!({ "text": it.text, "commands": it.commands });
     let problem = |it: ProblemText| {
         let fixes: Vec<Value> = it.fixes.iter().map(fix).collect();
         json!({ "lead": it.lead, "rows": it.rows, "end": it.end, "fixes": fixes })
     };
-    let described = words::problems(plan).into_iter();
+    let described = words::problems(plan, swarm).into_iter();
     let findings: Vec<&ShownConcern> = PlanExtras::shown(extras, plan);
     let (services, common_update) = human::services(plan, extras);
     let cell = |it: &Cell| json!({ "text": it.text, "verdict": it.sign.map(verdict_word) });

@@ -6,7 +6,7 @@ use std::io;
 use swarm_plan_core::plan::{Failure, Hit, Lost, Outcome, Plan};
 use swarm_plan_core::plural::count;
 
-use crate::deployers::command::Command;
+use crate::deployers::command::{Command, SwarmSelection};
 use crate::output::connections::Dependents;
 use crate::output::plan::amount::time;
 use crate::output::plan::page::{Cell, Page, Table};
@@ -18,7 +18,12 @@ use crate::output::text::either;
 const MOST: usize = 40;
 
 /// Writes the effect of `--down` and `--drain` on each service.
-pub(super) fn write_asked(plan: &Plan, dependents: &Dependents, page: &mut Page) -> io::Result<()> {
+pub(super) fn write_asked(
+    plan: &Plan,
+    swarm: &SwarmSelection,
+    dependents: &Dependents,
+    page: &mut Page,
+) -> io::Result<()> {
     let is_affected = |it: &&Failure| !it.has_quorum || !it.hits.is_empty();
     let Some(failure) = plan.what_if.as_ref().filter(is_affected) else { return Ok(()) };
     page.blank()?;
@@ -43,11 +48,16 @@ pub(super) fn write_asked(plan: &Plan, dependents: &Dependents, page: &mut Page)
     if let Some(text) = words::chance(plan) {
         page.line(0, &text)?;
     }
-    rebalance(plan, &[failure], page)
+    rebalance(plan, swarm, &[failure], page)
 }
 
 /// Suggests a command that spreads the replaced tasks again after the node returns.
-fn rebalance(plan: &Plan, failures: &[&Failure], page: &mut Page) -> io::Result<()> {
+fn rebalance(
+    plan: &Plan,
+    swarm: &SwarmSelection,
+    failures: &[&Failure],
+    page: &mut Page,
+) -> io::Result<()> {
     let steps = failures.iter().flat_map(|it| &it.moves);
     let elsewhere = steps.filter(|it| matches!(it.outcome, Outcome::To(_)));
     // A forced update could move a service away from its data once more.
@@ -55,7 +65,7 @@ fn rebalance(plan: &Plan, failures: &[&Failure], page: &mut Page) -> io::Result<
     let services: BTreeSet<usize> = stateless.map(|it| it.service).collect();
     let Some(first) = services.first() else { return Ok(()) };
     page.line(0, "Swarm does not move tasks back when a node returns. To spread them again:")?;
-    page.command(2, &Command::restart_service(plan.services[*first].name).to_string())?;
+    page.command(2, &Command::restart_service(swarm, plan.services[*first].name).to_string())?;
     match services.len() {
         1 => Ok(()),
         more => page.line(2, &format!("and the same for {}", count(more - 1, "other service"))),
@@ -63,7 +73,12 @@ fn rebalance(plan: &Plan, failures: &[&Failure], page: &mut Page) -> io::Result<
 }
 
 /// Writes the table of failures and services, split into several if it is too wide.
-pub(super) fn write(plan: &Plan, fault: Sign, page: &mut Page) -> io::Result<()> {
+pub(super) fn write(
+    plan: &Plan,
+    swarm: &SwarmSelection,
+    fault: Sign,
+    page: &mut Page,
+) -> io::Result<()> {
     let listed_failures = listed_failures(plan);
     if listed_failures.is_empty() || plan.services.is_empty() {
         return Ok(());
@@ -97,7 +112,7 @@ pub(super) fn write(plan: &Plan, fault: Sign, page: &mut Page) -> io::Result<()>
         page.line(0, &format!("and {} (--format json)", count(more, "more failure")))?;
     }
     explain(&listed_failures, page)?;
-    rebalance(plan, &listed_failures, page)?;
+    rebalance(plan, swarm, &listed_failures, page)?;
     zone_hint(plan).map_or(Ok(()), |hint| page.line(0, &hint))
 }
 

@@ -18,6 +18,7 @@ use std::io;
 use swarm_plan_core::plan::Plan;
 use termcolor::WriteColor;
 
+use crate::deployers::command::SwarmSelection;
 use crate::output::WIDTH;
 use crate::output::plan::PlanExtras;
 use crate::output::plan::page::Page;
@@ -27,12 +28,13 @@ use crate::output::signs::Sign;
 
 pub(super) fn write(
     plan: &Plan,
+    swarm: &SwarmSelection,
     extras: Option<PlanExtras>,
     view: &PlanView,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
     let page = &mut Page { out, width: view.width };
-    let verdict = words::verdict_with(plan, extras);
+    let verdict = words::verdict_with(plan, swarm, extras);
     page.verdict(
         verdict.sign,
         &format!(
@@ -42,12 +44,12 @@ pub(super) fn write(
             PlanExtras::usual_gaps(extras)
         ),
     )?;
-    problem::write(plan, page)?;
+    problem::write(plan, swarm, page)?;
     for concern in PlanExtras::shown(extras, plan) {
         page.blank()?;
         concern.write(Some(view.width), page.out)?;
     }
-    failure::write_asked(plan, &PlanExtras::dependents(extras), page)?;
+    failure::write_asked(plan, swarm, &PlanExtras::dependents(extras), page)?;
     let has_failures = !PlanExtras::has_assumed_nodes(extras) || view.shows(PlanSection::Failures);
     service::write(plan, extras, view.is_whole(), has_failures, page)?;
     if verdict.sign != Sign::Fails && has_failures {
@@ -57,7 +59,7 @@ pub(super) fn write(
     for section in PlanSection::ALL.into_iter().filter(|it| view.shows(*it)) {
         match section {
             PlanSection::Updates => update::write(plan, extras, page)?,
-            PlanSection::Failures => failure::write(plan, fault, page)?,
+            PlanSection::Failures => failure::write(plan, swarm, fault, page)?,
             PlanSection::Nodes => node::write(plan, page)?,
             PlanSection::Addresses => limits::write_addresses(plan, fault, page)?,
             PlanSection::Capacity => limits::write_capacities(plan, page)?,
@@ -72,8 +74,12 @@ pub(in crate::output) fn placement(plan: &Plan, out: &mut dyn WriteColor) -> io:
 }
 
 /// Writes the problems of a plan with their reasons and fixes.
-pub(in crate::output) fn problems(plan: &Plan, out: &mut dyn WriteColor) -> io::Result<()> {
-    problem::write(plan, &mut Page { out, width: WIDTH })
+pub(in crate::output) fn problems(
+    plan: &Plan,
+    swarm: &SwarmSelection,
+    out: &mut dyn WriteColor,
+) -> io::Result<()> {
+    problem::write(plan, swarm, &mut Page { out, width: WIDTH })
 }
 
 /// The maximum number of risks that are listed without `--show failures`.

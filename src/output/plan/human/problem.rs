@@ -4,11 +4,12 @@ use std::io;
 
 use swarm_plan_core::plan::Plan;
 
+use crate::deployers::command::SwarmSelection;
 use crate::output::plan::page::Page;
 use crate::output::plan::words::{self, Advice, ProblemText};
 
-pub(super) fn write(plan: &Plan, page: &mut Page) -> io::Result<()> {
-    words::problems(plan).iter().try_for_each(|it| one(it, page))
+pub(super) fn write(plan: &Plan, swarm: &SwarmSelection, page: &mut Page) -> io::Result<()> {
+    words::problems(plan, swarm).iter().try_for_each(|it| one(it, page))
 }
 
 /// The maximum width of the column of node names.

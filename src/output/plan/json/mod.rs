@@ -13,6 +13,7 @@ use serde::Serialize;
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
+use crate::deployers::command::SwarmSelection;
 use crate::output::Connections;
 use crate::output::concern::{ShownConcern, verdict_word};
 use crate::output::plan::json::failure::Failure;
@@ -183,14 +184,15 @@ struct Order<'a> {
 
 pub(super) fn write(
     plan: &Plan,
+    swarm: &SwarmSelection,
     extras: Option<PlanExtras>,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
-    let verdict = words::verdict_with(plan, extras);
+    let verdict = words::verdict_with(plan, swarm, extras);
     let none = Connections::default();
     let document = Document {
         connections: extras.map_or(&none, |it| it.connections),
-        plan: plan_fields(plan, &verdict),
+        plan: plan_fields(plan, swarm, &verdict),
         assumed_nodes: extras.is_some_and(|it| it.assumed_nodes.is_some()),
         other_swarms: &[],
         stacks: extras.map(|it| it.stacks).unwrap_or_default(),
@@ -203,15 +205,23 @@ pub(super) fn write(
 }
 
 /// A plan inside another document. Its fields are computed only when it is serialized.
-pub(in crate::output) struct PlanJson<'a>(pub(in crate::output) &'a Plan<'a>);
+pub(in crate::output) struct PlanJson<'a> {
+    pub(in crate::output) plan: &'a Plan<'a>,
+    pub(in crate::output) swarm: &'a SwarmSelection,
+}
 
 impl Serialize for PlanJson<'_> {
     fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        plan_fields(self.0, &words::verdict(self.0)).serialize(serializer)
+        plan_fields(self.plan, self.swarm, &words::verdict(self.plan, self.swarm))
+            .serialize(serializer)
     }
 }
 
-fn plan_fields<'a>(plan: &'a Plan, verdict: &'a words::Conclusion) -> PlanFields<'a> {
+fn plan_fields<'a>(
+    plan: &'a Plan,
+    swarm: &SwarmSelection,
+    verdict: &'a words::Conclusion,
+) -> PlanFields<'a> {
     let names = |them: &[usize]| them.iter().map(|it| plan.services[*it].name).collect();
     let order = plan.order.as_ref().map(|order| Order {
         better: names(&order.better),
@@ -223,7 +233,7 @@ fn plan_fields<'a>(plan: &'a Plan, verdict: &'a words::Conclusion) -> PlanFields
         failing: order.failing,
         luck: order.is_luck,
         text: words::order(plan, order),
-        remedies: plan.order_remedies.iter().map(|it| words::remedy(plan, it)).collect(),
+        remedies: plan.order_remedies.iter().map(|it| words::remedy(plan, swarm, it)).collect(),
     });
     PlanFields {
         schema: SCHEMA,
@@ -249,10 +259,10 @@ fn plan_fields<'a>(plan: &'a Plan, verdict: &'a words::Conclusion) -> PlanFields
         placement: placement::tasks(plan),
         leaving: placement::leaving(plan),
         services: placement::services(plan),
-        pending: plan.pending.iter().map(|it| Pending::new(plan, it)).collect(),
+        pending: plan.pending.iter().map(|it| Pending::new(plan, swarm, it)).collect(),
         order,
         nodes: node::nodes(plan),
-        update: plan.updates.iter().map(|it| update::update(plan, it)).collect(),
+        update: plan.updates.iter().map(|it| update::update(plan, swarm, it)).collect(),
         jobs: (plan.jobs.iter())
             .map(|update| Job {
                 service: plan.services[update.service].name,

@@ -4,6 +4,7 @@ use serde::Serialize;
 use swarm_plan_core::plan::{self, Plan};
 use swarm_plan_core::sentence::Sentence;
 
+use crate::deployers::command::SwarmSelection;
 use crate::output::plan::words;
 
 #[derive(Serialize)]
@@ -56,7 +57,7 @@ struct FailedFilter {
 }
 
 impl<'a> Pending<'a> {
-    pub(super) fn new(plan: &'a Plan, it: &'a plan::Pending) -> Self {
+    pub(super) fn new(plan: &'a Plan, swarm: &SwarmSelection, it: &'a plan::Pending) -> Self {
         let message = |(text, tasks): (&'a Sentence, usize)| Message { text, tasks };
         let reason = |given: &'a plan::Reason| RejectedNodes {
             nodes: given.nodes.iter().map(|it| plan.node(*it)).collect(),
@@ -73,7 +74,7 @@ impl<'a> Pending<'a> {
             messages: it.messages().map(message).collect(),
             reasons: it.reasons.iter().map(reason).collect(),
             remedies: (it.remedies.iter())
-                .map(|it| Remedy { text: words::remedy(plan, it), leaves: it.leaves })
+                .map(|it| Remedy { text: words::remedy(plan, swarm, it), leaves: it.leaves })
                 .collect(),
         }
     }

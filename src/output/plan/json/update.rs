@@ -5,6 +5,7 @@ use swarm_plan_core::plan::{self, Happens, Plan};
 use swarm_plan_core::rollout::{DeadEndKind, UpdateState};
 use swarm_plan_core::sentence::Sentence;
 
+use crate::deployers::command::SwarmSelection;
 use crate::output::plan::words;
 
 #[derive(Serialize)]
@@ -105,7 +106,11 @@ struct Crash<'a> {
     old_running: u64,
 }
 
-pub(super) fn update<'p>(plan: &'p Plan, update: &'p plan::Update) -> Update<'p> {
+pub(super) fn update<'p>(
+    plan: &'p Plan,
+    swarm: &SwarmSelection,
+    update: &'p plan::Update,
+) -> Update<'p> {
     let step = |step: &plan::Step| Step {
         at_ms: step.at,
         task: words::place(plan, update, step.place),
@@ -139,7 +144,7 @@ pub(super) fn update<'p>(plan: &'p Plan, update: &'p plan::Update) -> Update<'p>
             min_running: update.crash.min_running,
             old_running: update.crash.old_running,
         },
-        remedies: update.remedies.iter().map(|it| words::remedy(plan, it)).collect(),
+        remedies: update.remedies.iter().map(|it| words::remedy(plan, swarm, it)).collect(),
         less_is_no_help: update.less_is_no_help,
     }
 }

@@ -17,7 +17,7 @@ use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::outcome::DeploySign;
-use crate::deployers::command::Command;
+use crate::deployers::command::{Command, SwarmSelection};
 use crate::output::not_checked;
 use crate::output::plan::maintenance::step::{Step, set_availability};
 use crate::output::plan::page::{Page, Table};
@@ -82,6 +82,7 @@ impl<'a> MaintenanceReport<'a> {
     /// Describes a maintenance.
     pub(crate) fn new(
         plan: &'a Plan,
+        swarm: &SwarmSelection,
         maintenance: &Maintenance,
         managers: Managers,
         extras: PlanExtras<'a>,
@@ -90,7 +91,7 @@ impl<'a> MaintenanceReport<'a> {
         let steps = maintenance
             .steps
             .iter()
-            .map(|it| Step::new(plan, it, &maintenance.before, managers, &dependents));
+            .map(|it| Step::new(plan, swarm, it, &maintenance.before, managers, &dependents));
         let steps: Vec<Step> = steps.collect();
         // The tasks that wait for a drained node are no fault if the steps bring them back.
         let is_resumed = maintenance.steps.iter().any(|it| !it.awaited_by.is_empty());
@@ -112,7 +113,8 @@ impl<'a> MaintenanceReport<'a> {
                 after: named(after),
             },
         );
-        let force = |it: &usize| Command::restart_service(plan.services[*it].name).to_string();
+        let force =
+            |it: &usize| Command::restart_service(swarm, plan.services[*it].name).to_string();
         Self {
             schema: SCHEMA,
             stack: plan.stack,
@@ -122,8 +124,8 @@ impl<'a> MaintenanceReport<'a> {
                 DeploySign::Risk => "risk",
                 DeploySign::Fails => "fails",
             },
-            summary: summary(&steps, deploy_fails),
-            notes: notes(plan, maintenance, managers, extras),
+            summary: summary(swarm, &steps, deploy_fails),
+            notes: notes(plan, swarm, maintenance, managers, extras),
             steps,
             moved: moved.collect(),
             spread: maintenance.uneven.iter().map(force).collect(),
@@ -179,7 +181,7 @@ impl<'a> MaintenanceReport<'a> {
     }
 }
 
-fn summary(steps: &[Step], deploy_fails: bool) -> String {
+fn summary(swarm: &SwarmSelection, steps: &[Step], deploy_fails: bool) -> String {
     let nodes = |is_wanted: fn(&Step) -> bool| -> Vec<&str> {
         steps.iter().filter(|it| is_wanted(it)).map(|it| it.node).collect()
     };
@@ -196,7 +198,7 @@ fn summary(steps: &[Step], deploy_fails: bool) -> String {
         })
         .collect();
     if deploy_fails {
-        let plan = Command::swarm_plan("plan").with_same_stacks();
+        let plan = Command::swarm_plan(swarm, "plan").with_same_stacks();
         parts.insert(0, format!("`{plan}` already fails without it"));
     }
     if parts.is_empty() {
@@ -207,6 +209,7 @@ fn summary(steps: &[Step], deploy_fails: bool) -> String {
 
 fn notes(
     plan: &Plan,
+    swarm: &SwarmSelection,
     maintenance: &Maintenance,
     managers: Managers,
     extras: PlanExtras,
@@ -221,17 +224,17 @@ fn notes(
     if !absent.is_empty() {
         notes.push(format!("Not ready, and so left out: {}.", words::nodes(plan, &absent)));
     }
-    notes.extend(drained_nodes(plan, maintenance));
+    notes.extend(drained_nodes(plan, swarm, maintenance));
     if managers.leader.is_none() && plan.quorum.reachable.len() > 1 {
         notes.push(format!(
             "Take the leader last. `{}` shows it, and `--live` uses it.",
-            Command::docker("node ls")
+            Command::docker(swarm, "node ls")
         ));
     }
     if managers.has_autolock {
         notes.push(format!(
             "The swarm has autolock. Before the first reboot, save the key that `{}` prints.",
-            Command::docker("swarm unlock-key")
+            Command::docker(swarm, "swarm unlock-key")
         ));
     }
     let limited: Vec<&str> = maintenance.limited.iter().map(|it| plan.services[*it].name).collect();
@@ -253,7 +256,7 @@ fn notes(
 }
 
 /// Returns a note for each node that is drained, and that the steps do not make active.
-fn drained_nodes(plan: &Plan, maintenance: &Maintenance) -> Vec<String> {
+fn drained_nodes(plan: &Plan, swarm: &SwarmSelection, maintenance: &Maintenance) -> Vec<String> {
     let drained = (0..).zip(&plan.cluster.nodes);
     let drained = drained.filter(|(_, it)| it.availability.value == Availability::Drain);
     let note = |(index, _): (u32, _)| {
@@ -265,7 +268,7 @@ fn drained_nodes(plan: &Plan, maintenance: &Maintenance) -> Vec<String> {
         let how = if plan.quorum.managers.contains(&index) {
             "make it active".to_owned()
         } else {
-            format!("run `{}`", set_availability(plan, index, Availability::Active))
+            format!("run `{}`", set_availability(plan, swarm, index, Availability::Active))
         };
         step.awaited_by.is_empty().then(|| {
             format!(

@@ -9,7 +9,7 @@ use swarm_plan_core::plan::{Hit, Move, Outcome, Plan};
 use swarm_plan_core::plural::count;
 
 use crate::analysis::outcome::DeploySign;
-use crate::deployers::command::Command;
+use crate::deployers::command::{Command, SwarmSelection};
 use crate::output::connections::Dependents;
 use crate::output::plan::amount::time;
 use crate::output::plan::maintenance::Managers;
@@ -76,6 +76,7 @@ impl<'a> Step<'a> {
     /// `start` has the placement of each service before the first step.
     pub(super) fn new(
         plan: &'a Plan,
+        swarm: &SwarmSelection,
         step: &maintenance::Step,
         start: &[Placement],
         managers: Managers,
@@ -84,7 +85,15 @@ impl<'a> Step<'a> {
         let hits = step.drain.hits.iter().zip(&step.restored);
         let effect = |(hit, restored): (&Hit, &usize)| {
             let moves = step.drain.moves_of(hit.service);
-            Effect::new(plan, hit, moves, *restored, start[hit.service].len() > 1, dependents)
+            Effect::new(
+                plan,
+                swarm,
+                hit,
+                moves,
+                *restored,
+                start[hit.service].len() > 1,
+                dependents,
+            )
         };
         let services: Vec<Effect> = hits.map(effect).collect();
         let is_manager = plan.quorum.managers.contains(&step.node);
@@ -110,7 +119,7 @@ impl<'a> Step<'a> {
             () if is_manager => "manager",
             () => "worker",
         };
-        let actions = actions(plan, step, managers, &services);
+        let actions = actions(plan, swarm, step, managers, &services);
         let (node, is_awaited) = (plan.node(step.node), !step.awaited_by.is_empty());
         Self { node, role, has_quorum, quorum, services, actions, is_awaited, is_only_node }
     }
@@ -128,24 +137,30 @@ impl<'a> Step<'a> {
 }
 
 /// Returns the command that drains a node, or ends that.
-pub(super) fn set_availability(plan: &Plan, node: u32, availability: Availability) -> Command {
-    let update = Command::docker("node update --availability").text(availability.as_str());
+pub(super) fn set_availability(
+    plan: &Plan,
+    swarm: &SwarmSelection,
+    node: u32,
+    availability: Availability,
+) -> Command {
+    let update = Command::docker(swarm, "node update --availability").text(availability.as_str());
     update.argument(words::known_as(plan, node))
 }
 
 fn actions(
     plan: &Plan,
+    swarm: &SwarmSelection,
     step: &maintenance::Step,
     managers: Managers,
     services: &[Effect],
 ) -> Vec<Action> {
     let (name, availability) =
         (plan.node(step.node), plan.cluster.nodes[step.node as usize].availability.value);
-    let set = |to: Availability| Action::Run(set_availability(plan, step.node, to).into());
+    let set = |to: Availability| Action::Run(set_availability(plan, swarm, step.node, to).into());
     let shows = |counts: Vec<(&str, usize)>| {
         let counts: Vec<String> =
             counts.iter().map(|(name, to)| format!("{name} at {to}")).collect();
-        let list = Command::docker("service ls");
+        let list = Command::docker(swarm, "service ls");
         (!counts.is_empty()).then(|| format!("`{list}` shows {}", listed(&counts)))
     };
     let growing = |of: fn(&Effect) -> (usize, usize)| -> Vec<(&str, usize)> {
@@ -158,7 +173,7 @@ fn actions(
         actions.push(set(Availability::Drain));
     }
     if !services.is_empty() {
-        let tasks = Command::docker("node ps").argument(words::known_as(plan, step.node));
+        let tasks = Command::docker(swarm, "node ps").argument(words::known_as(plan, step.node));
         let moved = shows(growing(|it| (it.at_once, it.drained))).map(|it| format!(", and {it}"));
         let moved = moved.unwrap_or_default();
         actions.push(Action::Wait(format!("Wait until `{tasks}` shows no running task{moved}.")));
@@ -173,7 +188,7 @@ fn actions(
     };
     actions.push(Action::Wait(format!(
         "Reboot {name}{unless}{unlock}, and wait until `{}` shows it {state}.",
-        Command::docker("node ls")
+        Command::docker(swarm, "node ls")
     )));
     if !is_drained {
         actions.push(set(availability));
@@ -190,6 +205,7 @@ impl<'a> Effect<'a> {
     /// `was_spread` is whether the service ran on several nodes before the first step.
     fn new(
         plan: &'a Plan,
+        swarm: &SwarmSelection,
         hit: &Hit,
         moves: &[Move],
         restored: usize,
@@ -222,11 +238,13 @@ impl<'a> Effect<'a> {
         };
         let node = moves.first().map_or("", |it| plan.node(it.from));
         let mut sentences = vec![effect.course(node, moves)];
-        sentences.extend(effect.losses(node));
+        sentences.extend(effect.losses(swarm, node));
         sentences.extend(words::affected(plan, hit, dependents));
         if was_spread && hit.at_once == 0 && hit.after > 1 && effect.left_behind.is_empty() {
-            sentences
-                .push(format!("To avoid this, run `{}` first.", Command::restart_service(service)));
+            sentences.push(format!(
+                "To avoid this, run `{}` first.",
+                Command::restart_service(swarm, service)
+            ));
         }
         effect.text = sentences.join(" ");
         effect
@@ -263,7 +281,7 @@ impl<'a> Effect<'a> {
     }
 
     /// Says which tasks and data do not return, and what to do about it.
-    fn losses(&self, node: &str) -> Vec<String> {
+    fn losses(&self, swarm: &SwarmSelection, node: &str) -> Vec<String> {
         let mut sentences = Vec::new();
         if !self.left_behind.is_empty() {
             let names: Vec<String> = self.left_behind.iter().map(|it| format!("`{it}`")).collect();
@@ -275,7 +293,7 @@ impl<'a> Effect<'a> {
         }
         if self.restored < self.before {
             let (tasks, command) =
-                (self.before - self.restored, Command::restart_service(self.service));
+                (self.before - self.restored, Command::restart_service(swarm, self.service));
             let verb = if tasks == 1 { "does" } else { "do" };
             sentences.push(format!(
                 "{} {verb} not return; `{command}` tries again.",

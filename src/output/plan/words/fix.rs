@@ -3,7 +3,7 @@
 use swarm_plan_core::plan::{Fix, Plan, Remedy};
 use swarm_plan_core::plural::count;
 
-use crate::deployers::command::Command;
+use crate::deployers::command::{Command, SwarmSelection};
 use crate::output::plan::amount::{cpus, cpus_named, memory, memory_written};
 use crate::output::plan::words::known_as;
 
@@ -15,8 +15,12 @@ pub(in crate::output::plan) struct Advice {
 }
 
 /// Describes a fix in one line.
-pub(in crate::output::plan) fn remedy(plan: &Plan, remedy: &Remedy) -> String {
-    let Advice { text, commands } = advice(plan, remedy);
+pub(in crate::output::plan) fn remedy(
+    plan: &Plan,
+    swarm: &SwarmSelection,
+    remedy: &Remedy,
+) -> String {
+    let Advice { text, commands } = advice(plan, swarm, remedy);
     let commands = commands.join(" && ");
     match (text.is_empty(), commands.is_empty()) {
         (true, _) => commands,
@@ -26,8 +30,12 @@ pub(in crate::output::plan) fn remedy(plan: &Plan, remedy: &Remedy) -> String {
 }
 
 /// Describes a fix, including the number of tasks that would still be pending.
-pub(in crate::output::plan) fn advice(plan: &Plan, remedy: &Remedy) -> Advice {
-    let mut advice = of(plan, &remedy.fix);
+pub(in crate::output::plan) fn advice(
+    plan: &Plan,
+    swarm: &SwarmSelection,
+    remedy: &Remedy,
+) -> Advice {
+    let mut advice = of(plan, swarm, &remedy.fix);
     if remedy.leaves > 0 {
         let tasks = count(remedy.leaves, "task");
         advice.text = match advice.text.as_str() {
@@ -38,15 +46,20 @@ pub(in crate::output::plan) fn advice(plan: &Plan, remedy: &Remedy) -> Advice {
     advice
 }
 
-fn of(plan: &Plan, fix: &Fix) -> Advice {
+fn of(plan: &Plan, swarm: &SwarmSelection, fix: &Fix) -> Advice {
     let text = match fix {
         Fix::Activate { nodes } => {
-            return commands(plan, nodes, &Command::docker("node update --availability active"));
+            return commands(
+                plan,
+                nodes,
+                &Command::docker(swarm, "node update --availability active"),
+            );
         }
         Fix::Label { nodes, labels } => {
-            let update = labels.iter().fold(Command::docker("node update"), |it, (name, value)| {
-                it.option("--label-add", &format!("{name}={value}"))
-            });
+            let update =
+                labels.iter().fold(Command::docker(swarm, "node update"), |it, (name, value)| {
+                    it.option("--label-add", &format!("{name}={value}"))
+                });
             return commands(plan, nodes, &update);
         }
         Fix::Cpus { now, most } => {

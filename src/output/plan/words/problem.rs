@@ -7,7 +7,7 @@ use swarm_plan_core::plural::count;
 use swarm_plan_core::rollout::DeadEndKind;
 use swarm_plan_core::scheduler::Lack;
 
-use crate::deployers::command::Command;
+use crate::deployers::command::{Command, SwarmSelection};
 use crate::output::plan::amount::{cpus_named, memory};
 use crate::output::plan::words::{Advice, advice, breaches, example, lacks, near, nodes, order};
 use crate::output::text::{few, listed};
@@ -39,9 +39,9 @@ const GROUPS: usize = 8;
 
 /// Describes all problems, except those of `--down` and `--drain`, which have their own section.
 /// Pending tasks with the same reasons and fixes are merged.
-pub(in crate::output::plan) fn problems(plan: &Plan) -> Vec<ProblemText> {
+pub(in crate::output::plan) fn problems(plan: &Plan, swarm: &SwarmSelection) -> Vec<ProblemText> {
     let mut all: Vec<ProblemText> = Vec::new();
-    for mut description in plan.problems().iter().filter_map(|it| problem(plan, it)) {
+    for mut description in plan.problems().iter().filter_map(|it| problem(plan, swarm, it)) {
         let is_same = |other: &&mut ProblemText| {
             let has_node = |it: &ProblemText| it.waiting.as_ref().map(|it| it.has_node);
             description.waiting.is_some()
@@ -75,13 +75,13 @@ fn lead(waiting: &Waiting) -> String {
     format!("{} {verb} pending, because {why}:", few(&waiting.names))
 }
 
-fn problem(plan: &Plan, issue: &Problem) -> Option<ProblemText> {
+fn problem(plan: &Plan, swarm: &SwarmSelection, issue: &Problem) -> Option<ProblemText> {
     Some(match issue.cause {
         Cause::NoQuorum => no_quorum(plan),
-        Cause::Refused => refused(plan, issue.at),
-        Cause::Rejected => rejected(&plan.services[issue.at])?,
-        Cause::Pending | Cause::OthersPending => pending(plan, plan.pending_of(issue.at)?),
-        Cause::UpdateStuck | Cause::NextUpdateStuck => stuck(plan, &plan.updates[issue.at]),
+        Cause::Refused => refused(plan, swarm, issue.at),
+        Cause::Rejected => rejected(swarm, &plan.services[issue.at])?,
+        Cause::Pending | Cause::OthersPending => pending(plan, swarm, plan.pending_of(issue.at)?),
+        Cause::UpdateStuck | Cause::NextUpdateStuck => stuck(plan, swarm, &plan.updates[issue.at]),
         Cause::NoAddresses | Cause::AddressesInUpdate => addresses(&plan.addresses[issue.at]),
         Cause::Policy => ProblemText {
             lead: "Broken rules, from `[plan]` in the settings:".to_owned(),
@@ -89,7 +89,7 @@ fn problem(plan: &Plan, issue: &Problem) -> Option<ProblemText> {
             ..ProblemText::default()
         },
         Cause::NotSurvived | Cause::NotRunning => return None,
-        Cause::OrderMatters => self::order_matters(plan)?,
+        Cause::OrderMatters => self::order_matters(plan, swarm)?,
     })
 }
 
@@ -116,7 +116,7 @@ fn no_quorum(plan: &Plan) -> ProblemText {
     }
 }
 
-fn refused(plan: &Plan, at: usize) -> ProblemText {
+fn refused(plan: &Plan, swarm: &SwarmSelection, at: usize) -> ProblemText {
     let service = &plan.services[at];
     let message = service.change.as_ref().and_then(|it| it.refused).unwrap_or_default();
     let name = service.name;
@@ -126,13 +126,13 @@ fn refused(plan: &Plan, at: usize) -> ProblemText {
         ),
         fixes: vec![Advice {
             text: format!("remove {name} before the deploy, which then creates it again"),
-            commands: vec![Command::remove_service(name, None).into()],
+            commands: vec![Command::remove_service(swarm, name, None).into()],
         }],
         ..ProblemText::default()
     }
 }
 
-fn rejected(service: &Service) -> Option<ProblemText> {
+fn rejected(swarm: &SwarmSelection, service: &Service) -> Option<ProblemText> {
     if service.lacks_image() {
         let name = service.name;
         return Some(ProblemText {
@@ -151,17 +151,18 @@ fn rejected(service: &Service) -> Option<ProblemText> {
         ),
         fixes: vec![text(format!(
             "correct the value; `{}` shows its line",
-            Command::swarm_plan("check").with_same_stacks()
+            Command::swarm_plan(swarm, "check").with_same_stacks()
         ))],
         ..ProblemText::default()
     })
 }
 
-fn pending(plan: &Plan, pending: &Pending) -> ProblemText {
+fn pending(plan: &Plan, swarm: &SwarmSelection, pending: &Pending) -> ProblemText {
     let (names, tasks) = waiting(plan, pending);
     let mut own = plan.services[pending.service].tasks.iter().filter(|it| is_pending(it));
     let has_node = own.next().is_some_and(|it| it.node.is_some());
-    let mut fixes: Vec<Advice> = pending.remedies.iter().map(|it| advice(plan, it)).collect();
+    let mut fixes: Vec<Advice> =
+        pending.remedies.iter().map(|it| advice(plan, swarm, it)).collect();
     let mut lacks = pending.reasons.iter().flat_map(|it| &it.refusals).flat_map(|it| &it.lacks);
     // A node that only its state rules out is the right one. The data of the service may be there.
     let is_away = |it: &&Reason| {
@@ -183,7 +184,7 @@ fn pending(plan: &Plan, pending: &Pending) -> ProblemText {
     if is_pinned && !away.is_empty() {
         let activations =
             pending.remedies.iter().filter(|it| matches!(it.fix, Fix::Activate { .. }));
-        fixes = activations.map(|it| advice(plan, it)).collect();
+        fixes = activations.map(|it| advice(plan, swarm, it)).collect();
         if fixes.is_empty() {
             fixes.push(text(format!("bring {} back", few(&away))));
         }
@@ -231,7 +232,7 @@ fn reasons(
     rows
 }
 
-fn stuck(plan: &Plan, update: &Update) -> ProblemText {
+fn stuck(plan: &Plan, swarm: &SwarmSelection, update: &Update) -> ProblemText {
     let service = &plan.services[update.service];
     let name = service.name;
     let kind = update.dead_ends.iter().map(|it| it.kind).find(|it| *it != DeadEndKind::Overlap);
@@ -277,7 +278,7 @@ fn stuck(plan: &Plan, update: &Update) -> ProblemText {
         lead,
         rows,
         end: format!("{next} waits forever and does not roll back."),
-        fixes: update.remedies.iter().map(|it| advice(plan, it)).collect(),
+        fixes: update.remedies.iter().map(|it| advice(plan, swarm, it)).collect(),
         ..ProblemText::default()
     }
 }
@@ -337,7 +338,7 @@ fn larger(network: &Addresses) -> Option<u32> {
     (16..=28).rev().find(|prefix| (1 << (32 - prefix)) - 3 >= needed)
 }
 
-fn order_matters(plan: &Plan) -> Option<ProblemText> {
+fn order_matters(plan: &Plan, swarm: &SwarmSelection) -> Option<ProblemText> {
     let matters = plan.order.as_ref()?;
     let rows: Vec<_> = plan.order_waits.iter().flat_map(|it| near(plan, it)).collect();
     let example = example(plan, matters).map(|it| match rows.as_slice() {
@@ -347,7 +348,7 @@ fn order_matters(plan: &Plan) -> Option<ProblemText> {
     Some(ProblemText {
         lead: format!("{}{}", order(plan, matters), example.unwrap_or_default()),
         rows,
-        fixes: plan.order_remedies.iter().map(|it| advice(plan, it)).collect(),
+        fixes: plan.order_remedies.iter().map(|it| advice(plan, swarm, it)).collect(),
         ..ProblemText::default()
     })
 }

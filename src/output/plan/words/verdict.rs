@@ -4,7 +4,7 @@ use swarm_plan_core::plan::{Cause, Change, Down, Failure, Move, Outcome, Plan, P
 use swarm_plan_core::plural::{count, plural};
 
 use crate::analysis::outcome;
-use crate::deployers::command::Command;
+use crate::deployers::command::{Command, SwarmSelection};
 use crate::output::plan::PlanExtras;
 use crate::output::plan::words::loss::starts_with_empty_volume;
 use crate::output::plan::words::{lost, lost_nodes};
@@ -20,12 +20,16 @@ pub(in crate::output::plan) struct Conclusion {
 }
 
 /// Returns the verdict on a plan.
-pub(in crate::output::plan) fn verdict(plan: &Plan) -> Conclusion {
-    verdict_with(plan, None)
+pub(in crate::output::plan) fn verdict(plan: &Plan, swarm: &SwarmSelection) -> Conclusion {
+    verdict_with(plan, swarm, None)
 }
 
 /// Like [`verdict`], with what the `plan` command knows besides the simulation.
-pub(in crate::output::plan) fn verdict_with(plan: &Plan, extras: Option<PlanExtras>) -> Conclusion {
+pub(in crate::output::plan) fn verdict_with(
+    plan: &Plan,
+    swarm: &SwarmSelection,
+    extras: Option<PlanExtras>,
+) -> Conclusion {
     let blockers = extras.iter().flat_map(|it| it.blockers).map(|it| (Cause::Refused, it.clone()));
     let concerns = PlanExtras::shown(extras, plan).into_iter().map(|it| {
         (if it.breaks { Cause::Rejected } else { Cause::NotRunning }, it.message.clone())
@@ -63,12 +67,12 @@ pub(in crate::output::plan) fn verdict_with(plan: &Plan, extras: Option<PlanExtr
             text.clone()
         }
         (_, outcome::DeploySign::Fails) => {
-            format!("the deploy stops; `{}` shows where", diff_command())
+            format!("the deploy stops; `{}` shows where", diff_command(swarm))
         }
         (Some((_, text)), _) => format!("{all}, but {text}"),
         (None, _) if plan.cluster.down_nodes().next().is_some() => all,
         (None, outcome::DeploySign::Risk) => {
-            format!("{all}, but `{}` shows a risk", diff_command())
+            format!("{all}, but `{}` shows a risk", diff_command(swarm))
         }
         (None, outcome::DeploySign::Works) => all,
     };
@@ -120,8 +124,8 @@ pub(in crate::output::plan) fn changed(plan: &Plan) -> Option<String> {
     (plan.cluster.running.is_some() && !names.is_empty()).then(|| few(&names))
 }
 
-fn diff_command() -> Command {
-    Command::swarm_plan("diff").with_same_stack()
+fn diff_command(swarm: &SwarmSelection) -> Command {
+    Command::swarm_plan(swarm, "diff").with_same_stack()
 }
 
 /// Names the simulations that were skipped because the swarm is large.

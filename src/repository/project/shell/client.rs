@@ -79,6 +79,7 @@ impl<'a> Client<'a> {
             context: context.filter(|_| self.host.is_none()).cloned(),
             config: known("--config"),
             tls: flags.cloned().chain(files).collect(),
+            is_read: false,
         })
     }
 }

@@ -15,7 +15,7 @@ pub use subject::Subjects;
 pub(crate) use traits::{Harm, Stops, Traits};
 
 use std::ops::Range;
-use std::sync::OnceLock;
+use std::sync::{Arc, OnceLock};
 
 use globset::GlobSet;
 use swarm_plan_core::cluster;
@@ -27,6 +27,7 @@ use swarm_plan_core::stack::problem::Problem;
 use swarm_plan_core::stack::unknown::UnknownValues;
 use swarm_plan_core::stack::{File, Search, Service, Stack};
 
+use crate::deployers::command::SwarmSelection;
 use crate::rules::calls::{Call, Calls};
 use crate::rules::framework::assumption::decide;
 use crate::rules::framework::collected::Collected;
@@ -201,6 +202,14 @@ impl<'a> Findings<'a> {
         out: &'a mut Found,
     ) -> Self {
         Self::new(rule, sources, options, Sink::Found(out))
+    }
+
+    /// Returns the swarm that a suggested command has to reach.
+    pub(crate) fn swarm(&self) -> Arc<SwarmSelection> {
+        match &self.out {
+            Sink::Collected(it) => it.swarm.clone().unwrap_or_default(),
+            Sink::Found(_) => Arc::default(),
+        }
     }
 
     fn new(rule: &'static Rule, sources: &'a Sources, options: &'a Options, out: Sink<'a>) -> Self {

@@ -5,7 +5,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::value::constraint::{Key, Operator};
 
-use crate::deployers::command::Command;
+use crate::deployers::command::{Command, SwarmSelection};
 use crate::rules::amounts::nodes_named;
 use crate::rules::constraints::{ParsedConstraint, parsed_constraints};
 use crate::rules::framework::diagnostic::Severity;
@@ -41,6 +41,7 @@ pub(super) fn check(service: &Named<Service>, deployment: &Deployment, found: &m
     let meant = (blamed.constraint.operator == Operator::Equal)
         .then(|| nearest(value, values.iter().map(String::as_str)))
         .flatten();
+    let swarm = found.swarm();
     let patch = meant.and_then(|it| found.corrected(blamed.text.span(), value, it));
     let finding = found
         .draft()
@@ -76,15 +77,15 @@ pub(super) fn check(service: &Named<Service>, deployment: &Deployment, found: &m
         finding.help(format!("make {name} available again, or correct the constraint"));
         return;
     }
-    finding.help(meant.map_or_else(|| advice(blamed).into(), guess));
+    finding.help(meant.map_or_else(|| advice(&swarm, blamed).into(), guess));
     finding.fix(Patch::risky(patch, change_to(meant)));
 }
 
-fn advice(it: &ParsedConstraint) -> String {
+fn advice(swarm: &SwarmSelection, it: &ParsedConstraint) -> String {
     match (&it.constraint.key, it.constraint.operator) {
         (Key::NodeLabel(name), Operator::Equal) => {
             let label = format!("{name}={}", it.constraint.value.text);
-            let update = Command::docker("node update").option("--label-add", &label);
+            let update = Command::docker(swarm, "node update").option("--label-add", &label);
             format!("run `{update} NODE`, or correct the constraint")
         }
         _ => "correct the constraint, or add a node that matches it".to_owned(),

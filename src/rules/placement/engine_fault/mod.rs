@@ -107,6 +107,7 @@ fn check(deployment: &Deployment, found: &mut Findings) {
 }
 
 fn report(fault: &Fault, place: Place, nodes: &Nodes, peer: &str, found: &mut Findings) {
+    let help = fault.help.replace("{docker}", &Command::client(&found.swarm()).to_string());
     let finding = found
         .draft()
         .milder(fault.severity)
@@ -115,7 +116,7 @@ fn report(fault: &Fault, place: Place, nodes: &Nodes, peer: &str, found: &mut Fi
         let others = together(nodes[1..].iter().map(|it| it.name.value.as_str()));
         finding.note(format!("This is also true for {others}."));
     }
-    finding.note(format!("Source: {}.", fault.source)).help(Command::within(fault.help));
+    finding.note(format!("Source: {}.", fault.source)).help(help);
 }
 
 /// Returns each place where the stack uses a feature, with the nodes that take part.

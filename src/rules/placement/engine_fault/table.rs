@@ -73,7 +73,7 @@ pub(super) const FAULTS: &[Fault] = &[
         feature: Feature::Overlay,
         severity: Severity::Info,
         effect: "can forget service names after a short outage of a node",
-        help: "run `docker service update --force` for a service whose name stops resolving",
+        help: "run `{docker} service update --force` for a service whose name stops resolving",
         source: "moby/moby#53141",
     },
 ];
