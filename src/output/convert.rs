@@ -36,16 +36,16 @@ struct Converted<'a> {
     /// The paths of the written files. The stack file is the last.
     files: Vec<&'a str>,
     /// The decisions as warnings, and other differences in a swarm as infos.
-    findings: Vec<Finding<'a>>,
+    findings: Vec<JsonNote<'a>>,
     /// The changes that keep the meaning.
-    translations: Vec<Finding<'a>>,
+    translations: Vec<JsonNote<'a>>,
     /// The shell commands that lead to the deploy, in order.
     next: &'a [String],
 }
 
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-struct Finding<'a> {
+struct JsonNote<'a> {
     /// `decision`, `remark` or `translation`.
     rule: &'static str,
     #[cfg_attr(test, schemars(extend("enum" = Severity::ALL.map(Severity::word))))]
@@ -81,14 +81,14 @@ impl ConversionReport<'_> {
         writeln!(out)
     }
 
-    fn finding<'a>(&'a self, note: &'a Note) -> Finding<'a> {
+    fn finding<'a>(&'a self, note: &'a Note) -> JsonNote<'a> {
         let (rule, severity) = match note.kind {
             Kind::Decision => ("decision", Severity::Warning),
             Kind::Remark => ("remark", Severity::Info),
             Kind::Translation => ("translation", Severity::Hint),
         };
         let separator = if note.item.is_empty() { "" } else { ": " };
-        Finding {
+        JsonNote {
             rule,
             severity: severity.word(),
             message: format!("{}{separator}{}", note.message, note.item),

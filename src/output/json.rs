@@ -33,7 +33,7 @@ struct Check<'a> {
     /// The checked stacks, including those without findings.
     stacks: Vec<Stack<'a>>,
     /// The findings of each stack, in the order of the file.
-    findings: Vec<Finding<'a>>,
+    findings: Vec<JsonFinding<'a>>,
     summary: Summary,
     #[serde(skip_serializing_if = "Option::is_none")]
     not_checked: Option<&'a NotChecked>,
@@ -58,7 +58,7 @@ struct Stack<'a> {
 
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-struct Finding<'a> {
+struct JsonFinding<'a> {
     /// The ID of the rule, such as `unknown-key`.
     rule: &'a str,
     #[cfg_attr(test, schemars(extend("enum" = Severity::ALL.map(Severity::word))))]
@@ -211,7 +211,7 @@ fn finding<'a>(
     diagnostic: &'a Diagnostic,
     (fingerprint, key): (String, String),
     mark: Option<&'a Mark>,
-) -> Finding<'a> {
+) -> JsonFinding<'a> {
     let related = diagnostic.related.iter().map(|label| Related {
         message: label.text(),
         path: path(sources, label.span),
@@ -228,7 +228,7 @@ fn finding<'a>(
             })
             .collect(),
     });
-    Finding {
+    JsonFinding {
         rule: diagnostic.rule,
         severity: diagnostic.severity.word(),
         message: diagnostic.message(),

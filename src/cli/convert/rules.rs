@@ -5,7 +5,7 @@ use swarm_plan_core::swarm::convert::Existing;
 
 use crate::analysis::settings::Levels;
 use crate::analysis::{self, Request};
-use crate::deployers::convert::{Concern, Draft, Finding};
+use crate::deployers::convert::{Concern, Draft, DraftFinding};
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::rule::Group;
@@ -20,7 +20,7 @@ const DIFFERENCES: [&str; 2] = ["healthcheck-misread", "service-labels-wrong-lev
 const UNSET_VARIABLE: &str = "unset-variable";
 
 /// Returns the errors and warnings of the default rules.
-pub(super) fn check(draft: &Draft) -> Vec<Finding> {
+pub(super) fn check(draft: &Draft) -> Vec<DraftFinding> {
     let mut sources = Sources::default();
     let file = sources.add("stack.yml", draft.text);
     let request = Request {
@@ -52,7 +52,7 @@ pub(super) fn check(draft: &Draft) -> Vec<Finding> {
         } else {
             Concern::Unrelated
         };
-        Some(Finding {
+        Some(DraftFinding {
             concern,
             is_error,
             rule: it.rule,

@@ -6,7 +6,7 @@ use crate::cluster::TaskState;
 use crate::rollout::run::Run;
 use crate::rollout::scenario::Action;
 use crate::rollout::timeline::{Status, UpdateState, What};
-use crate::rollout::world::Change;
+use crate::rollout::world::Notification;
 use crate::swarm::spec::{Mode, ServiceSpec, Specs};
 use crate::swarm::validate;
 
@@ -30,7 +30,7 @@ impl<'a> Run<'a> {
             Action::Node(node) => {
                 let node = self.world.node_id(&node.name.value);
                 self.world.next_cluster();
-                self.world.changes.push_back(Change::Node(node));
+                self.world.changes.push_back(Notification::Node(node));
                 None
             }
             Action::RemoveNode(name) => {
@@ -102,7 +102,7 @@ impl<'a> Run<'a> {
         for task in places.flatten().copied().collect::<Vec<_>>() {
             self.world.want(task, TaskState::Remove);
         }
-        self.world.changes.push_back(Change::Removed(service));
+        self.world.changes.push_back(Notification::Removed(service));
         None
     }
 
@@ -117,7 +117,7 @@ impl<'a> Run<'a> {
             }
         }
         self.world.next_cluster();
-        self.world.changes.push_back(Change::NodeGone(node));
+        self.world.changes.push_back(Notification::NodeGone(node));
     }
 
     /// Returns Swarm's error message if it refuses `spec`.

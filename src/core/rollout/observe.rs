@@ -4,22 +4,22 @@ use crate::cluster::{Availability, NodeStatus, TaskState};
 use crate::rollout::replicated::is_lost;
 use crate::rollout::run::Run;
 use crate::rollout::timeline::Place;
-use crate::rollout::world::Change;
+use crate::rollout::world::Notification;
 use crate::swarm::spec::Mode;
 
 impl Run<'_> {
     /// Notifies every component that is interested in `change`.
-    pub(super) fn observe(&mut self, change: Change) {
+    pub(super) fn observe(&mut self, change: Notification) {
         match change {
-            Change::Created(task) => {
+            Notification::Created(task) => {
                 self.reap_place(task);
                 self.observe_task(task);
             }
-            Change::Task(task) => {
+            Notification::Task(task) => {
                 self.reap_task(task);
                 self.observe_task(task);
             }
-            Change::Deleted(task) => {
+            Notification::Deleted(task) => {
                 self.queue(task);
                 self.forget(task);
                 let record = &self.world.tasks[task as usize];
@@ -28,11 +28,11 @@ impl Run<'_> {
                     self.changed.insert(record.service);
                 }
             }
-            Change::Started(task) => self.notify_updater(task),
-            Change::Service(service) => _ = self.changed.insert(service),
-            Change::Removed(service) => _ = self.changed.remove(&service),
-            Change::Node(node) => self.observe_node(node),
-            Change::NodeGone(node) => {
+            Notification::Started(task) => self.notify_updater(task),
+            Notification::Service(service) => _ = self.changed.insert(service),
+            Notification::Removed(service) => _ = self.changed.remove(&service),
+            Notification::Node(node) => self.observe_node(node),
+            Notification::NodeGone(node) => {
                 self.lost_node(node);
                 self.end_tasks(node);
                 for task in 0..self.world.tasks.len() as u32 {

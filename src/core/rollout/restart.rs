@@ -8,7 +8,7 @@ use crate::rollout::dead_end::PATIENCE;
 use crate::rollout::run::Run;
 use crate::rollout::task::Task;
 use crate::rollout::timeline::Place;
-use crate::rollout::world::Change;
+use crate::rollout::world::Notification;
 use crate::swarm::spec::RestartPolicy;
 use rustc_hash::FxHashMap;
 use std::collections::BTreeMap;
@@ -181,7 +181,7 @@ impl Run<'_> {
 
     pub(super) fn forget(&mut self, task: u32) {
         if self.restarts.delays.remove(&task).is_some() {
-            self.world.changes.push_back(Change::Started(task));
+            self.world.changes.push_back(Notification::Started(task));
         }
     }
 
@@ -194,7 +194,7 @@ impl Run<'_> {
         let Some(delay) = delay.filter(|it| it.is_delay_over && it.is_old_stopped) else { return };
         let is_over = delay.is_over;
         self.restarts.delays.remove(&task);
-        self.world.changes.push_back(Change::Started(task));
+        self.world.changes.push_back(Notification::Started(task));
         let record = &self.world.tasks[task as usize];
         let is_job = self.world.services[record.service as usize].spec.mode.is_job();
         let wanted = if is_job { TaskState::Complete } else { TaskState::Running };

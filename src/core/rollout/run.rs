@@ -10,7 +10,7 @@ use crate::rollout::scheduling::SchedulerQueue;
 use crate::rollout::task::{Service, Task};
 use crate::rollout::timeline::{Left, Stuck, Timeline};
 use crate::rollout::updater::Updater;
-use crate::rollout::world::{Change, World};
+use crate::rollout::world::{Notification, World};
 use crate::scheduler::Choice;
 use rustc_hash::FxHashMap;
 use std::collections::{BTreeMap, BTreeSet};
@@ -148,7 +148,7 @@ impl<'a> Run<'a> {
             self.world.clock.after(at, Timer::Step { step: rank });
         }
         let tasks = 0..self.world.tasks.len() as u32;
-        self.world.changes.extend(tasks.map(Change::Task));
+        self.world.changes.extend(tasks.map(Notification::Task));
         let mut due = Vec::new();
         loop {
             self.settle();

@@ -18,7 +18,7 @@ use std::sync::Arc;
 
 /// A change to the [`World`] that the simulated components have not seen yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Change {
+pub(super) enum Notification {
     Created(u32),
     Task(u32),
     Deleted(u32),
@@ -44,7 +44,7 @@ pub(super) struct World<'a> {
     pub(super) conflicts: ConflictIndex,
     pub(super) versions: Vec<Version<'a>>,
     pub(super) tasks: Vec<Task<'a>>,
-    pub(super) changes: VecDeque<Change>,
+    pub(super) changes: VecDeque<Notification>,
     pub(super) events: Vec<Event>,
     pub(super) names: Vec<TaskName>,
     /// The node and state of each initial task.
@@ -259,7 +259,7 @@ impl<'a> World<'a> {
             skipped_draws: 0,
         });
         let service = self.services.len() as u32 - 1;
-        self.changes.push_back(Change::Service(service));
+        self.changes.push_back(Notification::Service(service));
         service
     }
 
@@ -363,7 +363,7 @@ impl World<'_> {
         let task = self.add_task(service, place, node, desired);
         self.services[service as usize].course.tasks_created += 1;
         self.record(Some(service), Some(task), What::Created(desired));
-        self.changes.push_back(Change::Created(task));
+        self.changes.push_back(Notification::Created(task));
         task
     }
 
@@ -411,7 +411,7 @@ impl World<'_> {
             self.state.retire(held.node, &mut self.services[service as usize].live);
         }
         self.record(Some(service), Some(task), What::Wanted(before, desired));
-        self.changes.push_back(Change::Task(task));
+        self.changes.push_back(Notification::Task(task));
     }
 
     pub(super) fn set(&mut self, task: u32, state: TaskState, error: &'static str) {
@@ -440,7 +440,7 @@ impl World<'_> {
         }
         let what = What::State(before, state, node, error);
         self.record(Some(service as u32), Some(task), what);
-        self.changes.push_back(Change::Task(task));
+        self.changes.push_back(Notification::Task(task));
     }
 
     /// Sets the message that explains why a task is pending.
@@ -452,7 +452,7 @@ impl World<'_> {
         record.message = message.clone();
         let service = record.service;
         self.record(Some(service), Some(task), What::Waits(message.clone()));
-        self.changes.push_back(Change::Task(task));
+        self.changes.push_back(Notification::Task(task));
     }
 
     pub(super) fn delete(&mut self, task: u32) {
@@ -478,7 +478,7 @@ impl World<'_> {
             }
         }
         self.record(Some(service), Some(task), What::Deleted);
-        self.changes.push_back(Change::Deleted(task));
+        self.changes.push_back(Notification::Deleted(task));
     }
 
     /// Reserves the resources of a task on its node.
@@ -509,7 +509,7 @@ impl World<'_> {
         if before.is_some() || status.is_some() {
             self.record(Some(service), None, What::Update(status.unwrap_or_default()));
         }
-        self.changes.push_back(Change::Service(service));
+        self.changes.push_back(Notification::Service(service));
     }
 
     pub(super) fn record(&mut self, service: Option<u32>, task: Option<u32>, what: What) {

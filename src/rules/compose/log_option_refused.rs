@@ -136,20 +136,20 @@ const DRIVERS: &[Driver] = &[
 ];
 
 /// A change of the options of a driver, in the first version of Docker that has it.
-enum Change {
+enum OptionChange {
     Added(Version),
     /// With the option that replaces it.
     Removed(Version, &'static str),
 }
 
 /// The driver, its options, and their change.
-const CHANGES: &[(&str, &str, Change)] = &[
-    ("awslogs", "awslogs-create-stream awslogs-format", Change::Added(Version(23, 0, 0))),
-    ("fluentd", "fluentd-async-connect", Change::Removed(Version(28, 0, 0), "fluentd-async")),
-    ("fluentd", "fluentd-async-reconnect-interval", Change::Added(Version(23, 0, 0))),
-    ("fluentd", "fluentd-read-timeout", Change::Added(Version(29, 0, 0))),
-    ("fluentd", "fluentd-write-timeout", Change::Added(Version(28, 2, 0))),
-    ("local", ATTRIBUTES, Change::Added(Version(29, 5, 0))),
+const CHANGES: &[(&str, &str, OptionChange)] = &[
+    ("awslogs", "awslogs-create-stream awslogs-format", OptionChange::Added(Version(23, 0, 0))),
+    ("fluentd", "fluentd-async-connect", OptionChange::Removed(Version(28, 0, 0), "fluentd-async")),
+    ("fluentd", "fluentd-async-reconnect-interval", OptionChange::Added(Version(23, 0, 0))),
+    ("fluentd", "fluentd-read-timeout", OptionChange::Added(Version(29, 0, 0))),
+    ("fluentd", "fluentd-write-timeout", OptionChange::Added(Version(28, 2, 0))),
+    ("local", ATTRIBUTES, OptionChange::Added(Version(29, 5, 0))),
 ];
 
 const FACILITIES: &str = "auth authpriv cron daemon ftp kern local0 local1 local2 local3 local4 local5 \
@@ -206,16 +206,17 @@ fn check_versions(service: &Named<Service>, deployment: &Deployment, found: &mut
     let driver = text(logging.driver.as_ref());
     for option in logging.options.iter().flatten() {
         let name = option.name.value.as_str();
-        let has_option =
-            |it: &&(&str, &str, Change)| it.0 == driver && it.1.split(' ').any(|it| it == name);
+        let has_option = |it: &&(&str, &str, OptionChange)| {
+            it.0 == driver && it.1.split(' ').any(|it| it == name)
+        };
         let Some((.., change)) = CHANGES.iter().find(has_option) else { continue };
         let nodes = eligible(service, deployment.cluster);
         let (lacking, help) = match *change {
-            Change::Added(since) => (
+            OptionChange::Added(since) => (
                 running(&nodes, |it| it < since),
                 format!("remove it, or update Docker to {since} or newer"),
             ),
-            Change::Removed(since, instead) => {
+            OptionChange::Removed(since, instead) => {
                 (running(&nodes, |it| it >= since), format!("use `{instead}`"))
             }
         };

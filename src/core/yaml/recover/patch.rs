@@ -25,7 +25,7 @@ impl Edit {
 
 /// An edited range whose length differs from that of the original range.
 #[derive(Clone, Copy, Debug)]
-struct Change {
+struct ResizedRange {
     /// The offset in the edited text.
     start: usize,
     length: usize,
@@ -38,7 +38,7 @@ struct Change {
 pub(in crate::yaml) struct Patch {
     pub(in crate::yaml) text: String,
     /// The changes, sorted by position. Edits that keep the length need no entry.
-    changes: Vec<Change>,
+    changes: Vec<ResizedRange>,
 }
 
 impl Patch {
@@ -74,7 +74,7 @@ impl Patch {
         for Edit { start, end, with } in edits {
             let Some(between) = self.text.get(from..*start) else { continue };
             while let Some(change) = kept.next_if(|it| it.start + it.length <= *start) {
-                changes.push(Change { start: text.len() + change.start - from, ..*change });
+                changes.push(ResizedRange { start: text.len() + change.start - from, ..*change });
             }
             while kept.next_if(|it| it.start < *end).is_some() {}
             text.push_str(between);
@@ -82,12 +82,12 @@ impl Patch {
             let original_length = self.original(*end) - original;
             if with.len() != original_length {
                 let (start, length) = (text.len(), with.len());
-                changes.push(Change { start, length, original, original_length });
+                changes.push(ResizedRange { start, length, original, original_length });
             }
             text.push_str(with);
             from = *end;
         }
-        changes.extend(kept.map(|it| Change { start: text.len() + it.start - from, ..*it }));
+        changes.extend(kept.map(|it| ResizedRange { start: text.len() + it.start - from, ..*it }));
         text.push_str(self.text.get(from..).unwrap_or_default());
         self.text = text;
         self.changes = changes;

@@ -27,7 +27,7 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 pub(crate) use services::{CPU_PERIOD, MOVED_KEYS};
-pub(crate) use verify::{Concern, Draft, Finding};
+pub(crate) use verify::{Concern, Draft, DraftFinding};
 
 use swarm_plan_core::source::{Files, SourceId, Sources, Span};
 use swarm_plan_core::yaml::Node;
@@ -52,7 +52,7 @@ pub(crate) struct Request<'a> {
     pub(crate) disk: &'a dyn Files,
     pub(crate) is_executable: fn(&Path) -> bool,
     /// Returns what the rules of `check` find.
-    pub(crate) check: fn(&Draft) -> Vec<Finding>,
+    pub(crate) check: fn(&Draft) -> Vec<DraftFinding>,
 }
 
 /// The files to write, and what a person must know about them.

@@ -26,7 +26,7 @@ pub(crate) struct Draft<'a> {
 }
 
 /// What `check` says about a [`Draft`].
-pub(crate) struct Finding {
+pub(crate) struct DraftFinding {
     pub(crate) concern: Concern,
     pub(crate) is_error: bool,
     pub(crate) rule: &'static str,
@@ -38,7 +38,7 @@ pub(crate) struct Finding {
     pub(crate) service: Option<String>,
 }
 
-/// What a [`Finding`] means for a conversion.
+/// What a [`DraftFinding`] means for a conversion.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Concern {
     /// Swarm restarts a command that Compose runs once.
@@ -51,7 +51,7 @@ pub(crate) enum Concern {
 
 /// A finding, with the keys that lead to it and its place in the Compose files.
 pub(super) struct Located {
-    finding: Finding,
+    finding: DraftFinding,
     path: Vec<String>,
     span: Span,
 }
@@ -111,7 +111,7 @@ impl Converter<'_, '_> {
             disk: &Planned { disk: self.request.disk, files: &self.files },
         });
         let written = yaml::parse(SourceId::default(), text).root;
-        let located = |finding: Finding| {
+        let located = |finding: DraftFinding| {
             let mut path: Vec<String> =
                 finding.service.iter().flat_map(|it| ["services".to_owned(), it.clone()]).collect();
             let service = path.get(1).and_then(|name| {

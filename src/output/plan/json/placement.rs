@@ -72,7 +72,7 @@ pub(super) struct Service<'a> {
     /// The reservations of each task.
     reservations: Reservations,
     /// The changes of the deploy; null for new services, and for other stacks.
-    change: Option<Change<'a>>,
+    change: Option<SpecChange<'a>>,
     /// The running tasks, if the deploy does not change the service and not all of its tasks run now.
     #[cfg_attr(test, schemars(transform = schema::may_be_absent))]
     down: Option<Down<'a>>,
@@ -146,7 +146,7 @@ struct FullNodes<'a> {
 
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-struct Change<'a> {
+struct SpecChange<'a> {
     /// The changed keys of the stack file.
     fields: &'a [&'static str],
     /// The number of replaced tasks.
@@ -210,7 +210,7 @@ pub(super) fn services<'p>(plan: &'p Plan) -> Vec<Service<'p>> {
         pending: planned.waiting(),
         varies: planned.varies,
         reservations: reservations(planned.spec),
-        change: planned.change.as_ref().map(|it| Change {
+        change: planned.change.as_ref().map(|it| SpecChange {
             fields: &it.fields,
             replaced: it.replaced,
             complete: !it.is_partly_known,
