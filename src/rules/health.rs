@@ -2,6 +2,7 @@
 
 use swarm_plan_core::source::{Named, Place};
 use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::shell::is_shell;
 
 use crate::rules::calls::Call;
 use crate::rules::framework::rule::Findings;
@@ -46,7 +47,7 @@ impl<'a> HealthCommand<'a> {
     /// Returns the program that the check starts first, without its directory and a shell around it.
     pub(super) fn program(&self) -> Option<&str> {
         let mut names = self.words().filter_map(|it| it.rsplit('/').next());
-        names.find(|it| !matches!(*it, "sh" | "bash" | "exec" | "-c" | "-ec"))
+        names.find(|it| !is_shell(it) && !matches!(*it, "exec" | "-c" | "-ec"))
     }
 
     /// Returns whether the check may pass although an address in it does not answer.

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::image::absent_programs;
 use crate::image::facts::{HealthCheck, ImageConfig};
+use crate::value::shell::is_shell;
 use crate::value::{duration, shlex};
 
 /// The maximum number of build stages. Each stage copies the settings of its base.
@@ -163,11 +164,9 @@ fn has_plain_list(script: &str) -> bool {
 fn is_script(command: &str) -> bool {
     command.contains(['/', '$'])
         || command.rsplit('.').next() == Some("sh")
+        || is_shell(command)
         || command.starts_with("install-")
-        || matches!(
-            command,
-            "." | "ash" | "bash" | "conda" | "make" | "mamba" | "micromamba" | "source"
-        )
+        || matches!(command, "." | "conda" | "make" | "mamba" | "micromamba" | "source")
 }
 
 /// Declares the variables of an `ARG` instruction.

@@ -12,11 +12,10 @@ use crate::secret::programs::{self, WordMeaning};
 use crate::secret::shell::{Word, commands};
 use crate::secret::value::judge_password;
 use crate::secret::written::Written;
+use crate::value::shell::is_shell;
 
 /// The maximum depth of nested scripts, such as `sh -c "sh -c …"`.
 const NESTING: usize = 3;
-
-const SHELLS: &[&str] = &["sh", "bash", "ash", "dash", "zsh", "CMD-SHELL"];
 
 /// Programs and options that read passwords from standard input, and whether they expect
 /// `user:password`.
@@ -28,7 +27,12 @@ pub(super) type Hit = (usize, RawLeak);
 /// Whether the text starts with a `#!` line that names a shell.
 pub(super) fn is_shell_script(text: &str) -> bool {
     let first = text.strip_prefix("#!").and_then(|it| it.lines().next()).unwrap_or_default();
-    first.split(['/', ' ', '\t']).any(|it| SHELLS.contains(&it))
+    first.split(['/', ' ', '\t']).any(is_shell)
+}
+
+/// Whether a word starts a shell, in a command or in the `test` of a health check.
+fn starts_shell(word: &str) -> bool {
+    is_shell(word) || word == "CMD-SHELL"
 }
 
 /// Finds credentials in one command line.
@@ -84,7 +88,7 @@ fn in_command(command: &[Word], depth: usize, hits: &mut Vec<Hit>) {
     for (at, word) in command.iter().enumerate() {
         let text = word.text.as_str();
         let name = text.rsplit('/').next().unwrap_or(text);
-        if SHELLS.contains(&name) || programs::is_known(name) {
+        if starts_shell(name) || programs::is_known(name) {
             program = name;
         } else if depth < NESTING && is_script(program, command, at) {
             hits.extend(in_script(word, depth + 1));
@@ -114,7 +118,7 @@ fn is_script(program: &str, command: &[Word], at: usize) -> bool {
         && option.len() < 6;
     // A command can start with `-c` if the entrypoint is a shell.
     let is_alone = program.is_empty() && at == 1 && command[at].text.contains(' ');
-    is_option && (is_alone || SHELLS.contains(&program))
+    is_option && (is_alone || starts_shell(program))
 }
 
 /// Returns a hit for an argument that can only be a password, unless it is a variable or a path.

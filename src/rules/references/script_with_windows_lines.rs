@@ -43,6 +43,7 @@ use swarm_plan_core::image::program::Role;
 use swarm_plan_core::image::{has_role, wants_executable};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::shell::is_shell;
 
 use crate::rules::calls::config::marked_for_nginx;
 use crate::rules::files::config_path;
@@ -64,9 +65,6 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
-
-/// Programs that read a script.
-const SHELLS: &[&str] = &["ash", "bash", "dash", "sh", "zsh"];
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for reference in &service.configs {
@@ -109,10 +107,7 @@ fn is_run(service: &Service, target: &str) -> bool {
     let mut words = [&service.entrypoint, &service.command].into_iter().flatten();
     let by_words = words.any(|words| {
         let at = words.iter().position(|it| it.value == target);
-        at.is_some_and(|at| {
-            let name = |it: &str| it.rsplit('/').next().unwrap_or_default().to_owned();
-            at == 0 || SHELLS.contains(&name(&words[at - 1].value).as_str())
-        })
+        at.is_some_and(|at| at == 0 || is_shell(&words[at - 1].value))
     });
     let in_text = |it: &str| {
         ending(target) == Some("sh")

@@ -33,6 +33,7 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::is_true;
 use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::shell::is_shell;
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -53,8 +54,7 @@ pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let words: Vec<_> = service.entrypoint.iter().chain(&service.command).flatten().collect();
     let [first, option, script, ..] = words.as_slice() else { return };
-    let is_shell = matches!(first.value.rsplit('/').next(), Some("sh" | "bash" | "ash" | "dash"));
-    if is_shell
+    if is_shell(&first.value)
         && option.value.ends_with('c')
         && !script.value.contains("exec ")
         && !is_true(&service.init)

@@ -31,6 +31,7 @@
 
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::shell::is_shell;
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -54,10 +55,8 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         let loads = |part: &str| part.split_whitespace().any(|it| matches!(it, "curl" | "wget"));
         let runs = |part: &str| {
             let first = part.split_whitespace().find(|it| *it != "sudo").unwrap_or_default();
-            matches!(
-                first.rsplit('/').next(),
-                Some("sh" | "bash" | "ash" | "python" | "python3" | "perl")
-            )
+            is_shell(first)
+                || matches!(first.rsplit('/').next(), Some("python" | "python3" | "perl"))
         };
         let loaded = parts.by_ref().any(loads);
         if loaded && parts.any(runs) {

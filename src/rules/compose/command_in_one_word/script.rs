@@ -4,6 +4,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::shell::is_shell;
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::Findings;
@@ -12,7 +13,7 @@ use crate::rules::words::code;
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let words: Vec<_> = service.entrypoint.iter().chain(&service.command).flatten().collect();
-    let script = words.windows(2).position(|it| is_shell(it[0]) && takes_script(it[1]));
+    let script = words.windows(2).position(|it| is_shell(&it[0].value) && takes_script(it[1]));
     let Some([script, _, ..]) = script.and_then(|at| words.get(at + 2..)) else { return };
     // A script that has several words or uses `$` is probably complete, and the rest are its
     // arguments.
@@ -27,11 +28,6 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         )
         .help("write the whole script as one list item")
         .at_least(Severity::Error);
-}
-
-fn is_shell(word: &Text) -> bool {
-    let program = word.value.rsplit('/').next().unwrap_or_default();
-    matches!(program, "sh" | "ash" | "bash" | "dash" | "ksh" | "zsh")
 }
 
 /// Returns whether a word is the `-c` option, possibly combined with others as in `-ec`.
