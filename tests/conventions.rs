@@ -229,7 +229,7 @@ fn tables_about_images_have_a_date() {
     let others = others.into_iter().chain([
         "agent.rs",
         "build.rs",
-        "newest.rs",
+        "base.rs",
         "open.rs",
         "program.rs",
         "quirks.rs",
@@ -239,7 +239,7 @@ fn tables_about_images_have_a_date() {
         "file_variables.tsv",
         "traefik_options.txt",
         "traefik_other_options.txt",
-        "variables.txt",
+        "upgrade.rs",
     ]);
     let others: Vec<_> = others.map(|it| root().join("src/core/image").join(it)).collect();
     let today = Day::at(SystemTime::UNIX_EPOCH.elapsed().unwrap());

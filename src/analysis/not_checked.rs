@@ -57,6 +57,8 @@ pub(crate) enum Kind {
     UntrackedFiles,
     /// The stack files that a change removes, each with the place that still deploys it.
     RemovedFiles,
+    /// The changes in a release of Docker that is newer than the tables. The names are its versions.
+    NewerEngine,
 }
 
 impl Kind {
@@ -85,6 +87,7 @@ impl Kind {
             Self::UnreadParts => "check it by hand",
             Self::UntrackedFiles => "add it with `git add`, or ignore it",
             Self::RemovedFiles => "change or remove that command",
+            Self::NewerEngine => "update swarm-plan",
             Self::Ports => "set the values, or use --env-file",
         }
     }

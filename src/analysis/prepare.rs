@@ -194,7 +194,7 @@ fn read_surroundings(stack: &mut Stack, context: &Context) {
         nodes: context.inventory().nodes_of(stack),
         shared_paths: context.shared_paths.clone(),
         builds: context.method.builds.clone(),
-        engine: request.levels.engine,
+        engine: super::engine::newest(request.cluster, request.levels.engine),
         marked_configs,
 
         neighborhood: context.neighbors.clone().into(),

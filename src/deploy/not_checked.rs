@@ -8,7 +8,7 @@ use crate::analysis::not_checked::{GivenUp, Kind, NotChecked};
 use crate::deploy::lookups;
 use crate::deploy::{Inputs, relative};
 use crate::repository::project::SkippedInventory;
-use crate::rules::calls;
+use crate::rules::{calls, engines};
 use std::path::PathBuf;
 
 /// The networks that every node has.
@@ -60,6 +60,7 @@ impl Inputs {
         if !stack.variables.is_empty() {
             gaps.add(Kind::UnreadParts, self.given_up.iter().cloned());
         }
+        gaps.add(Kind::NewerEngine, engines::beyond_tables(stack).map(|it| it.to_string()));
         if stack.unknown.name {
             gaps.add(Kind::StackName, [&self.name]);
         }

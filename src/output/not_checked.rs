@@ -12,6 +12,7 @@ use crate::output::escaped;
 use crate::output::markdown::{plain, with_code};
 use crate::output::plan::escaped_html;
 use crate::output::text::{padded, shortened, wrap_to};
+use crate::rules::engines;
 
 /// The maximum width of a line in columns, also in a pipe.
 const WIDEST: usize = 100;
@@ -90,7 +91,7 @@ fn rank(kind: Kind) -> u8 {
         | Kind::ExternalConfigs
         | Kind::HiddenObjects
         | Kind::PruneSwitch => 1,
-        Kind::Placement | Kind::ImageLookups | Kind::Ports => 2,
+        Kind::Placement | Kind::ImageLookups | Kind::Ports | Kind::NewerEngine => 2,
         Kind::Variables
         | Kind::Files
         | Kind::PullSwitch
@@ -133,6 +134,9 @@ impl Line<'_> {
             Kind::ChangedFiles => noun("changed file"),
             Kind::UntrackedFiles => noun("untracked file"),
             Kind::RemovedFiles => format!("the deploy of the {}", noun("removed file")),
+            Kind::NewerEngine => {
+                format!("faults and options of Docker {names} (known up to {})", engines::NEWEST)
+            }
             Kind::Ports => format!("ports that depend on {names}"),
         }
     }

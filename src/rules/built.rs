@@ -4,6 +4,7 @@ use swarm_plan_core::image::{self, Known};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack, placeholder};
 
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::services::known;
 
 /// Whether the stack, a script or a workflow builds the image of a service.
@@ -20,4 +21,9 @@ pub(super) fn known_or_base<'a>(
 ) -> Option<Known<'a>> {
     let base = stack.images.dockerfile(service).and_then(|it| it.base.as_deref());
     base.and_then(image::known).map(Known::as_base).or_else(|| known(service))
+}
+
+/// Returns what a finding assumes if it rests on the table of programs, and the image only looks like a copy.
+pub(super) fn unchanged_copy(service: &Service) -> Option<Assumption> {
+    known(service).filter(Known::is_copy).map(|_| Assumption::Likely)
 }

@@ -2,12 +2,28 @@
 
 use swarm_plan_core::cluster::Node;
 use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::Stack;
 use swarm_plan_core::value::release::Version;
 
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::words::code;
 
+/// The newest release that the tables about Docker cover, with all its patch releases. They have its faults,
+/// the options of its logging drivers, the keys of constraints, and the versions of its API.
+pub(crate) const NEWEST: Version = Version(29, 9, 0);
+
+/// Returns the version of Docker on the nodes of a stack if it is newer than the tables.
+pub(crate) fn beyond_tables(stack: &Stack) -> Option<Version> {
+    stack.surroundings.engine.filter(|it| Version(it.0, it.1, 0) > NEWEST)
+}
+
+/// Returns what a finding assumes if it reports a name that is missing from one of the tables.
+pub(super) fn closed_list(stack: &Stack) -> Option<Assumption> {
+    beyond_tables(stack).map(|_| Assumption::NothingAdded)
+}
+
 /// Returns the version of Docker on a node, if the inventory has it.
-pub(super) fn version(node: &Node) -> Option<Version> {
+pub(crate) fn version(node: &Node) -> Option<Version> {
     Version::read(&node.engine.as_ref()?.value)
 }
 

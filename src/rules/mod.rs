@@ -53,7 +53,7 @@ mod causes;
 mod constraints;
 mod covered;
 mod dollars;
-mod engines;
+pub(crate) mod engines;
 mod entry;
 mod files;
 mod fixes;

@@ -1,6 +1,6 @@
 //! Queries about mounts and their volumes that several rules share.
 
-use swarm_plan_core::image::{Kind, Known};
+use swarm_plan_core::image::Known;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::{
     Field, could_be_anything, could_start_with, has_unknown, known_items, known_start,
@@ -84,7 +84,7 @@ pub(super) fn has_one_writer(service: &Service, known: &Known) -> bool {
         || targets
             .chain(service.configs.iter().filter_map(|it| it.target.as_ref()))
             .any(is_settings);
-    known.product.single_writer && (known.product.kind != Kind::Other || !may_have_server)
+    known.product.single_writer && (known.program().sqlite.is_none() || !may_have_server)
 }
 
 /// Returns whether the path `inner` is `outer` or is under it.

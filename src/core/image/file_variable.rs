@@ -5,7 +5,7 @@ use std::sync::OnceLock;
 
 use rustc_hash::FxHashMap;
 
-use crate::image::{known, repository, tag, upstream, version};
+use crate::image::{known, program, tag, upstream, version};
 
 /// An image's support for reading one variable from a file.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -50,12 +50,13 @@ struct Row {
 
 /// Looks up a variable of an image, which may be written with registry, tag and digest.
 pub fn file_variable(image: &str, variable: &str) -> Option<FileVariable> {
-    let (image, tag) = (repository(image), tag(image).unwrap_or_default());
-    let exact = rows_of(image).find(|it| it.variable == variable);
+    let tag = tag(image).unwrap_or_default();
+    let mut rows = rows_of(image);
+    let exact = rows.clone().find(|it| it.variable == variable);
     let matches = |it: &&Row| {
         it.variable.strip_suffix('*').is_some_and(|prefix| variable.starts_with(prefix))
     };
-    let row = exact.or_else(|| rows_of(image).find(matches))?;
+    let row = exact.or_else(|| rows.find(matches))?;
     if is_before(&version(tag), &row.since) {
         return None;
     }
@@ -80,14 +81,24 @@ pub fn file_variable(image: &str, variable: &str) -> Option<FileVariable> {
 
 /// Whether an image is known to read the file that a variable names, such as `POSTGRES_PASSWORD_FILE`.
 pub fn reads_file(image: &str, variable: &str) -> bool {
-    let name = known(image).map_or_else(|| upstream(image), |it| it.name());
     let version = version(tag(image).unwrap_or_default());
-    rows_of(name).filter(|it| !is_before(&version, &it.since)).any(|row| {
+    rows_of(image).filter(|it| !is_before(&version, &it.since)).any(|row| {
         match row.file.split_once('*') {
             Some((start, end)) => variable.strip_prefix(start).is_some_and(|it| it.ends_with(end)),
             None => row.file == variable,
         }
     })
+}
+
+/// Whether a variable takes the name of a file in `/run/secrets`, and not its path.
+pub fn takes_secret_name(image: &str, variable: &str) -> bool {
+    program(image).is_some_and(|it| it.secret_names.iter().any(|it| it == variable))
+}
+
+/// Returns the value with which a variable such as `POSTGRES_PASSWORD_FILE` names a secret.
+pub fn secret_reference(image: &str, variable: &str, secret: &str) -> String {
+    let directory = if takes_secret_name(image, variable) { "" } else { "/run/secrets/" };
+    format!("{directory}{secret}")
 }
 
 /// Whether `version` is certainly older than `other`. The tag `3` follows the newest 3.x, so it is
@@ -99,9 +110,7 @@ fn is_before(version: &[u32], other: &[u32]) -> bool {
 
 /// Returns the image's variables that have a `_FILE` variant, each paired with that variant.
 pub fn file_variables(image: &str) -> Vec<(&'static str, &'static str)> {
-    let image = repository(image);
-    let known = table().images.get(image).into_iter().flat_map(Rows::all);
-    let named = known.filter(|it| !it.file.is_empty() && !it.file.contains('*'));
+    let named = rows_of(image).filter(|it| !it.file.is_empty() && !it.file.contains('*'));
     named.map(|it| (it.variable, it.file)).collect()
 }
 
@@ -126,11 +135,17 @@ impl Rows {
     }
 }
 
-/// Returns the rows that apply to an image, exact matches before patterns.
-fn rows_of(image: &str) -> impl Iterator<Item = &'static Row> {
-    let table = table();
-    let families = table.families.iter().filter(move |(start, _)| image.starts_with(start));
-    table.images.get(image).into_iter().flat_map(Rows::all).chain(families.map(|(_, row)| row))
+/// Returns the rows that apply to an image, exact matches before patterns. An image without rows has those
+/// of the first name of its program, or of the image that it is like.
+fn rows_of(image: &str) -> impl Iterator<Item = &'static Row> + Clone {
+    let (table, known) = (table(), known(image));
+    let name = known.map_or_else(|| upstream(image), |it| it.name());
+    let program = known.map(|it| it.program());
+    let others = program.into_iter().flat_map(|it| it.names.iter().take(1).chain(&it.like));
+    let mut names = std::iter::once(name).chain(others.map(|it| -> &str { it }));
+    let rows = names.find_map(|it| table.images.get(it)).map_or(&[][..], Rows::all);
+    let families = table.families.iter().filter(move |(start, _)| name.starts_with(start));
+    rows.iter().chain(families.map(|(_, row)| row))
 }
 
 fn table() -> &'static Table {

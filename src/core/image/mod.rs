@@ -12,7 +12,6 @@ mod end_of_life;
 pub mod facts;
 mod file_variable;
 mod mirror;
-mod newest;
 mod offered;
 mod official;
 mod open;
@@ -26,6 +25,8 @@ mod table;
 mod traefik;
 mod traefik_install;
 mod unchecked;
+#[doc(hidden)]
+pub mod upgrade;
 mod version;
 
 pub use agent::{is_node_agent, is_socket_proxy};
@@ -35,18 +36,17 @@ pub use end_of_life::{checked, ended_by};
 
 #[expect(deprecated, reason = "part of the released API")]
 pub use crate::compat::ended;
-#[doc(hidden)]
-pub use file_variable::reads_file;
 pub use file_variable::{Both, FileVariable, file_variable, file_variables};
 #[doc(hidden)]
+pub use file_variable::{reads_file, secret_reference, takes_secret_name};
+#[doc(hidden)]
 pub use mirror::upstream;
-pub use newest::newest;
 pub use offered::{names, traefik_options, variables, versions};
 pub use official::is_official;
 #[doc(hidden)]
 pub use open::page_port;
 pub use open::{is_open, is_open_page};
-pub use product::{Kind, Known, Product, Tool, keeping, known, serving};
+pub use product::{Kind, Known, Product, Tool, keeping, known, newest, serving};
 #[doc(hidden)]
 pub use product::{has_role, program};
 #[doc(hidden)]

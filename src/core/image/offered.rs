@@ -1,7 +1,7 @@
 //! Completion candidates: image names, versions, variables and options.
 
 use crate::image::product::Kind;
-use crate::image::{end_of_life, newest, repository, table};
+use crate::image::{end_of_life, newest, program, table};
 use crate::value::day::Day;
 
 /// Returns the names of known images, with databases and other common services first.
@@ -12,7 +12,7 @@ pub fn names() -> Vec<&'static str> {
     let mut found: Vec<&str> = first.collect();
     found.extend(end_of_life::images().filter(|it| !it.contains('/')));
     let mut seen = std::collections::BTreeSet::new();
-    found.retain(|it| seen.insert(*it));
+    found.retain(|it| !it.ends_with('*') && seen.insert(*it));
     found
 }
 
@@ -26,12 +26,8 @@ pub fn versions(name: &str, today: Option<Day>) -> Vec<String> {
 }
 
 /// The variables that an image reads, as its page on Docker Hub describes them.
-///
-/// Checked on 2026-08-22 against <https://github.com/docker-library/docs>.
 pub fn variables(image: &str) -> impl Iterator<Item = &'static str> {
-    let name = repository(image);
-    let mut lines = include_str!("variables.txt").lines().filter_map(|it| it.split_once(": "));
-    lines.find(|it| it.0 == name).into_iter().flat_map(|it| it.1.split(' '))
+    program(image).into_iter().flat_map(|it| &it.variables).map(String::as_str)
 }
 
 /// The options that Traefik reads on its command line, without `--`, as far as they matter in a swarm. A
@@ -63,8 +59,5 @@ mod tests {
         assert_eq!(variables("me/rabbitmq").count(), 0);
         assert!(traefik_options().any(|it| it == "providers.swarm.exposedbydefault"));
         assert!(traefik_options().any(|it| it == "ping"));
-        for line in include_str!("variables.txt").lines() {
-            assert!(line.contains(": ") && !line.ends_with(' '), "{line}");
-        }
     }
 }

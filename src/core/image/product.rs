@@ -1,13 +1,12 @@
 //! Looks up facts about a well-known image.
 
 use crate::image::mirror::{is_release, possible_originals};
-use crate::image::newest::newest_of;
 use crate::image::program::{Program, Role, is_before};
-use crate::image::table::{self, Row};
+use crate::image::table::{self, Row, Rows};
 use crate::image::{name_and_tag, upstream, version};
 
-/// A well-known product and its images. The values come from the Dockerfile and entrypoint script,
-/// and are left unset if they differ between variants.
+/// A well-known product and its images. The values come from the Dockerfile and entrypoint script
+/// of the variant that the tag names.
 #[derive(Debug)]
 pub struct Product {
     /// The image names without a tag, and without a registry if it is Docker Hub.
@@ -69,28 +68,50 @@ pub struct Known<'a> {
     name: &'static str,
     /// Whether only its name and version suggest that the image is a copy of that one.
     is_copy: bool,
+    /// All variants, if a variable or a bare digest hides which of them the image is.
+    open_variants: Option<&'static Rows>,
 }
 
 /// Looks up an image, which may include a registry, tag and digest. Returns `None` if it is not in
 /// the table. The image can also be in a cache, or be a copy in a private registry.
 pub fn known(image: &str) -> Option<Known<'_>> {
-    let (name, tag) = (upstream(image), name_and_tag(image).1);
-    if let Some((name, Row { program, product })) = table::named(name) {
-        let newest = newest_of(image, name, tag);
-        return Some(Known { product, program, tag, newest, name, is_copy: false });
-    }
-    let (name, Row { program, product }) = possible_originals(name).find_map(table::named)?;
+    let (written, tag) = (upstream(image), name_and_tag(image).1);
+    let public = table::named(written);
+    let (name, rows) = public.or_else(|| possible_originals(written).find_map(table::named))?;
+    let Row { program, product } = rows.for_tag(tag);
+    let is_copy = public.is_none();
     // Applications are often named after the server that they are built on, but not after a data store.
-    let is_copy = name.contains('/') || is_release(name, tag).unwrap_or(!product.ports.is_empty());
-    is_copy.then_some(Known { product, program, tag, newest: None, name, is_copy })
+    if is_copy && !name.contains('/') && !is_release(name, tag).unwrap_or(!product.ports.is_empty())
+    {
+        return None;
+    }
+    let newest = program.newest.as_ref().filter(|newest| {
+        let is_followed =
+            tag.is_none_or(|tag| tag == "latest" || newest.tags.iter().any(|it| it == tag));
+        is_followed && !is_copy && program.names[0] == name && !image.contains('@')
+    });
+    let is_open = tag.map_or_else(|| image.contains('@'), |it| it.contains('$'));
+    let (newest, open_variants) = (newest.map(|it| it.major), is_open.then_some(rows));
+    Some(Known { product, program, tag, newest, name, is_copy, open_variants })
 }
 
-/// Returns the row of a public image. Unlike [`known`], it does not guess that an image is a copy.
+/// Returns the newest major version of an image if its tag follows that version. Returns `None` if
+/// it is pinned by a digest.
+pub fn newest(image: &str) -> Option<u32> {
+    known(image)?.newest
+}
+
+/// Returns the row of the image that [`known`] finds.
 pub fn program(image: &str) -> Option<&'static Program> {
-    table::named(upstream(image)).map(|it| it.1.program)
+    known(image).map(|it| it.program)
 }
 
-/// Whether a public image has a role.
+/// Returns the name of the public image that an image is, or is a copy of.
+pub(super) fn public_name(image: &str) -> &str {
+    known(image).map_or_else(|| upstream(image), |it| it.name)
+}
+
+/// Whether an image has a role.
 pub fn has_role(image: &str, role: Role) -> bool {
     program(image).is_some_and(|it| it.is(role))
 }
@@ -102,9 +123,18 @@ pub fn keeping(folder: &str) -> Option<Known<'static>> {
         ["/usr/share/", "/var/lib/", "/var/opt/"].iter().any(|it| folder.starts_with(it));
     let keeps =
         |it: &Row| it.product.single_writer && it.product.data.iter().any(|it| it.1 == folder);
-    let Row { program, product } = is_named.then(|| table::containing(folder).find(keeps))??;
+    let Row { program, product } =
+        is_named.then(|| table::with_path(folder).map(|it| it.usual).find(keeps))??;
     let name = product.names.first()?;
-    Some(Known { product, program, tag: None, newest: None, name, is_copy: true })
+    Some(Known {
+        product,
+        program,
+        tag: None,
+        newest: None,
+        name,
+        is_copy: true,
+        open_variants: None,
+    })
 }
 
 /// Ports that are rarely used by anything but one product.
@@ -115,8 +145,7 @@ pub fn serving(port: u32) -> Option<&'static Product> {
     if !WELL_KNOWN.contains(&port) {
         return None;
     }
-    let number = format!("number = {port},");
-    table::containing(&number).map(|it| it.product).find(|it| it.ports.contains(&port))
+    table::all().map(|it| it.product).find(|it| it.ports.contains(&port))
 }
 
 impl Known<'_> {
@@ -161,6 +190,7 @@ impl Known<'_> {
     pub fn data(&self) -> Option<&'static str> {
         let paths = self.product.data;
         match paths {
+            _ if self.open_variants.is_some_and(|it| it.differ_in(|it| it.data)) => None,
             [] => None,
             [(_, path)] => Some(path),
             _ => {
@@ -181,6 +211,9 @@ impl Known<'_> {
             self.program.curl_since.as_deref().is_some_and(|it| !is_before(self.tag, it));
         let tool = match program {
             _ if self.is_copy => Tool::Unknown,
+            _ if self.open_variants.is_some_and(|it| it.differ_in(|it| (it.curl, it.wget))) => {
+                Tool::Unknown
+            }
             "curl" if has_curl => Tool::Present,
             "curl" => self.product.curl,
             "wget" => self.product.wget,
@@ -207,7 +240,7 @@ impl Known<'_> {
 
 #[cfg(test)]
 mod tests {
-    use super::{WELL_KNOWN, keeping, known, serving};
+    use super::{WELL_KNOWN, keeping, known, newest, serving};
 
     #[test]
     fn data_directories_identify_products() {
@@ -264,6 +297,17 @@ mod tests {
         }
         for image in ["traefik", "traefik:2", "traefik:v3.6", "portainer/portainer-ce:2.20.2"] {
             assert!(!api(image), "{image}");
+        }
+    }
+
+    #[test]
+    fn tags_without_a_version_are_the_newest() {
+        for image in ["postgres", "docker.io/library/postgres:latest", "postgres:alpine"] {
+            assert_eq!(newest(image), Some(18), "{image}");
+        }
+        let digest = format!("postgres:latest@sha256:{}", "0".repeat(64));
+        for image in ["postgres:17", "postgres:alpine3.20", "me/postgres", "nginx", &digest] {
+            assert_eq!(newest(image), None, "{image}");
         }
     }
 

@@ -5,16 +5,22 @@ use std::collections::BTreeMap;
 use serde::Deserialize;
 
 use crate::image::product::{Kind, Tool};
+use crate::image::upgrade::Upgrade;
 use crate::image::version;
 
 /// What is known about a program and its images. Only `names` and `source` are required.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct Program {
-    /// The names of its images in all registries, without tags, and without the host of Docker Hub.
+    /// The names of its images in all registries, without tags, and without the host of Docker Hub. A final `*`
+    /// stands for any text.
     pub names: Vec<String>,
     /// Where the facts can be checked.
     pub source: String,
+    /// The image that it is built on, or whose start script it has.
+    pub like: Option<String>,
+    /// The image whose program it packages in another way.
+    pub runs: Option<String>,
     /// Its name in messages. The default is the name of the image.
     pub title: Option<String>,
     /// Its purpose.
@@ -31,9 +37,14 @@ pub struct Program {
     pub ports: Vec<Port>,
     /// What can make it serve another port. `None` if `ports` may be incomplete.
     pub other_ports: Option<Settings>,
-    /// The directories of persistent data, the oldest first.
+    /// The directories of persistent data, the oldest first. Of those with the same `since`, any will do.
     #[serde(default)]
     pub data: Vec<Data>,
+    /// Further directories without which the data is incomplete.
+    #[serde(default)]
+    pub more_data: Vec<String>,
+    /// The directory of the files from which it can create its data at each start.
+    pub provisioning: Option<String>,
     /// The variables that name another directory for the data.
     #[serde(default)]
     pub moved_by: Vec<String>,
@@ -47,8 +58,17 @@ pub struct Program {
     pub needs_password: Option<NeededPassword>,
     /// Set if it has no login by default. Holds the settings that may add one.
     pub open: Option<Login>,
-    /// The number of major versions that an upgrade can advance without migrating the data.
-    pub upgrade: Option<u32>,
+    /// How its data gets from one version to another.
+    pub upgrade: Option<Upgrade>,
+    /// Whether its server exits with 0 when Docker stops it.
+    #[serde(default)]
+    pub stops_cleanly: bool,
+    /// The variables that its manual describes, for completion.
+    #[serde(default)]
+    pub variables: Vec<String>,
+    /// The variables that take the name of a file in `/run/secrets`, and not its path.
+    #[serde(default)]
+    pub secret_names: Vec<String>,
     /// The versions of Docker's API that its releases request without negotiating.
     #[serde(default)]
     pub api: Vec<Api>,
@@ -134,6 +154,10 @@ pub enum Role {
     SocketProxy,
     /// Needs the API of a manager, whatever its settings are.
     ManagerClient,
+    /// Runs Traefik.
+    Traefik,
+    /// Stores its data under its host name.
+    DataByHostname,
     /// Runs nginx with its usual configuration files.
     Nginx,
     /// Routes by the variable `VIRTUAL_HOST` of other containers.
@@ -236,12 +260,18 @@ pub enum Settings {
 
 /// A directory of persistent data.
 #[derive(Debug, Deserialize)]
-#[serde(deny_unknown_fields)]
+#[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct Data {
     pub path: String,
     /// The first major version that uses it.
     #[serde(default)]
     pub since: u32,
+    /// Whether the image declares no `VOLUME` there, so that a mount at a parent directory holds the data.
+    #[serde(default)]
+    pub is_plain: bool,
+    /// Whether it is used only if the settings ask for that.
+    #[serde(default)]
+    pub is_optional: bool,
 }
 
 /// How a database gets its first password.
@@ -252,7 +282,7 @@ pub struct NeededPassword {
     pub server: String,
     /// The variable to suggest.
     pub variable: String,
-    /// Parts of the names of the variables that suffice.
+    /// Parts of the names of the variables that suffice. After `=` follows the only value that does.
     pub enough: Vec<String>,
 }
 
@@ -264,6 +294,8 @@ pub struct Login {
     pub options: Vec<String>,
     /// Prefixes of variables that enable it.
     pub variables: Vec<String>,
+    /// The config files that it reads unasked, and that might enable it.
+    pub files: Vec<String>,
 }
 
 /// The version of Docker's API that some releases request.
@@ -281,6 +313,11 @@ pub struct Api {
 }
 
 impl Program {
+    /// Returns the image of the program that it runs, such as `postgres` for all images of PostgreSQL.
+    pub fn origin(&self) -> &str {
+        self.like.as_ref().or(self.runs.as_ref()).or(self.names.first()).map_or("", String::as_str)
+    }
+
     /// Whether it has a role.
     pub fn is(&self, role: Role) -> bool {
         self.roles.contains(&role)

@@ -15,19 +15,34 @@ pub fn keeps_newline(image: &str, variable: &str) -> bool {
         || program(image).is_some_and(|it| it.keeps_newline.iter().any(matches))
 }
 
-/// The directory of the image's SQLite database. `None` if it has none, or if one of the variables
-/// selects another database. Many people publish images of such programs, so the end of the name is enough.
-pub fn sqlite_directory<'a>(
+/// Returns the file or directory of the image's SQLite database. `None` if it has none, or if one of the
+/// `variables`, which are names and values, selects another database.
+pub fn sqlite_path<'a>(
     image: &str,
-    mut variables: impl Iterator<Item = &'a str>,
-) -> Option<&'static str> {
-    fn product(name: &str) -> Option<&str> {
+    variables: impl Iterator<Item = (&'a str, &'a str)>,
+) -> Option<&'a str> {
+    let sqlite = program(image).or_else(|| program(namesake(image)?))?.sqlite.as_ref()?;
+    let selects = |name: &str| sqlite.unless.as_ref().is_some_and(|it| name.starts_with(it));
+    let settings: Vec<_> = variables.filter(|it| selects(it.0)).collect();
+    let file = settings.iter().find_map(|(name, value)| {
+        let path = value.strip_prefix("sqlite://").unwrap_or(value);
+        (name.ends_with("_URL") && !path.is_empty() && !path.contains([':', '$'])).then_some(path)
+    });
+    match file {
+        Some(path) if path.starts_with('/') => Some(path),
+        None if !settings.is_empty() && !settings.iter().any(|it| it.1.starts_with("sqlite")) => {
+            None
+        }
+        _ => Some(&sqlite.path),
+    }
+}
+
+/// Returns the known image whose name ends like that of an unknown one. Many people publish images of one
+/// program. They differ in most facts, but not in the kind of the database.
+fn namesake(image: &str) -> Option<&'static str> {
+    fn end(name: &str) -> Option<&str> {
         name.strip_suffix("/server").unwrap_or(name).rsplit('/').next()
     }
-    let own = product(repository(image));
-    let mut rows = table::containing("sqlite =").map(|it| it.program);
-    let sqlite = rows.find(|it| it.names.iter().any(|it| product(it) == own))?.sqlite.as_ref()?;
-    let is_replaced =
-        sqlite.unless.as_ref().is_some_and(|other| variables.any(|it| it.starts_with(other)));
-    (!is_replaced).then_some(&sqlite.path)
+    let own = end(repository(image));
+    table::names().find(|it| end(it) == own)
 }

@@ -3,9 +3,18 @@
 use std::sync::{LazyLock, OnceLock};
 
 use rustc_hash::FxHashMap;
+use serde::Deserialize;
+use toml::{Table, Value};
 
 use crate::image::product::Product;
 use crate::image::program::{Program, Protocol};
+use crate::image::version;
+
+/// The fields that `like` does not take, because they are about the names and tags of one image.
+const OF_NAMES: [&str; 4] = ["moved", "newest", "variant", "without-latest"];
+
+/// The fields that `runs` takes.
+const OF_PROGRAM: [&str; 7] = ["boot", "kind", "one-writer", "ports", "speaks", "title", "upgrade"];
 
 /// A row of the table, in its two forms.
 #[derive(Clone, Copy, Debug)]
@@ -14,19 +23,64 @@ pub(super) struct Row {
     pub(super) product: &'static Product,
 }
 
+/// A row and its variants.
+#[derive(Debug)]
+pub(super) struct Rows {
+    pub(super) usual: Row,
+    variants: Vec<(When, Row)>,
+}
+
+/// The tags that a variant is for. All conditions must hold.
+#[derive(Debug, Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+struct When {
+    /// The words that the tag contains. Bars separate alternatives.
+    tag: Vec<String>,
+    /// The first major version.
+    since: Option<u32>,
+    /// The first major version that it is no longer for.
+    before: Option<u32>,
+}
+
+impl When {
+    fn fits(&self, tag: &str) -> bool {
+        let major = || version(tag).first().copied();
+        self.tag.iter().all(|words| words.split('|').any(|it| tag.contains(it)))
+            && self.since.is_none_or(|since| major().is_some_and(|it| it >= since))
+            && self.before.is_none_or(|before| major().is_some_and(|it| it < before))
+    }
+}
+
+impl Rows {
+    /// Returns the variant for a tag, or else the row itself.
+    pub(super) fn for_tag(&self, tag: Option<&str>) -> Row {
+        let variant = tag.and_then(|tag| self.variants.iter().find(|it| it.0.fits(tag)));
+        variant.map_or(self.usual, |it| it.1)
+    }
+
+    /// Whether a fact differs between the variants.
+    pub(super) fn differ_in<T: PartialEq>(&self, fact: impl Fn(&'static Product) -> T) -> bool {
+        self.variants.iter().any(|it| fact(it.1.product) != fact(self.usual.product))
+    }
+}
+
 struct Entry {
     text: &'static str,
-    row: OnceLock<Option<Row>>,
+    rows: OnceLock<Option<Rows>>,
 }
 
 static ENTRIES: LazyLock<Vec<Entry>> = LazyLock::new(|| {
     let texts = include_str!("programs.toml").split("[[program]]").skip(1);
-    texts.map(|text| Entry { text, row: OnceLock::new() }).collect()
+    texts.map(|text| Entry { text, rows: OnceLock::new() }).collect()
 });
 
 static BY_NAME: LazyLock<FxHashMap<&str, &Entry>> = LazyLock::new(|| {
     ENTRIES.iter().flat_map(|entry| entry.names().map(move |name| (name, entry))).collect()
 });
+
+/// The names that end in `*`.
+static PATTERNS: LazyLock<Vec<&str>> =
+    LazyLock::new(|| BY_NAME.keys().copied().filter(|it| it.ends_with('*')).collect());
 
 impl Entry {
     /// Returns the strings of the first list, which is `names`.
@@ -35,12 +89,48 @@ impl Entry {
     }
 
     /// Returns `None` for a row with a mistake, which a test rules out.
-    fn row(&self) -> Option<Row> {
-        *self.row.get_or_init(|| {
-            let program = &*Box::leak(Box::new(toml::from_str::<Program>(self.text).ok()?));
-            Some(Row { program, product: Box::leak(Box::new(product(program))) })
-        })
+    fn rows(&self) -> Option<&Rows> {
+        self.rows.get_or_init(|| self.parse().ok()).as_ref()
     }
+
+    fn parse(&self) -> Result<Rows, toml::de::Error> {
+        let mut own: Table = toml::from_str(&self.text.replace("[[program.", "[["))?;
+        let written: Vec<Table> = own.remove("variant").map_or(Ok(Vec::new()), Value::try_into)?;
+        let usual = completed(own, &Table::new())?;
+        let mut variants = Vec::new();
+        for mut variant in written {
+            let when = variant.remove("when").map_or(Ok(When::default()), Value::try_into)?;
+            variants.push((when, row(completed(variant, &usual)?)?));
+        }
+        Ok(Rows { usual: row(usual)?, variants })
+    }
+}
+
+/// Adds the fields that `own` takes from another row, or else from the row `outer` whose variant it is.
+fn completed(mut own: Table, outer: &Table) -> Result<Table, toml::de::Error> {
+    let except: Vec<String> = own.remove("except").map_or(Ok(Vec::new()), Value::try_into)?;
+    let other = |key: &str| {
+        let text = BY_NAME.get(own.get(key)?.as_str()?)?.text;
+        Some(toml::from_str::<Table>(&text.replace("[[program.", "[[")))
+    };
+    let mut fields: Table = match (other("like"), other("runs")) {
+        (Some(row), _) => row?.into_iter().filter(|it| !OF_NAMES.contains(&&*it.0)).collect(),
+        (_, Some(row)) => row?.into_iter().filter(|it| OF_PROGRAM.contains(&&*it.0)).collect(),
+        _ => outer.clone(),
+    };
+    for key in &except {
+        fields.remove(key);
+    }
+    for key in ["names", "source"] {
+        fields.extend(outer.get(key).map(|it| (key.to_owned(), it.clone())));
+    }
+    fields.extend(own);
+    Ok(fields)
+}
+
+fn row(fields: Table) -> Result<Row, toml::de::Error> {
+    let program: &Program = Box::leak(Box::new(Value::Table(fields).try_into::<Program>()?));
+    Ok(Row { program, product: Box::leak(Box::new(product(program))) })
 }
 
 /// Returns the part of a row that the released API has.
@@ -61,30 +151,41 @@ fn product(program: &'static Program) -> Product {
 }
 
 /// Returns the row that has an image name, and that name.
-pub(super) fn named(name: &str) -> Option<(&'static str, Row)> {
-    let (name, entry) = BY_NAME.get_key_value(name)?;
-    Some((*name, entry.row()?))
+pub(super) fn named(name: &str) -> Option<(&'static str, &'static Rows)> {
+    let pattern = || PATTERNS.iter().find(|it| name.starts_with(it.trim_end_matches('*')));
+    let (name, entry) =
+        BY_NAME.get_key_value(name).or_else(|| BY_NAME.get_key_value(pattern()?))?;
+    Some((*name, entry.rows()?))
 }
 
-/// Returns the rows whose text contains `word`, in the order of the table.
-pub(super) fn containing(word: &str) -> impl Iterator<Item = Row> {
-    ENTRIES.iter().filter(move |it| it.text.contains(word)).filter_map(Entry::row)
+/// Returns the names of all images, in the order of the table, without parsing a row.
+pub(super) fn names() -> impl Iterator<Item = &'static str> {
+    ENTRIES.iter().flat_map(Entry::names)
 }
 
-/// Returns all rows.
+/// Returns the rows that mention a path, in the order of the table.
+pub(super) fn with_path(path: &str) -> impl Iterator<Item = &'static Rows> {
+    ENTRIES.iter().filter(move |it| it.text.contains(path)).filter_map(Entry::rows)
+}
+
+/// Returns all rows, without their variants.
 pub(super) fn all() -> impl Iterator<Item = Row> {
-    ENTRIES.iter().filter_map(Entry::row)
+    ENTRIES.iter().filter_map(Entry::rows).map(|it| it.usual)
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{BY_NAME, ENTRIES, Program, all};
+    use super::{BY_NAME, ENTRIES, all, named};
+    use crate::image::Kind;
 
     #[test]
     fn every_row_is_valid() {
         for entry in ENTRIES.iter() {
-            let it: Program =
-                toml::from_str(entry.text).unwrap_or_else(|error| panic!("{error}{}", entry.text));
+            let rows = entry.parse().unwrap_or_else(|error| panic!("{error}{}", entry.text));
+            let it = rows.usual.program;
+            let origin = named(it.origin()).expect("`like` and `runs` name a row").1.usual.program;
+            assert_eq!(origin.origin(), it.origin(), "name the first image of the original row");
+            assert!(it.data.is_empty() || it.kind != Kind::Other, "{it:?}");
             assert!(entry.names().eq(&it.names), "`names` must come first: {}", entry.text);
             assert!(!it.source.is_empty(), "{it:?}");
             assert!(it.data.iter().all(|it| it.path.starts_with('/')), "{it:?}");

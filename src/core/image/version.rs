@@ -5,7 +5,9 @@
 pub fn version(tag: &str) -> Vec<u32> {
     // In tags such as `timescale/timescaledb:2.14.2-pg16`, the PostgreSQL version is the relevant
     // one.
-    let of_server = tag.split('-').find_map(|it| it.strip_prefix("pg"));
+    let of_server = tag.split('-').find_map(|it| {
+        it.strip_prefix("pg").filter(|it| it.starts_with(|c: char| c.is_ascii_digit()))
+    });
     let text = of_server.unwrap_or(tag);
     let text = text.strip_prefix(['v', 'V']).unwrap_or(text);
     let end = text.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(text.len());

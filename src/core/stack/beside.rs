@@ -63,7 +63,7 @@ pub struct StackContext {
     pub shared_paths: SharedPaths,
     /// The images that scripts of the repository build.
     pub builds: Builds,
-    /// The version of Docker that the user asks about, in place of those of the nodes.
+    /// The version of Docker that the user asks about, or else the newest one on the nodes.
     pub engine: Option<Version>,
     /// The absolute paths of the configuration files that start with a byte order mark.
     pub marked_configs: Vec<String>,

@@ -2,10 +2,11 @@
 //!
 //! Swarm cannot tell: it takes any task that exits with 0 for complete.
 
-use crate::image::{self, Kind};
+use crate::image::{self, Kind, Known};
 use crate::stack::Service;
 use crate::stack::field::known_items;
 use crate::swarm::spec::ServiceSpec;
+use crate::value::shell::is_shell;
 
 /// How long the program of a service is meant to run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -81,22 +82,25 @@ impl<'a> Signs<'a> {
         [&self.entrypoint[..], &self.command[..]].concat()
     }
 
-    /// Returns the name of the image if it is that of a known server, and the command starts that server. Such
+    /// Returns the image if it is that of a known server, and the command starts that server. Such
     /// images also have clients and tools, as for a backup.
-    fn server_of_image(&self) -> Option<&'static str> {
+    fn server_of_image(&self) -> Option<Known<'a>> {
         let known = image::known(self.image)
             .filter(|it| it.product.kind != Kind::Other || !it.product.ports.is_empty())?;
-        let product = known.name().rsplit('/').next().unwrap_or_default();
+        let products =
+            [known.name(), known.program().origin()].map(|it| it.rsplit('/').next().unwrap_or(it));
         let starts_server = |step: &str| {
             let mut words = step.split_whitespace().map(|it| it.rsplit('/').next().unwrap_or(it));
             let first = words.find(|it| !is_wrapper(it)).unwrap_or_default();
             SERVER_COMMANDS.contains(&first)
-                || first.strip_prefix(product).is_some_and(|it| matches!(it, "" | "d" | "-server"))
+                || products
+                    .iter()
+                    .any(|it| matches!(first.strip_prefix(it), Some("" | "d" | "-server")))
         };
         let has_only_options =
             self.entrypoint.is_empty() && self.command.first().is_none_or(|it| it.starts_with('-'));
         (has_only_options || self.words().join(" ").split([';', '&', '\n']).any(starts_server))
-            .then_some(known.name())
+            .then_some(known)
     }
 }
 
@@ -106,24 +110,8 @@ const SERVER_COMMANDS: [&str; 8] =
 
 /// Whether a word of a command line only leads to the program.
 fn is_wrapper(word: &str) -> bool {
-    matches!(word, "sh" | "bash" | "ash" | "exec")
-        || word.starts_with('-')
-        || word.contains("entrypoint")
+    is_shell(word) || word == "exec" || word.starts_with('-') || word.contains("entrypoint")
 }
-
-/// The images whose server exits with 0 when Docker stops it.
-const STOP_CLEANLY: [&str; 10] = [
-    "caddy",
-    "httpd",
-    "mariadb",
-    "mongo",
-    "mysql",
-    "nginx",
-    "postgres",
-    "redis",
-    "traefik",
-    "valkey/valkey",
-];
 
 /// Whether a service runs a server that is known to exit with 0 when Docker stops it.
 pub fn stops_cleanly(service: &Service) -> bool {
@@ -133,7 +121,7 @@ pub fn stops_cleanly(service: &Service) -> bool {
         && !signs.command.first().is_some_and(|it| it.ends_with("sh"))
         && service.stop_signal.is_none();
     is_direct
-        && signs.server_of_image().is_some_and(|it| STOP_CLEANLY.contains(&it))
+        && signs.server_of_image().is_some_and(|it| it.program().stops_cleanly)
         && signs.lifetime(|| false) == Lifetime::Server
 }
 

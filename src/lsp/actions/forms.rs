@@ -209,7 +209,7 @@ fn to_secret(context: &ActionContext, root: &Node, offset: usize) -> Option<Acti
     let top = Site::top(context.source, context.text(), root);
     let site = top.find(service.key.span)?;
     let variable = site.child("environment")?.child(&entry.key.text)?;
-    let place = format!("/run/secrets/{name}");
+    let place = image::secret_reference(image, &file, &name);
     let used = match site.child("secrets") {
         Some(secrets) if secrets.node().as_list().is_some() => secrets.append(New::text(&name))?,
         Some(_) => return None,

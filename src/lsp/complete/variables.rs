@@ -122,7 +122,7 @@ fn image_variables(context: &Context) -> Vec<(String, Option<String>)> {
     let service = context.place.path.get(..2).and_then(|it| trees::at(context.root, it));
     let secrets = service.and_then(|it| it.get("secrets")).and_then(Node::as_list);
     let secrets: Vec<&str> = secrets.into_iter().flatten().filter_map(Node::as_text).collect();
-    let path = |variable: &str| {
+    let path = |variable: &str, file: &str| {
         let wanted = variable.to_ascii_lowercase();
         let near = |it: &&&str| wanted.contains(&it.to_ascii_lowercase().replace('-', "_"));
         let suffix = |secret: &&&str| {
@@ -130,9 +130,9 @@ fn image_variables(context: &Context) -> Vec<(String, Option<String>)> {
             secret.to_ascii_lowercase().contains(last)
         };
         let secret = secrets.iter().find(near).or_else(|| secrets.iter().find(suffix));
-        format!("/run/secrets/{}", secret.unwrap_or(&""))
+        image::secret_reference(image, file, secret.unwrap_or(&""))
     };
-    let files = known.iter().map(|(name, file)| ((*file).to_owned(), Some(path(name))));
+    let files = known.iter().map(|(name, file)| ((*file).to_owned(), Some(path(name, file))));
     files.chain(known.iter().map(|it| (it.0.to_owned(), None))).chain(others).collect()
 }
 

@@ -23,7 +23,8 @@ pub(super) fn write(
          # Run it as root on every node while Docker runs, and again after each restart of the node:\n\
          # iptables does not keep its rules. It replaces all rules of the chain DOCKER-USER.\n\
          # The chain INPUT handles the ports between nodes, and IPv6 connections to networks without\n\
-         # IPv6. Use ufw, firewalld or nftables for them.\nset -eu"
+         # IPv6. Use ufw, firewalld or nftables for them. Since Docker 29.8, the routing mesh answers\n\
+         # such connections too.\nset -eu"
     )?;
     let rows: Vec<&Row> = matrix.rows.iter().filter(|it| !it.purpose.is_inner()).collect();
     if clients.is_everybody() {

@@ -56,8 +56,25 @@ pub(super) fn write(
     for row in inner.iter().filter(|it| it.ports != Ports::Esp) {
         writeln!(out, "\t\t{} counter drop", matched(&row.ports, "dport"))?;
     }
-    writeln!(out, "\t}}")?;
     let limited = if is_closed { &outer[..] } else { &[] };
+    if !limited.is_empty() || !forbidden.is_empty() {
+        writeln!(out, "\t\t# Over IPv6, a process of Docker answers on published ports.")?;
+    }
+    for row in forbidden {
+        writeln!(
+            out,
+            "\t\tmeta nfproto ipv6 ct direction original {} counter drop",
+            matched(&row.ports, "dport")
+        )?;
+    }
+    for row in limited {
+        writeln!(
+            out,
+            "\t\tip6 saddr != @clients6 ct direction original {} counter drop",
+            matched(&row.ports, "dport")
+        )?;
+    }
+    writeln!(out, "\t}}")?;
     if !limited.is_empty() || !forbidden.is_empty() {
         published(matrix, limited, forbidden, out)?;
     }

@@ -240,7 +240,7 @@ pub(super) fn notes(matrix: &Matrix) -> Vec<String> {
     if has(|it| matches!(it, Purpose::Ingress(_))) {
         notes.push(
             "The routing mesh accepts connections on every node, also on drained nodes and on nodes \
-             without a task.",
+             without a task. Since Docker 29.8, it also answers over IPv6.",
         );
     }
     if has(|it| matches!(it, Purpose::Host(_))) {

@@ -35,7 +35,8 @@
 //!
 //! ## Source
 //!
-//! moby/moby, `ValidateLogOpt` of each driver in `daemon/logger`, from Docker 20.10 to 29.7.
+//! moby/moby, `ValidateLogOpt` of each driver in `daemon/logger`, from Docker 20.10 to 29.7, and the release
+//! notes up to 29.9. For a newer Docker, an unknown option or value is a warning.
 
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::Field;
@@ -44,7 +45,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::release::Version;
 
 use crate::rules::constraints::has_unknown_constraint;
-use crate::rules::engines::{described, running};
+use crate::rules::engines::{closed_list, described, running};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
@@ -94,7 +95,8 @@ const DRIVERS: &[Driver] = &[
         options: "awslogs-create-group awslogs-create-stream awslogs-credentials-endpoint \
                   awslogs-datetime-format awslogs-endpoint awslogs-force-flush-interval-seconds \
                   awslogs-format awslogs-group awslogs-max-buffered-events \
-                  awslogs-multiline-pattern awslogs-region awslogs-stream",
+                  awslogs-multiline-pattern awslogs-region awslogs-stream \
+                  awslogs-entity-attributes awslogs-entity-environment awslogs-entity-service-name",
         attributes: "tag",
         required: "awslogs-group",
     },
@@ -145,6 +147,11 @@ enum OptionChange {
 /// The driver, its options, and their change.
 const CHANGES: &[(&str, &str, OptionChange)] = &[
     ("awslogs", "awslogs-create-stream awslogs-format", OptionChange::Added(Version(23, 0, 0))),
+    (
+        "awslogs",
+        "awslogs-entity-attributes awslogs-entity-environment awslogs-entity-service-name",
+        OptionChange::Added(Version(29, 8, 0)),
+    ),
     ("fluentd", "fluentd-async-connect", OptionChange::Removed(Version(28, 0, 0), "fluentd-async")),
     ("fluentd", "fluentd-async-reconnect-interval", OptionChange::Added(Version(23, 0, 0))),
     ("fluentd", "fluentd-read-timeout", OptionChange::Added(Version(29, 0, 0))),
@@ -183,7 +190,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let mut has_unknown = false;
     for option in options.iter().filter(|it| !it.name.value.starts_with("cache-")) {
         if !driver.all_options().any(|it| it == option.name.value) {
-            report_unknown(option, driver, None, found);
+            report_unknown(option, driver, closed_list(stack), found);
             has_unknown = true;
         } else if let Some(expected) = expected_value(&option.name.value, &option.value, driver) {
             let message = format!(
@@ -191,7 +198,11 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
                 driver.name,
                 code(&option.name.value)
             );
-            found.report(&option.value, message).help(format!("use {expected}"));
+            found
+                .draft()
+                .assuming(closed_list(stack))
+                .report(&option.value, message)
+                .help(format!("use {expected}"));
         }
     }
     if !has_unknown && options.iter().all(|it| !Field::of(&it.value).is_unknown()) {

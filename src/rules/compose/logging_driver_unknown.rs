@@ -37,7 +37,7 @@ use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::release::Version;
 
-use crate::rules::engines::{described, running};
+use crate::rules::engines::{closed_list, described, running};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
@@ -72,7 +72,7 @@ const KNOWN: &[&str] = &[
     "syslog",
 ];
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(driver) = service.logging.as_ref().and_then(|it| it.driver.as_ref()) else { return };
     if Field::of(driver).is_unknown() || KNOWN.contains(&driver.value.as_str()) {
         return;
@@ -80,6 +80,8 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some(near) = nearest(&driver.value, KNOWN.iter().copied()) else { return };
     let patch = found.site(driver.span()).and_then(|it| it.replace(near));
     found
+        .draft()
+        .assuming(closed_list(stack))
         .report(driver, format!("unknown logging driver {}", code(&driver.value)))
         .help(guess(near))
         .fix(Patch::risky(patch, change_to(Some(near))));

@@ -21,6 +21,8 @@ pub(crate) enum Assumption {
     NoSpareNode,
     /// An external volume has the `local` driver, which keeps it on one node.
     LocalDriver,
+    /// A release of Docker that is newer than the tables accepts no more than the newest one in them.
+    NothingAdded,
     /// Two stacks run in the same swarm.
     SameSwarm,
     /// A stack that nothing deploys runs next to the deployed ones.
@@ -118,6 +120,9 @@ impl Assumption {
             }
             Self::SameSwarm => {
                 "In the same swarm, Docker refuses the stack that is deployed second."
+            }
+            Self::NothingAdded => {
+                "Docker on the nodes is newer than swarm-plan knows, and may accept it."
             }
             Self::WeakStack => "This assumes that the stack runs next to the deployed ones.",
             Self::BaseRuns if stops == Stops::Deploy => {

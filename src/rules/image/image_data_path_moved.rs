@@ -42,6 +42,7 @@ use swarm_plan_core::image::repository;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::built::unchanged_copy;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::known;
@@ -75,7 +76,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             let version = known.major().unwrap_or(18);
             let at = code(target_path);
             let message = format!("PostgreSQL {version} does not start with a volume at {at}");
-            let finding = found.report(target, message);
+            let finding = found.draft().assuming(unchanged_copy(service)).report(target, message);
             if known.major().is_none() {
                 let name = code(name);
                 finding.note(format!("{name} without a version is PostgreSQL 18 or newer."));

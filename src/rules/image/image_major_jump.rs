@@ -3,8 +3,8 @@
 //! ## Why
 //!
 //! A database stores its data in the format of its major version. PostgreSQL reads only its own
-//! format, MongoDB and Elasticsearch also the previous one. The new task does not start, and Swarm
-//! has already stopped the old one.
+//! format, MongoDB and Elasticsearch also the previous one; Nextcloud cannot skip a major version, and MySQL
+//! cannot skip 5.7, 8.0, 8.4 or 9.7. The new task does not start, and Swarm has already stopped the old one.
 //!
 //! ## Example
 //!
@@ -44,9 +44,11 @@
 //! ## Source
 //!
 //! [Upgrading a PostgreSQL cluster](https://www.postgresql.org/docs/current/upgrading.html), the
-//! release notes of MongoDB and the upgrade guide of Elasticsearch.
+//! release notes of MongoDB, the upgrade guide of Elasticsearch, "Upgrade Paths" in the manual of MySQL, and
+//! the page of `nextcloud` on Docker Hub.
 
 use swarm_plan_core::image;
+use swarm_plan_core::image::upgrade::Jump;
 use swarm_plan_core::plan::diff::{Diff, Object};
 
 use crate::rules::framework::assumption::Assumption;
@@ -81,15 +83,9 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             continue;
         }
         let old = field.old.as_ref().and_then(|it| it.as_str()).unwrap_or_default();
-        let Some(max_jump) = known.program().upgrade else { continue };
+        let new = services::image(service).map_or("", |it| it.value.as_str());
+        let Some(Jump { from: was, to: is, skipped }) = jump(old, new) else { continue };
         let product = known.title();
-        let was = image::known(old).filter(|it| std::ptr::eq(it.product, known.product));
-        let (Some(was), Some(is)) = (was.and_then(|it| it.major()), known.major()) else {
-            continue;
-        };
-        if was <= is && is - was <= max_jump {
-            continue;
-        }
         let Some(span) = field.span.or(change.span) else { continue };
         // A copy in a private registry may migrate the data itself.
         let finding = found.draft().assuming_if(known.is_copy(), Assumption::Likely).report(
@@ -97,10 +93,24 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             format!("{product} {is} does not start with the data of {product} {was}"),
         );
         finding.service.clone_from(&change.key);
-        finding.help(if was < is && max_jump > 0 {
-            "update one major version at a time"
-        } else {
-            "dump the data with the old version, and load it into a new volume"
+        finding.help(match skipped {
+            Some(step) => format!("deploy {product} {step} first, and let it upgrade the data"),
+            None => "dump the data with the old version, and load it into a new volume".to_owned(),
         });
     }
+}
+
+/// Returns why the image `new` does not start with the data of the image `old`.
+fn jump(old: &str, new: &str) -> Option<Jump> {
+    let (was, is) = (image::known(old)?, image::known(new)?);
+    if was.program().origin() != is.program().origin() {
+        return None;
+    }
+    let from = image::version(was.tag?);
+    let to = match image::newest(new) {
+        // `latest` may be newer than the table says, so it is never a step back.
+        Some(newest) => vec![newest.max(*from.first()?)],
+        None => image::version(is.tag?),
+    };
+    is.program().upgrade.as_ref()?.jump(&from, &to)
 }

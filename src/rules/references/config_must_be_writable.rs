@@ -39,6 +39,7 @@ use swarm_plan_core::image::writes_settings;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::built::unchanged_copy;
 use crate::rules::files::{config_path, secret_path};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -68,6 +69,8 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for (reference, target) in configs.chain(secrets) {
         if words().any(|it| it.value == target) {
             found
+                .draft()
+                .assuming(unchanged_copy(service))
                 .report(
                     reference.place,
                     format!("the program cannot write {}, so it does not start", path(&target)),

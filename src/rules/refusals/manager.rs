@@ -2,7 +2,9 @@
 
 use swarm_plan_core::stack::fact::Other;
 use swarm_plan_core::stack::problem::Problem;
-use swarm_plan_core::stack::refused::{NameFault, Refused, TemplateFault, TemplateFaultKind};
+use swarm_plan_core::stack::refused::{
+    Misuse, NameFault, Refused, TemplateFault, TemplateFaultKind,
+};
 use swarm_plan_core::value::constraint::{self, Reason};
 use swarm_plan_core::value::image;
 
@@ -202,6 +204,23 @@ fn meant(text: &str) -> Option<String> {
 /// Describes an invalid template without quoting the manager's error, which repeats the value and
 /// may reveal a secret.
 fn template(fault: &TemplateFault) -> Words {
+    if let Some(misuse) = fault.misuse() {
+        let (what, help) = match misuse {
+            Misuse::Comparison => (
+                "compares values of different types",
+                "all fields are strings, so add quotes, as in `eq .Task.Slot \"1\"`",
+            ),
+            Misuse::Index => (
+                "cuts a text that is too short in its sample task",
+                "shorten the text with `printf`, as in `printf \"%.8s\" .Task.ID`",
+            ),
+            Misuse::Range => {
+                ("iterates over a single value", "use `range` only with `.Service.Labels`")
+            }
+            Misuse::UndefinedTemplate => ("calls an undefined template", PLACEHOLDERS),
+        };
+        return words(format!("Swarm refuses a template placeholder that {what}"), help);
+    }
     match &fault.kind {
         TemplateFaultKind::NoValue { expression } => words(
             format!("Swarm does not know the template placeholder {}", code(expression)),

@@ -37,6 +37,7 @@ use swarm_plan_core::image::{Both, file_variable};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::built::unchanged_copy;
 use crate::rules::fixes;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
@@ -72,6 +73,8 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             let title = format!("remove {}", code(&variable.name.value));
             let patch = site.and_then(|it| it.remove());
             found
+                .draft()
+                .assuming(unchanged_copy(service))
                 .report(
                     variable.name.place,
                     format!(

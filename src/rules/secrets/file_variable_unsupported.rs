@@ -3,7 +3,8 @@
 //! ## Why
 //!
 //! Many images can read a value from a file with a `_FILE` variable, but not all. The program then
-//! starts without the value or with its default. RabbitMQ 3.9 and newer do not start at all.
+//! starts without the value or with its default. RabbitMQ 3.9 and newer do not start at all, and Pi-hole 6 takes
+//! only the name of a secret, and not its path.
 //!
 //! ## Example
 //!
@@ -32,11 +33,12 @@
 //!
 //! The entrypoints of the images.
 
-use swarm_plan_core::image::{Both, file_variable, file_variables};
+use swarm_plan_core::image::{Both, file_variable, file_variables, takes_secret_name};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::placeholder;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::built::unchanged_copy;
 use crate::rules::fixes::rename_variable;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
@@ -50,7 +52,7 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Secrets,
     severity: Severity::Error,
     preset: Preset::Default,
-    check: Check::Service(check),
+    check: Check::Several(&[Check::Service(check), Check::Service(check_names)]),
     ..Rule::USUAL
 };
 
@@ -95,11 +97,36 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             let patch = known.and_then(|it| rename_variable(found, service, name, it));
             let stops = row.name.is_none() && row.both == Both::Fails;
             let what = if stops { "does not start with" } else { "ignores" };
-            let finding = found.draft().milder_if(!stops, Severity::Warning).report(
-                variable.name.place,
-                format!("{} {what} {}", code(&image.value), code(name)),
-            );
+            let finding = found
+                .draft()
+                .assuming(unchanged_copy(service))
+                .milder_if(!stops, Severity::Warning)
+                .report(
+                    variable.name.place,
+                    format!("{} {what} {}", code(&image.value), code(name)),
+                );
             finding.help(help).fix(Patch::risky(patch, "rename the variable"));
+        }
+    }
+}
+
+/// Reports a path in a variable to which the image itself adds `/run/secrets/`.
+fn check_names(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+    let Some(image) = image(service).filter(|_| !service.has_unknown_image_part()) else { return };
+    for variable in &service.environment {
+        let Some(value) = &variable.value else { continue };
+        let Some(name) = value.strip_prefix("/run/secrets/") else { continue };
+        if takes_secret_name(image, &variable.name) {
+            let patch = Patch::part(value.place, &(0..value.len()), name);
+            found
+                .draft()
+                .milder(Severity::Warning)
+                .report(
+                    value,
+                    format!("{} ignores a path in {}", code(image), code(&variable.name)),
+                )
+                .help(format!("use only the name of the secret: {}", code(name)))
+                .fix(Patch::risky(patch, "use the name of the secret"));
         }
     }
 }

@@ -1,6 +1,6 @@
 //! How findings describe a secret in plain text: by name, kind and length, never by its value.
 
-use swarm_plan_core::image::file_variable;
+use swarm_plan_core::image::{file_variable, secret_reference};
 use swarm_plan_core::secret::{Confidence, Gravity, LeakKind};
 use swarm_plan_core::stack::exposure::{Exposure, Section};
 use swarm_plan_core::stack::model::text;
@@ -163,7 +163,7 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack) -> String {
         Some(Some(file)) => format!(
             "create a Docker secret, and replace {} with {}",
             code(name),
-            advice(&format!("{file}: /run/secrets/{}", name.to_lowercase())),
+            advice(&format!("{file}: {}", secret_reference(image, &file, &name.to_lowercase()))),
         ),
         Some(None) => format!(
             "create a Docker secret, and set {} from it in an entrypoint script; {} cannot read a \

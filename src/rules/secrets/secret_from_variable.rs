@@ -35,7 +35,7 @@
 //!
 //! Docker manual, "Manage sensitive data with Docker secrets".
 
-use swarm_plan_core::image::file_variable;
+use swarm_plan_core::image::{file_variable, secret_reference};
 use swarm_plan_core::secret::in_variable;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::text;
@@ -104,7 +104,10 @@ fn check(stack: &Stack, found: &mut Findings) {
             .help(match file {
                 Some(file) => format!(
                     "create a Docker secret, and set {}",
-                    advice(&format!("{file}: /run/secrets/{}", name.to_lowercase()))
+                    advice(&format!(
+                        "{file}: {}",
+                        secret_reference(image, &file, &name.to_lowercase())
+                    ))
                 ),
                 None => GENERAL.to_owned(),
             });

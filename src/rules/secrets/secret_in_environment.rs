@@ -39,7 +39,7 @@
 //!
 //! [Manage sensitive data with Docker secrets](https://docs.docker.com/engine/swarm/secrets/).
 
-use swarm_plan_core::image::file_variable;
+use swarm_plan_core::image::{file_variable, secret_reference};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::exposure::{Exposure, Section};
 
@@ -96,7 +96,7 @@ fn as_secret(exposure: &Exposure, stack: &Stack, found: &Findings) -> Option<Pat
     let variable = variables.iter().find(|it| it.name.value == *name && it.env_file.is_none())?;
     let value =
         variable.value.as_ref().filter(|it| it.value.chars().count() == exposure.leak.length)?;
-    let path = format!("/run/secrets/{secret}");
+    let path = secret_reference(image(service)?, &file, &secret);
     let site =
         found.site(variable.place.span).filter(|_| !is_taken && !value.place.is_interpolated())?;
     let variable = match site.key() {

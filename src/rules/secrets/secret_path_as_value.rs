@@ -51,7 +51,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::built::is_built;
+use crate::rules::built::{is_built, unchanged_copy};
 use crate::rules::files::secret_path;
 use crate::rules::fixes::rename_variable;
 use crate::rules::framework::assumption::Assumption;
@@ -93,6 +93,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
                     code(name)
                 );
                 found
+                    .draft()
+                    .assuming(unchanged_copy(service))
                     .report(value, message)
                     .help(format!("rename the variable to {}", code(&reads)))
                     .fix(Patch::risky(patch, "rename the variable"));

@@ -40,6 +40,8 @@ use swarm_plan_core::image::is_open;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::built::unchanged_copy;
+use crate::rules::files::may_exist;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::{
@@ -63,6 +65,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let command = service.command.iter().flatten().map(|it| it.value.as_str());
     let variables = service.environment.iter().map(|it| it.name.value.as_str());
     let may_have_password = service.entrypoint.is_some()
+        || known.program().open.iter().flat_map(|it| &it.files).any(|it| may_exist(service, it))
         || has_unknown_option(service)
         || has_unknown_variable(service);
     if may_have_password || !is_open(&image.value, command, variables) {
@@ -73,6 +76,8 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         service.ports.iter().filter(|it| it.target.as_ref().is_some_and(|it| serves(it.value)))
     {
         found
+            .draft()
+            .assuming(unchanged_copy(service))
             .report(
                 published_at(port),
                 format!(

@@ -32,6 +32,8 @@
 //!   data: {}
 //! ```
 //!
+//! The finding is info if the program can do without its data, such as a Grafana that is provisioned from files.
+//!
 //! ## Source
 //!
 //! The `VOLUME` lines of the images. A volume at a parent directory does not contain the data,
@@ -42,9 +44,10 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::mounts::could_mount;
+use crate::rules::mounts::{could_mount, has_one_writer, holds};
 use crate::rules::services::{has_unknown_option, has_unknown_variable, head, known, named};
 use crate::rules::words::code;
 
@@ -94,27 +97,37 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         || service.environment.iter().any(|it| {
             is_about_data(&it.name.value) || known.program().moved_by.contains(&it.name.value)
         });
-    let targets = || service.volumes.iter().filter_map(|it| it.target.as_ref());
-    let inside = |outer: &str, inner: &str| {
-        inner
-            .strip_prefix(outer.trim_end_matches('/'))
-            .is_some_and(|it| it.is_empty() || it.starts_with('/'))
-    };
-    // A mount under the data directory may hold the part that matters.
-    if moved
-        || could_mount(service, path)
-        || targets().any(|it| it.value == path || inside(path, &it.value))
-    {
+    let program = known.program();
+    let Some(data) = program.data.iter().find(|it| it.path == path) else { return };
+    // An application with a database server keeps its data there.
+    if moved || known.product.single_writer && !has_one_writer(service, &known) {
         return;
     }
-    let above = targets().find(|it| inside(&it.value, path));
-    let at = above.map_or_else(|| head(service), |it| it.place);
+    let targets = || service.volumes.iter().filter_map(|it| it.target.as_ref());
+    let above = |path: &str| targets().find(|it| holds(it, path));
+    // A mount under the data directory may hold the part that matters.
+    let is_kept = |path: &str| {
+        could_mount(service, path)
+            || targets().any(|it| holds(path, it))
+            || data.is_plain && above(path).is_some()
+    };
+    let has_data = program.data.iter().any(|it| it.since == data.since && is_kept(&it.path));
+    let more = program.more_data.iter().map(String::as_str).filter(|it| !is_kept(it));
+    let lost: Vec<&str> = (!has_data).then_some(path).into_iter().chain(more).collect();
+    let Some(path) = lost.first() else { return };
+    let mut files = targets().chain(service.configs.iter().filter_map(|it| it.target.as_ref()));
+    let is_provisioned = program.provisioning.as_ref().is_some_and(|directory| {
+        known.is_copy() || files.any(|it| holds(directory, it) || holds(it, directory))
+    });
+    let places: Vec<_> = lost.iter().map(|it| code(it)).collect();
     found
+        .draft()
+        .assuming_if(data.is_optional || is_provisioned, Assumption::Possible)
         .report(
-            at,
+            above(path).map_or_else(|| head(service), |it| it.place),
             format!("{} is not on a volume, so each new task starts without the data", code(path)),
         )
-        .help(format!("mount a named volume at {}", code(path)));
+        .help(format!("mount a named volume at {}", places.join(", and one at ")));
 }
 
 /// Returns whether a word of the command might move the data: it names a directory, a configuration

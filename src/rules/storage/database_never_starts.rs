@@ -36,6 +36,7 @@
 use swarm_plan_core::image::program::NeededPassword;
 use swarm_plan_core::image::{tag, version};
 use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
@@ -68,8 +69,16 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let numbers = version(tag);
     let may_be_old = service.has_unknown_image_part() && numbers.first().is_none_or(|it| *it <= 12);
     let is_old = known.product.speaks == "PostgreSQL" && (may_be_old || starts_without(&numbers));
-    let has_password =
-        service.environment.iter().any(|it| enough.iter().any(|part| it.name.value.contains(part)));
+    let has_password = service.environment.iter().any(|it| {
+        enough.iter().any(|part| match part.split_once('=') {
+            Some((name, value)) => {
+                it.name.value == name
+                    && (it.value.is_none()
+                        || Field::of(&it.value).may_be(|it| it.as_str() == value))
+            }
+            None => it.name.value.contains(part),
+        })
+    });
     // An env file that could not be read may set the password.
     let is_known =
         service.env_file.is_empty() || service.environment.iter().any(|it| it.env_file.is_some());

@@ -37,6 +37,7 @@
 //!
 //! The image's page on Docker Hub, "Running the daemon". Reported in docker-library/rabbitmq#392.
 
+use swarm_plan_core::image::program::Role;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
@@ -63,7 +64,7 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    let Some(known) = known(service).filter(|it| it.product.names.contains(&"rabbitmq")) else {
+    let Some(known) = known(service).filter(|it| it.program().is(Role::DataByHostname)) else {
         return;
     };
     let is_named = service.environment.iter().any(|it| NAMES.contains(&it.name.value.as_str()));

@@ -36,7 +36,7 @@
 //!
 //! [SQLite over a network](https://www.sqlite.org/useovernet.html). Reported in Sonarr/Sonarr#1886.
 
-use swarm_plan_core::image::quirks::sqlite_directory;
+use swarm_plan_core::image::quirks::sqlite_path;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::{Mount, text};
 use swarm_plan_core::stack::{Service, Stack};
@@ -70,8 +70,9 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if !service.volumes.iter().any(|it| file_system(it).is_some()) {
         return;
     }
-    let names = service.environment.iter().map(|it| it.name.value.as_str());
-    let of_image = image(service).and_then(|it| sqlite_directory(&it.value, names));
+    let variables =
+        service.environment.iter().map(|it| (it.name.value.as_str(), text(it.value.as_ref())));
+    let of_image = image(service).and_then(|it| sqlite_path(&it.value, variables));
     let values = service.environment.iter().map(|it| text(it.value.as_ref()));
     for path in values.filter_map(database_file).chain(of_image) {
         // The innermost mount hides the others.

@@ -208,6 +208,21 @@ pub struct TemplateFault {
     pub kind: TemplateFaultKind,
     /// Go's message, which repeats part of the value.
     words: String,
+    misuse: Option<Misuse>,
+}
+
+/// What is wrong with a placeholder whose fields all exist.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Misuse {
+    /// It compares values of different types.
+    Comparison,
+    /// It takes a part that a text does not have.
+    Index,
+    /// It iterates over a value that has no items.
+    Range,
+    /// It calls a template that nothing defines.
+    UndefinedTemplate,
 }
 
 /// The kind of error in a placeholder.
@@ -273,7 +288,17 @@ impl Refused {
 
 impl TemplateFault {
     pub(crate) fn new(kind: TemplateFaultKind, words: String) -> Self {
-        Self { kind, words }
+        Self { kind, words, misuse: None }
+    }
+
+    pub(crate) fn with_misuse(self, misuse: Option<Misuse>) -> Self {
+        Self { misuse, ..self }
+    }
+
+    /// Returns the cause of a [`TemplateFaultKind::NoValue`] that is not an unknown field.
+    #[doc(hidden)]
+    pub fn misuse(&self) -> Option<Misuse> {
+        self.misuse
     }
 }
 

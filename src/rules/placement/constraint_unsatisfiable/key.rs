@@ -5,18 +5,22 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::constraint::{KEYS, Key};
 
 use crate::rules::constraints::parsed_constraints;
+use crate::rules::engines::closed_list;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
 use crate::rules::words::{change_to, code, guess};
 
-pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for it in parsed_constraints(service) {
         if it.constraint.key != Key::Unknown {
             continue;
         }
         let key = &it.constraint.key_part;
         let at = it.part(key);
-        let finding = found.report(at, format!("Swarm does not know {}", code(&key.text)));
+        let finding = found
+            .draft()
+            .assuming(closed_list(stack))
+            .report(at, format!("Swarm does not know {}", code(&key.text)));
         finding.note("Swarm accepts the constraint, but no node ever matches it.");
         let meant = meant(&key.text);
         let patch = meant.as_ref().and_then(|meant| Patch::part(it.text.place, &key.range, meant));

@@ -4,7 +4,7 @@
 //!
 //! Some releases of Docker break a feature of Swarm, and nothing in a deploy shows it. A fault is reported only
 //! if the stack uses the feature, and the inventory or `--live` has the versions. The table is from 2026-12-26,
-//! and covers Docker up to 29.7.2.
+//! and covers Docker up to 29.9.
 //!
 //! - 25.0.13, 25.0.14, 28.2.2 and 29.0.0 to 29.2.0 pass no traffic on an encrypted network to other versions.
 //! - 25.0.13, 25.0.14 and 29.0.0 to 29.1.4 cut open connections through the routing mesh when a task stops.
@@ -12,6 +12,10 @@
 //! - 28.2.2 loses connections between nodes in some swarms. This is an info.
 //! - 29.6.2 to 29.7.2 can forget the names of services after a node was briefly unreachable. This is an info.
 //!   Earlier releases of Docker 29 were not tested.
+//! - 29.8 does not let a task reach a port of the routing mesh at the address of its own node.
+//! - 29.8 and newer refuse the network name `container`.
+//! - 29.8.0 and 29.8.1 let users of a node forge traffic in an encrypted network, and 29.8 can send some of its packets
+//!   in plain text. Both are info. Earlier releases were not checked.
 //!
 //! ## Example
 //!
@@ -46,7 +50,8 @@
 //! ## Source
 //!
 //! In the order of the list: moby/moby#51798 and commit 51664a25d7; commit 9ec65542a0; commits a7cf7eac0a and
-//! 898a7d799e; moby/moby#50129 and moby/moby#50169; moby/moby#53141.
+//! 898a7d799e; moby/moby#50129 and moby/moby#50169; moby/moby#53141; moby/moby#53713; moby/moby#51973;
+//! CVE-2026-92542 and moby/moby#53420. The last three entries are from the release notes; these Engines were not run.
 
 mod table;
 
@@ -60,9 +65,13 @@ use swarm_plan_core::stack::model::{Text, is_true, text};
 use swarm_plan_core::value::release::Version;
 
 use crate::deployers::command::Command;
+use crate::rules::calls::{Call, Role};
 use crate::rules::engines::{described, running};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{
+    Check, Deployment, Findings, Group, Preset, Rule, Stops, Traits,
+};
+use crate::rules::inventory_facts::managers;
 use crate::rules::placement::engine_fault::table::{FAULTS, Fault, Feature};
 use crate::rules::placement::placing::{eligible, ready_nodes};
 use crate::rules::services::{head, image, network, networks, published_at, replicas, start_first};
@@ -90,7 +99,7 @@ fn check(deployment: &Deployment, found: &mut Findings) {
         if running(&ready, is_faulty).is_empty() {
             continue;
         }
-        for (place, nodes) in uses(fault.feature, deployment, &ready) {
+        for (place, nodes) in uses(fault.feature, deployment, &ready, found) {
             let (faulty, others) =
                 (running(&nodes, is_faulty), running(&nodes, |it| !is_faulty(it)));
             let peer = match (fault.feature, others.first()) {
@@ -108,9 +117,11 @@ fn check(deployment: &Deployment, found: &mut Findings) {
 
 fn report(fault: &Fault, place: Place, nodes: &Nodes, peer: &str, found: &mut Findings) {
     let help = fault.help.replace("{docker}", &Command::client(&found.swarm()).to_string());
+    let is_refusal = matches!(fault.feature, Feature::NetworkName(_));
     let finding = found
         .draft()
         .milder(fault.severity)
+        .stopping(if is_refusal { Stops::Deploy } else { Stops::Nothing })
         .report(place, format!("{} {}{peer}", described(nodes[0]), fault.effect));
     if nodes.len() > 1 {
         let others = together(nodes[1..].iter().map(|it| it.name.value.as_str()));
@@ -124,6 +135,7 @@ fn uses<'a>(
     feature: Feature,
     deployment: &Deployment<'a>,
     ready: &Nodes<'a>,
+    found: &Findings,
 ) -> Vec<(Place, Nodes<'a>)> {
     let Deployment { stack, cluster, .. } = deployment;
     let is_open = |it: &Text| it.place.is_unset() || stack.is_unknown(it.span());
@@ -149,7 +161,21 @@ fn uses<'a>(
             };
             services.filter(lacks_login).map(|it| (head(it), eligible(it, cluster))).collect()
         }
-        Feature::MixedEncryption | Feature::Overlay => {
+        Feature::NetworkName(name) => {
+            let is_new = deployment.all.networks.contains_key(name)
+                && !cluster.networks.iter().flatten().any(|it| it.name.value == name);
+            let names = stack.networks.iter().filter_map(|it| it.value.name.as_ref());
+            names
+                .filter(|it| is_new && it.value == name)
+                .map(|it| (it.place, managers(cluster)))
+                .collect()
+        }
+        Feature::CallThroughOwnNode => {
+            let calls =
+                services.flat_map(|it| found.calls_of(it).iter().map(move |call| (it, call)));
+            calls.filter_map(|(caller, call)| through_own_node(caller, call, deployment)).collect()
+        }
+        Feature::Encryption | Feature::MixedEncryption | Feature::Overlay => {
             let mut members: BTreeMap<&str, Vec<&Named<Service>>> = BTreeMap::new();
             for service in services {
                 for key in networks(service) {
@@ -162,6 +188,32 @@ fn uses<'a>(
             uses.filter(|(_, nodes)| nodes.len() > 1).collect()
         }
     }
+}
+
+/// Returns the place of a call to a port of the routing mesh, and the caller's own nodes that it names.
+fn through_own_node<'a>(
+    caller: &Named<Service>,
+    call: &Call,
+    deployment: &Deployment<'a>,
+) -> Option<(Place, Nodes<'a>)> {
+    let port = u32::from(match call.scheme.as_str() {
+        "http" => call.port.unwrap_or(80),
+        "https" => call.port.unwrap_or(443),
+        _ => call.port?,
+    });
+    let mut ports = deployment.stack.services.iter().flat_map(|it| &it.ports);
+    let is_in_mesh = ports.any(|it| {
+        it.published.as_ref().is_some_and(|it| it.value == port) && text(it.mode.as_ref()) != "host"
+    });
+    if !is_in_mesh || call.role != Role::Connect || call.target().is_some() {
+        return None;
+    }
+    let mut nodes = eligible(caller, deployment.cluster);
+    nodes.retain(|it| {
+        [it.address.as_str(), it.hostname.as_str(), "host.docker.internal"]
+            .contains(&call.host.as_str())
+    });
+    Some((call.place, nodes))
 }
 
 /// Returns the place and the nodes of an overlay network, if its `members` use `feature`.
@@ -190,7 +242,7 @@ fn on_network<'a>(
         };
     let is_shared = declared.is_some_and(|it| is_true(&it.external));
     let is_used = match feature {
-        Feature::MixedEncryption => {
+        Feature::Encryption | Feature::MixedEncryption => {
             is_encrypted && (is_shared || members.len() > 1 || replicas(members[0]) != Some(1))
         }
         _ => members.len() > 1,

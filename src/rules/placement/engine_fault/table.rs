@@ -1,4 +1,5 @@
-//! The known faults of Docker Engine. Checked on 2026-12-26 against the tags of moby/moby up to 29.7.2.
+//! The known faults of Docker Engine. Checked on 2026-12-26 against the tags of moby/moby up to 29.7.2, and
+//! against the release notes up to 29.9.0.
 
 use std::ops::RangeInclusive;
 
@@ -17,6 +18,12 @@ pub(super) enum Feature {
     ImageWithoutLogin,
     /// Two services on an overlay network that spans nodes.
     Overlay,
+    /// An encrypted network that spans nodes.
+    Encryption,
+    /// A call to a port of the routing mesh, at the address of a node on which the caller can run.
+    CallThroughOwnNode,
+    /// A new network with this name.
+    NetworkName(&'static str),
 }
 
 pub(super) struct Fault {
@@ -68,12 +75,45 @@ pub(super) const FAULTS: &[Fault] = &[
         source: "moby/moby#50129",
     },
     Fault {
-        // The report is about 29.6.2. Its repair was merged after 29.7.2.
+        // The report is about 29.6.2. 29.8.0 has the repair.
         versions: &[Version(29, 6, 2)..=Version(29, 7, 2)],
         feature: Feature::Overlay,
         severity: Severity::Info,
         effect: "can forget service names after a short outage of a node",
-        help: "run `{docker} service update --force` for a service whose name stops resolving",
+        help: "update Docker to 29.8 or newer, or run `{docker} service update --force` for a service whose name stops resolving",
         source: "moby/moby#53141",
+    },
+    Fault {
+        versions: &[Version(29, 8, 0)..=Version(29, 8, u32::MAX)],
+        feature: Feature::CallThroughOwnNode,
+        severity: Severity::Warning,
+        effect: "does not let its own tasks reach this port of the routing mesh",
+        help: "update Docker to 29.9 or newer, or call the service by its name",
+        source: "moby/moby#53713",
+    },
+    Fault {
+        versions: &[Version(29, 8, 0)..=Version(u32::MAX, 0, 0)],
+        feature: Feature::NetworkName("container"),
+        severity: Severity::Warning,
+        effect: "refuses to create a network with the name `container`",
+        help: "choose another name",
+        source: "moby/moby#51973",
+    },
+    // The release notes do not say since when the next two exist.
+    Fault {
+        versions: &[Version(29, 8, 0)..=Version(29, 8, 1)],
+        feature: Feature::Encryption,
+        severity: Severity::Info,
+        effect: "lets users of a node forge traffic in an encrypted network",
+        help: "update Docker to 29.8.2 or newer",
+        source: "CVE-2026-92542",
+    },
+    Fault {
+        versions: &[Version(29, 8, 0)..=Version(29, 8, u32::MAX)],
+        feature: Feature::Encryption,
+        severity: Severity::Info,
+        effect: "can send packets of an encrypted network in plain text after an error",
+        help: "update Docker to 29.9 or newer",
+        source: "moby/moby#53420",
     },
 ];

@@ -144,7 +144,7 @@ fn is_member(service: &Named<Service>, stack: &Stack) -> bool {
         return false;
     }
     let is_same = |it: &&Named<Service>| {
-        known(it).is_some_and(|it| std::ptr::eq(it.product, own.product))
+        known(it).is_some_and(|it| it.product.names == own.product.names)
             && it.healthcheck.is_some()
     };
     // MinIO forms a cluster only if its command lists the URLs of its peers.

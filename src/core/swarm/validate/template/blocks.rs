@@ -1,11 +1,13 @@
 //! Follows the actions of a template for the sample task, with a stack of the blocks that wait for
 //! their `{{end}}`.
 
-use super::expression;
+use super::outcome::{Outcome, Place, Problem};
 use super::scope::{Branch, Scope};
 use super::stop::Stop;
 use super::value::Value;
-use crate::stack::refused::TemplateFault;
+use super::{expression, literal};
+use crate::stack::refused::{Misuse, TemplateFault};
+use crate::value::quote::quote;
 use crate::value::template::action::actions;
 use crate::value::template::word::{Class, Word};
 
@@ -104,6 +106,9 @@ impl<'a> Reader<'a> {
             [first, _, ..] if first.class == Class::Keyword => first.text,
             _ => "",
         };
+        if keyword == "template" && self.is_reached() {
+            self.check_defined(words);
+        }
         if matches!(keyword, "template" | "block" | "define") {
             // Named templates are not modeled.
             self.settle(Ok(None));
@@ -128,7 +133,10 @@ impl<'a> Reader<'a> {
 
     /// Reads a pipeline and returns its value. If it has none, the result is Docker's error.
     fn pipeline(&mut self, words: &[Word<'a>], context: &'a str) -> Result<Value, Stop> {
-        let outcome = expression::read(words, context, &mut self.scope)?;
+        let mut outcome = expression::read(words, context, &mut self.scope)?;
+        if context == "range" && self.is_reached() {
+            outcome.value = outcome.value.and_then(Value::iterable);
+        }
         let value = self.is_reached().then(|| outcome.report(self.template));
         let value = value.and_then(|it| it.map_err(|fault| self.settle(Err(fault))).ok());
         Ok(value.unwrap_or(Value::Unknown))
@@ -212,6 +220,25 @@ impl<'a> Reader<'a> {
             return Err(Stop::syntax(next, action + " outside {{range}}"));
         }
         Ok(())
+    }
+
+    /// Makes the result an error if no action defines the template that the action `words` calls.
+    fn check_defined(&mut self, words: &[Word<'a>]) {
+        let name_in =
+            |word: &Word| literal::unquote(word.text).filter(|_| word.class == Class::Text);
+        // `expansion` is the name of the whole template.
+        let Some(name) = name_in(&words[1]).filter(|it| it != "expansion") else { return };
+        let defines = |words: &[Word]| {
+            matches!(words, [keyword, own, ..]
+                if matches!(keyword.text, "block" | "define") && name_in(own).as_ref() == Some(&name))
+        };
+        if actions(self.template).any(|it| defines(&it.words)) {
+            return;
+        }
+        let message = format!("template {} not defined", quote(&name));
+        let value = Err(Problem::Misuse(Misuse::UndefinedTemplate, message));
+        let place = Place { at: words[1].at, words: &words[..words.len() - 1] };
+        self.settle(Outcome { value, place }.report(self.template).map(|_| None));
     }
 
     /// Adds `{{template NAME}}` or `{{template NAME PIPELINE}}`. `words` follow the keyword.

@@ -145,9 +145,11 @@ impl<'w, 'a> Draft<'w, 'a> {
             return Err(Stop::syntax(&rest[0], message));
         }
         let whole = Place { at: self.words[0].at, words: before(self.words, rest) };
-        let start = command::outcome(&first[0], &first[1..], None, whole, scope);
+        let start = command::outcome(&first[0], &first[1..], None, whole, whole, scope);
         let outcome = later.iter().fold(start, |last, terms| match last.value {
-            Ok(piped) => command::outcome(&terms[0], &terms[1..], Some(&piped), last.place, scope),
+            Ok(piped) => {
+                command::outcome(&terms[0], &terms[1..], Some(&piped), last.place, whole, scope)
+            }
             Err(_) => last,
         });
         let assigns = self.declaration.last().is_some_and(|it| it.text == "=");
@@ -176,7 +178,8 @@ fn simple_term<'w>(words: &'w [Word<'w>], scope: &mut Scope) -> Result<Option<Te
         place,
     };
     let outcome = match class {
-        Class::Nil | Class::Bool => known(None),
+        Class::Nil => known(None),
+        Class::Bool => known(Some(&Value::Bool(text == "true"))),
         Class::Dot => known(scope.branch.dot.as_ref()),
         Class::Field => known(scope.branch.dot.as_ref()).select(&words[..1]),
         Class::Variable if scope.names.get(text).is_some() => known(scope.values.get(text)),
@@ -185,7 +188,12 @@ fn simple_term<'w>(words: &'w [Word<'w>], scope: &mut Scope) -> Result<Option<Te
             command::call(text, Place { at, words: &words[..1] }, &[], None, scope)
         }
         Class::Function => return Err(Stop::UnknownFunction { at, name: text.to_owned() }),
-        Class::Number => literal::check_number(text).map(|()| known(None)).map_err(refuse)?,
+        Class::Number => {
+            literal::check_number(text).map_err(refuse)?;
+            // Other spellings, such as the octal `010`, stay unknown.
+            let decimal = text.parse::<i64>().ok().filter(|it| it.to_string() == text);
+            known(decimal.map(Value::Integer).as_ref())
+        }
         Class::Character => literal::check_character(text).map(|()| known(None)).map_err(refuse)?,
         Class::Text => match literal::unquote(text) {
             Some(content) => known(Some(&Value::Text(content.into()))),

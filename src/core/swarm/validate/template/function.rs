@@ -3,6 +3,7 @@
 use super::outcome::Problem;
 use super::scope::Scope;
 use super::value::Value;
+use crate::stack::refused::Misuse;
 
 /// A function and how many arguments it takes.
 struct Function {
@@ -58,8 +59,100 @@ pub(super) fn check_count(name: &str, given: usize) -> Result<(), Problem<'_>> {
     }
 }
 
-/// Returns the result of a function, as far as it is modeled.
-pub(super) fn result(name: &str, arguments: &[&Value], scope: &mut Scope) -> Value {
+/// Returns the result of a function, as far as it is modeled. Fails if it refuses these values.
+pub(super) fn result<'w>(
+    name: &str,
+    arguments: &[&Value],
+    scope: &mut Scope,
+) -> Result<Value, Problem<'w>> {
+    let refuse = |misuse, why| Problem::Misuse(misuse, format!("error calling {name}: {why}"));
+    match (name, arguments) {
+        ("eq" | "ge" | "gt" | "le" | "lt" | "ne", [first, others @ ..]) => {
+            compare(name, first, others).map_err(|why| refuse(Misuse::Comparison, why))
+        }
+        ("slice", [Value::Text(text), bounds @ ..]) => {
+            slice(text, bounds, scope).map_err(|why| refuse(Misuse::Index, why))
+        }
+        ("index", [Value::Text(text), index]) => {
+            let at = position(text, index).map_err(|why| refuse(Misuse::Index, why))?;
+            if at == Some(text.len()) {
+                return Err(refuse(Misuse::Index, "reflect: string index out of range".to_owned()));
+            }
+            Ok(Value::Unknown)
+        }
+        ("len", [Value::Text(text)]) => {
+            Ok(text.len().try_into().map_or(Value::Unknown, Value::Integer))
+        }
+        ("and" | "or", [.., last]) => Ok((*last).clone()),
+        ("not", [value]) => Ok(value.truth().map_or(Value::Unknown, |it| Value::Bool(!it))),
+        _ => Ok(text(name, arguments, scope)),
+    }
+}
+
+/// Compares `first` with each of the `others` until the comparison `name` holds.
+fn compare(name: &str, first: &Value, others: &[&Value]) -> Result<Value, String> {
+    use Value::{Bool, Integer, Text};
+
+    if others.is_empty() {
+        return Err("missing argument for comparison".to_owned());
+    }
+    for other in others {
+        let order = match (first, other) {
+            (Text(left), Text(right)) => left.cmp(right),
+            (Integer(left), Integer(right)) => left.cmp(right),
+            (Bool(left), Bool(right)) if matches!(name, "eq" | "ne") => left.cmp(right),
+            (Bool(_), Bool(_)) => return Err("invalid type for comparison".to_owned()),
+            (Bool(_) | Integer(_) | Text(_), Bool(_) | Integer(_) | Text(_)) => {
+                let (left, right) = (first.go_type(), other.go_type());
+                return Err(format!("incompatible types for comparison: {left} and {right}"));
+            }
+            _ => return Ok(Value::Unknown),
+        };
+        let holds = match name {
+            "eq" => order.is_eq(),
+            "ge" => order.is_ge(),
+            "gt" => order.is_gt(),
+            "le" => order.is_le(),
+            "lt" => order.is_lt(),
+            _ => order.is_ne(),
+        };
+        if holds {
+            return Ok(Bool(true));
+        }
+    }
+    Ok(Bool(false))
+}
+
+/// Returns the part of `text` between at most two byte offsets.
+fn slice(text: &str, bounds: &[&Value], scope: &mut Scope) -> Result<Value, String> {
+    let bound =
+        |index: usize, usual| bounds.get(index).map_or(Ok(Some(usual)), |it| position(text, it));
+    match (bound(0, 0)?, bound(1, text.len())?) {
+        (Some(start), Some(end)) if start > end => {
+            Err(format!("invalid slice index: {start} > {end}"))
+        }
+        (Some(start), Some(end)) if bounds.len() <= 2 => {
+            let part = text.get(start..end).and_then(|it| scope.join(&[it], ""));
+            Ok(part.map_or(Value::Unknown, Value::Text))
+        }
+        _ => Ok(Value::Unknown),
+    }
+}
+
+/// Reads a byte offset in `text` or at its end. Returns `None` if it is unknown.
+fn position(text: &str, index: &Value) -> Result<Option<usize>, String> {
+    match index {
+        Value::Unknown => Ok(None),
+        Value::Integer(number) => match usize::try_from(*number) {
+            Ok(at) if at <= text.len() => Ok(Some(at)),
+            _ => Err(format!("index out of range: {number}")),
+        },
+        other => Err(format!("cannot index slice/array with type {}", other.go_type())),
+    }
+}
+
+/// Returns the result of a function that builds or looks up a text.
+fn text(name: &str, arguments: &[&Value], scope: &mut Scope) -> Value {
     let strings: Option<Vec<&str>> = arguments
         .iter()
         .map(|it| if let Value::Text(text) = it { Some(&**text) } else { None })

@@ -1,7 +1,7 @@
 //! What an expression gives for the sample task, and Docker's messages if that is not a value.
 
 use super::value::Value;
-use crate::stack::refused::{TemplateFault, TemplateFaultKind};
+use crate::stack::refused::{Misuse, TemplateFault, TemplateFaultKind};
 use crate::value::quote::quote;
 use crate::value::template::word::{Class, Word};
 
@@ -23,7 +23,7 @@ pub(super) struct Place<'w> {
 }
 
 /// The reason why an expression has no value.
-#[derive(Clone, Copy)]
+#[derive(Clone)]
 pub(super) enum Problem<'w> {
     /// The Go type `of` has no such field.
     NoField { name: &'w str, of: &'static str },
@@ -37,6 +37,8 @@ pub(super) enum Problem<'w> {
     NotMethod(&'w str),
     /// `nil` is not an argument.
     Nil,
+    /// A function or an action cannot work with its values. Holds Docker's message.
+    Misuse(Misuse, String),
 }
 
 impl<'w> Outcome<'w> {
@@ -53,11 +55,15 @@ impl<'w> Outcome<'w> {
             let before = &template[..self.place.at];
             let line = 1 + before.matches('\n').count();
             let column = before.rsplit('\n').next().map_or(0, str::len);
-            let (expression, problem) = (spell(self.place.words), problem.describe());
+            let misuse = if let Problem::Misuse(it, _) = problem { Some(it) } else { None };
+            let (mut expression, problem) = (spell(self.place.words), problem.describe());
+            if misuse == Some(Misuse::UndefinedTemplate) {
+                expression = format!("{{{{{expression}}}}}");
+            }
             let message = format!(
                 "template: expansion:{line}:{column}: executing \"expansion\" at <{expression}>: {problem}"
             );
-            TemplateFault::new(TemplateFaultKind::NoValue { expression }, message)
+            TemplateFault::new(TemplateFaultKind::NoValue { expression }, message).with_misuse(misuse)
         })
     }
 }
@@ -77,6 +83,7 @@ impl Problem<'_> {
             Self::NotMethod(name) => {
                 format!("{name} has arguments but cannot be invoked as function")
             }
+            Self::Misuse(_, message) => message,
             Self::Nil => "nil is not a command".to_owned(),
         }
     }

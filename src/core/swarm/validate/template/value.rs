@@ -3,6 +3,10 @@
 use std::rc::Rc;
 
 use super::outcome::Problem;
+use crate::stack::refused::Misuse;
+
+/// The most characters of a value that a message repeats.
+const LONGEST_QUOTE: usize = 200;
 
 /// A value during template evaluation.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -16,6 +20,8 @@ pub(super) enum Value {
     /// The labels of the service, which are empty during validation.
     Labels,
     Text(Rc<str>),
+    Integer(i64),
+    Bool(bool),
     /// A value that exists but is not computed.
     Unknown,
 }
@@ -45,7 +51,7 @@ impl Value {
         }
     }
 
-    fn go_type(&self) -> &'static str {
+    pub(super) fn go_type(&self) -> &'static str {
         match self {
             Self::Context => "*template.Context",
             Self::Service => "struct { ID string; Name string; Labels map[string]string }",
@@ -53,6 +59,8 @@ impl Value {
             Self::Task => "struct { ID string; Name string; Slot string }",
             Self::Platform => "template.Platform",
             Self::Labels => "map[string]string",
+            Self::Integer(_) => "int",
+            Self::Bool(_) => "bool",
             Self::Text(_) | Self::Unknown => "string",
         }
     }
@@ -63,8 +71,29 @@ impl Value {
             Self::Unknown => None,
             Self::Labels => Some(false),
             Self::Text(text) => Some(!text.is_empty()),
+            Self::Integer(number) => Some(*number != 0),
+            Self::Bool(truth) => Some(*truth),
             _ => Some(true),
         }
+    }
+
+    /// Fails if `range` cannot iterate over the value.
+    pub(super) fn iterable<'w>(self) -> Result<Self, Problem<'w>> {
+        const SERVICE: &str = "{serviceid servicename map[]}";
+        const NODE: &str = "{nodeid nodeHostname {architecture os}}";
+        const TASK: &str = "{ taskname 1}";
+
+        let shown = match &self {
+            Self::Integer(_) | Self::Labels | Self::Unknown => return Ok(self),
+            Self::Context => format!("{{{SERVICE} {NODE} {TASK}}}"),
+            Self::Service => SERVICE.to_owned(),
+            Self::Node => NODE.to_owned(),
+            Self::Task => TASK.to_owned(),
+            Self::Platform => "{architecture os}".to_owned(),
+            Self::Text(text) => text.chars().take(LONGEST_QUOTE).collect(),
+            Self::Bool(truth) => truth.to_string(),
+        };
+        Err(Problem::Misuse(Misuse::Range, format!("range can't iterate over {shown}")))
     }
 
     /// Returns the value as the template prints it, or `None` if that is unknown.
