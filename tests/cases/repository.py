@@ -1,10 +1,14 @@
 #!/usr/bin/env python3
-"""repository.py PROGRAM CASE: builds the repository of a case whose `case.json` has `stacks`, and runs `check` and `diff`."""
+"""repository.py PROGRAM CASE: builds the repository of a case whose `case.json` has `stacks`, and runs `check`, `diff` and `lsp`."""
 import json
 import os
 import subprocess
 import sys
 import tempfile
+from pathlib import Path
+from typing import Any
+
+from language_server import LanguageServer
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 CHANGES = {"create", "restart", "in_place", "scale", "delete", "fails"}
@@ -57,6 +61,33 @@ def check(case, report):
     return wrong
 
 
+def details(case: dict[str, Any], report: dict[str, Any], repo: Path) -> list[str]:
+    """What else is wrong for a case that is `exact`: names, env files, and errors in any file."""
+    def stacks(value: dict[str, Any]) -> set[tuple[str, tuple[str, ...], tuple[str, ...]]]:
+        # Some env files exist only on the server.
+        return {(it["name"], tuple(it["files"]), tuple(file for file in it["env_files"] if (repo / file).exists()))
+                for it in value["stacks"]}
+
+    wrong = [f"false error: {it['rule']} in {it['path']}" for it in report["findings"] if it["severity"] == "error"]
+    if stacks(report) != stacks(case):
+        wrong.append(f"the stacks are {stacks(report)}, not {stacks(case)}")
+    return wrong
+
+
+def editor(binary: str, report: dict[str, Any], repo: Path) -> list[str]:
+    """The YAML files in which the language server shows other findings than `check`."""
+    wrong = []
+    with LanguageServer(binary, repo, {"textDocument": {"diagnostic": {}}}) as server:
+        for path in sorted(it for it in repo.rglob("*") if it.suffix in (".yml", ".yaml")):
+            name = path.relative_to(repo).as_posix()
+            items = server.ask("textDocument/diagnostic", server.open(path, path.read_text("utf-8")))["items"]
+            shown = {(it["range"]["start"]["line"] + 1, it["code"]) for it in items}
+            want = {(it["range"]["start"]["line"], it["rule"]) for it in report["findings"] if it["path"] == name}
+            if shown != want:
+                wrong.append(f"lsp: {name} has {sorted(shown)}, not {sorted(want)}")
+    return wrong
+
+
 def services(value):
     """The services of a report of `diff`, wherever they stand in it: name and outcome."""
     if isinstance(value, list):
@@ -73,13 +104,15 @@ def diff(case, report):
     for name, want in case["diff"]["services"].items():
         full = next((it for it in rest if it == name or it.endswith("_" + name)), None)
         got = rest.pop(full, None)
-        if want == "left":  # it runs on, and the report has to say so
+        if case.get("exact"):
+            right = got == want
+        elif want == "left":  # it runs on, and the report has to say so
             right = got is not None and got not in CHANGES
         else:
             right = (got or "none") == want
         if not right:
             wrong.append(f"diff: {name} is {got or 'not named'}, not {want}")
-    return wrong + [f"diff: {name} is {got}" for name, got in rest.items() if got in CHANGES]
+    return wrong + [f"diff: {name} is {got}" for name, got in rest.items() if got in CHANGES or case.get("exact")]
 
 
 def score(binary, folder):
@@ -90,7 +123,10 @@ def score(binary, folder):
         repo = os.path.join(temporary, "repository")
         subprocess.run(["sh", os.path.join(HERE, "history.sh"), folder, repo], check=True)
         try:
-            wrong += check(case, run(binary, repo, "check", "--format", "json"))
+            report = run(binary, repo, "check", "--format", "json")
+            wrong += check(case, report)
+            if case.get("exact"):
+                wrong += details(case, report, Path(repo)) + editor(binary, report, Path(repo).resolve())
         except Wrong as it:
             wrong.append(str(it))
         if "diff" in case:

@@ -3,5 +3,3 @@
 mod files;
 #[cfg(unix)]
 mod overrides;
-#[cfg(unix)]
-mod repositories;
