@@ -88,7 +88,7 @@ pub(super) struct Children {
     id: Id,
     /// The most recently added child.
     last: Id,
-    pub(super) len: u32,
+    len: u32,
 }
 
 impl Children {
@@ -122,6 +122,17 @@ impl<'t> Graph<'t> {
             next = if value == NONE { NONE } else { self.node(value).next };
             Some(key)
         })
+    }
+
+    /// Returns the IDs of each key of a mapping and its value. After an error, the last key may have no value,
+    /// and is then left out.
+    pub(super) fn pairs(&self, id: Id) -> impl Iterator<Item = (Id, Id)> {
+        self.keys(id).map(|key| (key, self.node(key).next)).filter(|it| it.1 != NONE)
+    }
+
+    /// Returns the target of an alias, which may be [`NONE`], or else `id` itself.
+    pub(super) fn resolved(&self, id: Id) -> Id {
+        if let Shape::Alias { target, .. } = self.node(id).shape { target } else { id }
     }
 
     /// Clears `verbatim` for scalars that do not appear byte for byte in `source`, as can happen

@@ -4,6 +4,7 @@
 //! its parent as soon as it starts, and the innermost open one then takes its next child.
 
 mod collection;
+mod grammar;
 mod node;
 mod walk;
 

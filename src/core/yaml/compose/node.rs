@@ -3,7 +3,8 @@
 use std::borrow::Cow;
 
 use super::Composer;
-use super::collection::{Collection, Form};
+use super::collection::Collection;
+use super::grammar::Form;
 use super::walk::{Ahead, Outcome, Stop};
 use crate::yaml::cursor::Mark;
 use crate::yaml::graph::{Id, NONE, Shape};
@@ -22,6 +23,17 @@ pub(super) enum Position {
     /// A key or value of a mapping without brackets. A list may have the mapping's own column.
     Entry,
     Brackets,
+}
+
+impl Position {
+    /// Returns the place of the children of a collection.
+    pub(super) fn within(form: Form) -> Self {
+        match form {
+            Form::List | Form::FlushList => Self::Block,
+            Form::Map => Self::Entry,
+            Form::Brackets | Form::Braces | Form::Pair => Self::Brackets,
+        }
+    }
 }
 
 /// The anchor and tag of a node.
@@ -149,7 +161,7 @@ impl<'t> Composer<'t> {
 
     /// Adds a collection whose first piece is `first`, and leaves it open.
     pub(super) fn begin(&mut self, form: Form, mark: Mark, first: &Piece) -> Outcome<Id> {
-        let flow = matches!(form, Form::Brackets | Form::Braces | Form::Pair);
+        let flow = form.is_flow();
         let shape = match form {
             Form::List | Form::FlushList | Form::Brackets => {
                 Shape::List { flow, first: NONE, len: 0 }

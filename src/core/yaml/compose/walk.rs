@@ -38,12 +38,6 @@ impl Ahead {
     pub(super) fn is_any(self, kinds: &[Kind]) -> bool {
         matches!(self, Self::Piece(kind) if kinds.contains(&kind))
     }
-
-    /// Whether a key starts here, with or without `?`.
-    #[inline]
-    pub(super) fn is_key(self) -> bool {
-        matches!(self, Self::Key | Self::Piece(Kind::Question))
-    }
 }
 
 /// A position in an outline. It clears the marks that it passes.

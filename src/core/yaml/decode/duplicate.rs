@@ -3,6 +3,7 @@
 use std::fmt::Write;
 
 use super::Decoder;
+use super::route::Route;
 use crate::yaml::Duplicate;
 use crate::yaml::graph::{Id, Shape};
 
@@ -15,7 +16,7 @@ const MAX_PAIRWISE_KEYS: usize = 8;
 impl Decoder<'_, '_> {
     /// Records the duplicates in a mapping. Returns the sorted IDs of the keys that repeat an
     /// earlier one.
-    pub(super) fn find_duplicates(&mut self, id: Id) -> Vec<Id> {
+    pub(super) fn find_duplicates(&mut self, id: Id, route: Route) -> Vec<Id> {
         if self.are_few_and_distinct(id) {
             return Vec::new();
         }
@@ -26,7 +27,7 @@ impl Decoder<'_, '_> {
         }
         repeated.sort_unstable();
         // A mapping reached through an alias was already reported at its anchor.
-        if self.followed.is_empty() {
+        if !route.is_copy() {
             for group in &groups {
                 for &again in &group[1..] {
                     let duplicate = self.duplicate(group[0], again);
@@ -34,7 +35,7 @@ impl Decoder<'_, '_> {
                 }
             }
         }
-        if !self.muted {
+        if !route.is_muted {
             self.refuse(&groups);
         }
         repeated

@@ -49,58 +49,78 @@ pub(in crate::yaml) fn body<'t>(
     header: &Header,
     margin: usize,
 ) -> ParseResult<(usize, Detail<'t>)> {
-    let given = header.indentation.map(|it| margin.saturating_sub(1) + it);
-    let mut value = String::new();
-    let widest = empty_lines(cursor, given.unwrap_or(usize::MAX), header.start, &mut value)?;
-    let column = given.unwrap_or(widest.max(margin).max(1));
-    let first = cursor.at;
-    let mut end = header.end;
+    let column = match header.indentation {
+        Some(given) => margin.saturating_sub(1) + given,
+        None => leading_indentation(cursor.clone()).max(margin).max(1),
+    };
+    let (mut value, mut first, mut end) = (String::new(), None, header.end);
     // The lengths of the value without and with the break of its last line of text.
     let (mut stripped, mut clipped) = (0, 0);
     let mut follows_prose = false;
-    while cursor.column() == column && !cursor.is_at_end() {
-        let is_prose = header.is_folded && !cursor.is_blank(0);
-        if follows_prose && is_prose && value[stripped..].starts_with('\n') {
-            let joint = if value.len() == clipped { " " } else { "" };
-            value.replace_range(stripped..clipped, joint);
+    loop {
+        let sets_column = first.is_none() && header.indentation.is_none();
+        match Line::enter(cursor, column, sets_column) {
+            Line::Outside => break,
+            Line::Tab => {
+                return Err(Failure::within(Problem::TabForIndentation, header.start, cursor));
+            }
+            Line::Empty => value.push_str(cursor.skip_break()),
+            Line::Text => {
+                let is_prose = header.is_folded && !cursor.is_blank(0);
+                if follows_prose && is_prose && value[stripped..].starts_with('\n') {
+                    let joint = if value.len() == clipped { " " } else { "" };
+                    value.replace_range(stripped..clipped, joint);
+                }
+                let start = cursor.at;
+                (first, follows_prose) = (first.or(Some(start)), is_prose);
+                cursor.skip_line_rest();
+                value.push_str(cursor.since(start));
+                (end, stripped) = (cursor.at, value.len());
+                value.push_str(cursor.skip_break());
+                clipped = value.len();
+            }
         }
-        follows_prose = is_prose;
-        let start = cursor.at;
-        cursor.skip_line_rest();
-        value.push_str(cursor.since(start));
-        (end, stripped) = (cursor.at, value.len());
-        value.push_str(cursor.skip_break());
-        clipped = value.len();
-        empty_lines(cursor, column, header.start, &mut value)?;
     }
     match header.chomping {
         Some(b'+') => {}
         Some(_) => value.truncate(stripped),
         None => value.truncate(clipped),
     }
+    let first = first.unwrap_or(cursor.at);
     let is_verbatim = cursor.slice(first, first + value.len()) == value;
     Ok((end, Detail::Text(Cow::Owned(value), is_verbatim.then_some(first as u32))))
 }
 
-/// Skips empty lines and the indentation of the next line, up to `column`. Appends the line breaks
-/// to `value`, and returns the widest indentation.
-fn empty_lines(
-    cursor: &mut Cursor,
-    column: usize,
-    scalar: Mark,
-    value: &mut String,
-) -> ParseResult<usize> {
-    let mut widest = 0;
-    loop {
-        let spaces = cursor.rest().iter().take(column).take_while(|&&it| it == b' ').count();
-        cursor.advance(spaces);
-        widest = widest.max(cursor.column());
-        if spaces < column && cursor.byte() == b'\t' {
-            return Err(Failure::within(Problem::TabForIndentation, scalar, cursor));
-        }
-        match cursor.skip_break() {
-            "" => return Ok(widest),
-            line_break => value.push_str(line_break),
+/// Returns the longest run of spaces before the first character that is neither a space nor a line break.
+fn leading_indentation(mut ahead: Cursor) -> usize {
+    let spaces = |it: &mut Cursor| it.take_while(|it| it == b' ').len();
+    let first = spaces(&mut ahead);
+    std::iter::from_fn(|| (!ahead.skip_break().is_empty()).then(|| spaces(&mut ahead)))
+        .fold(first, usize::max)
+}
+
+/// What a line is to a block scalar.
+enum Line {
+    /// It has nothing beyond the indentation.
+    Empty,
+    Text,
+    /// It has a tab where the indentation may still go on.
+    Tab,
+    /// It starts further left, or the input has ended.
+    Outside,
+}
+
+impl Line {
+    /// Skips the indentation of a line up to `column`, and classifies the rest. `sets_column` is whether text
+    /// on this line would be what decides the column.
+    fn enter(cursor: &mut Cursor, column: usize, sets_column: bool) -> Self {
+        cursor.advance(cursor.rest().iter().take(column).take_while(|&&it| it == b' ').count());
+        let is_short = cursor.column() < column;
+        match cursor.byte() {
+            b'\t' if is_short || sets_column => Self::Tab,
+            _ if cursor.is_break() => Self::Empty,
+            _ if is_short || cursor.is_at_end() => Self::Outside,
+            _ => Self::Text,
         }
     }
 }

@@ -1,0 +1,156 @@
+//! What may follow what in a list or mapping.
+//!
+//! All forms are a series of entries, and differ only in the punctuation around their nodes:
+//!
+//! ```text
+//! List       ( "-" node? )* dedent
+//! FlushList  ( "-" node? )*
+//! Map        pair* dedent
+//! Brackets   "[" ( node | Pair ),* "]"
+//! Braces     "{" ( node | pair ),* "}"
+//! Pair       pair
+//!
+//! pair       key-mark node? ( ":" node? )?
+//! ```
+//!
+//! A key mark is a `?`, or the mark that the outline puts on a key without one.
+
+use super::walk::Ahead;
+use crate::yaml::piece::Kind;
+use crate::yaml::problem::Problem;
+
+/// The syntax of a collection.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Form {
+    /// An indented list of `- item`.
+    List,
+    /// A list of `- item` at the column of the enclosing mapping.
+    FlushList,
+    /// An indented mapping of `key: value`.
+    Map,
+    /// `[item, item]`
+    Brackets,
+    /// `{key: value, key: value}`
+    Braces,
+    /// A single `key: value` as an item in brackets.
+    Pair,
+}
+
+/// What a collection has read last.
+#[derive(Clone, Copy)]
+pub(super) enum After {
+    /// Its opening, or a comma.
+    Start,
+    Dash,
+    KeyMark,
+    Key,
+    /// A key in braces without a key mark, which cannot have a value.
+    LoneKey,
+    Colon,
+    /// A whole item, or a key and its value.
+    Entry,
+}
+
+/// What the next step is to a collection.
+#[derive(Clone, Copy)]
+enum Next {
+    Dash,
+    KeyMark,
+    Colon,
+    Comma,
+    /// The bracket or dedent that fits the collection.
+    End,
+    Other,
+}
+
+/// Where Docker reports a node that is left out.
+#[derive(Clone, Copy)]
+pub(super) enum Gap {
+    /// At the punctuation before it.
+    AtLast,
+    /// Right after that punctuation.
+    AfterLast,
+    /// At the step after it.
+    AtNext,
+    /// Right after that step, which is lost. So Docker refuses `[? ]`, but not `[? ]]`.
+    SwallowsNext,
+}
+
+/// How a collection continues. An [`After`] is what it has read then.
+#[derive(Clone, Copy)]
+pub(super) enum Move {
+    /// The step is punctuation.
+    Pass(After),
+    /// The step must start a child.
+    Node(After),
+    /// A child is left out before the step.
+    Empty(After, Gap),
+    /// The step starts an item of the form [`Form::Pair`].
+    OpenPair,
+    /// The step is the last of the collection.
+    Close,
+    /// The collection has ended before the step.
+    Leave,
+    Refuse(Problem),
+}
+
+impl Form {
+    /// Whether the collection is in brackets or braces.
+    pub(super) fn is_flow(self) -> bool {
+        matches!(self, Self::Brackets | Self::Braces | Self::Pair)
+    }
+
+    /// Looks up how a collection of this form continues. The first row that fits applies.
+    #[inline]
+    #[rustfmt::skip]
+    #[expect(clippy::match_same_arms, reason = "a table with one row for each case")]
+    pub(super) fn follow(self, after: After, ahead: Ahead) -> Move {
+        use After::{Colon, Dash, Entry, Key, KeyMark, LoneKey, Start};
+        use Form::{Braces, Brackets, FlushList, List, Map, Pair};
+        use Move::{Close, Empty, Leave, Node, OpenPair, Pass, Refuse};
+
+        match (after, self, self.classify(ahead)) {
+            (Start | Entry, List | FlushList,  Next::Dash)    => Pass(Dash),
+            (Start | Entry, Map,               Next::KeyMark) => Pass(KeyMark),
+            (Start | Entry, FlushList | Pair,  _)             => Leave,
+            (Start | Entry, _,                 Next::End)     => Close,
+            (Start | Entry, List,              _)             => Refuse(Problem::NoItem),
+            (Start | Entry, Map,               _)             => Refuse(Problem::NoKey),
+            (Start,         Brackets,          Next::KeyMark) => OpenPair,
+            (Start,         Brackets,          _)             => Node(Entry),
+            (Start,         Braces,            Next::KeyMark) => Pass(KeyMark),
+            (Start,         Braces,            _)             => Node(LoneKey),
+            (Entry,         Brackets | Braces, Next::Comma)   => Pass(Start),
+            (Entry,         Brackets,          _)             => Refuse(Problem::OpenList),
+            (Entry,         Braces,            _)             => Refuse(Problem::OpenMapping),
+            (Key,           _,                 Next::Colon)   => Pass(Colon),
+            (Key | LoneKey, _,                 _)             => Empty(Entry, Gap::AtNext),
+
+            (Dash,    _,         Next::End | Next::Dash)                  => Empty(Entry, Gap::AfterLast),
+            (Dash,    FlushList, Next::Colon | Next::KeyMark)             => Empty(Entry, Gap::AfterLast),
+            (Dash,    _,         _)                                       => Node(Entry),
+            (KeyMark, Map,       Next::End | Next::Colon | Next::KeyMark) => Empty(Key, Gap::AfterLast),
+            (KeyMark, Braces,    Next::End | Next::Colon | Next::Comma)   => Empty(Key, Gap::AtNext),
+            (KeyMark, Pair,      Next::End | Next::Colon | Next::Comma)   => Empty(Key, Gap::SwallowsNext),
+            (KeyMark, _,         _)                                       => Node(Key),
+            (Colon,   Map,       Next::End | Next::Colon | Next::KeyMark) => Empty(Entry, Gap::AfterLast),
+            (Colon,   Braces,    Next::End | Next::Comma)                 => Empty(Entry, Gap::AtNext),
+            (Colon,   Pair,      Next::End | Next::Comma)                 => Empty(Entry, Gap::AtLast),
+            (Colon,   _,         _)                                       => Node(Entry),
+        }
+    }
+
+    #[inline]
+    fn classify(self, ahead: Ahead) -> Next {
+        match (ahead, self) {
+            (Ahead::Key | Ahead::Piece(Kind::Question), _) => Next::KeyMark,
+            (Ahead::Piece(Kind::Dash), _) => Next::Dash,
+            (Ahead::Piece(Kind::Colon), _) => Next::Colon,
+            (Ahead::Piece(Kind::Comma), _) => Next::Comma,
+            (Ahead::Piece(Kind::Dedent), Self::List | Self::FlushList | Self::Map)
+            | (Ahead::Piece(Kind::CloseList), Self::Brackets | Self::Pair)
+            | (Ahead::Piece(Kind::CloseMap), Self::Braces) => Next::End,
+            _ => Next::Other,
+        }
+    }
+}

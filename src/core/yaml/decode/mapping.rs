@@ -1,0 +1,119 @@
+//! Builds a mapping from layers: its own entries, and below them those of its bases and of their bases.
+//! The topmost layer that has a key decides its value. Hidden values are never decoded.
+
+use std::collections::HashSet;
+
+use super::Decoder;
+use super::merge::{Base, is_merge_key};
+use super::route::Route;
+use crate::yaml::graph::{Id, NONE, Shape};
+use crate::yaml::node::{Entry, Key, Map, Value};
+use crate::yaml::{resolve, syntax};
+
+impl Decoder<'_, '_> {
+    /// Decodes the mapping `id`, which has `size` entries of its own.
+    pub(super) fn mapping(&mut self, id: Id, size: usize, route: Route) -> Map {
+        let mut entries = Vec::with_capacity(size);
+        // Docker turns inherited keys into strings if all of the mapping's own keys are strings.
+        let as_text = self.graph.keys(id).all(|it| is_text(self.tag(it)));
+        let route = self.layer(id, route, as_text, &mut entries, |_| true);
+        let Some(merge) = self.merges.get(&id) else { return Map { entries } };
+
+        // Toward Docker's limit on aliases, the keys of a mapping with bases count twice.
+        self.graph.keys(id).for_each(|it| self.charge_key(it, route));
+        let identity = |key: &Key| (key.is_text, key.text.clone());
+        let mut taken: HashSet<_> = entries.iter().map(|it| identity(&it.key)).collect();
+        let mut pending = vec![(merge.bases.iter(), route.through(self.span(merge.key)))];
+        while let Some((bases, route)) = pending.last_mut() {
+            let Some(&(id, base)) = bases.next() else {
+                pending.pop();
+                continue;
+            };
+            let Some((id, route)) = self.reach_base(id, base, *route) else { continue };
+            let route =
+                self.layer(id, route, as_text, &mut entries, |it| taken.insert(identity(it)));
+            pending.extend(self.merges.get(&id).map(|it| (it.bases.iter(), route)));
+        }
+        Map { entries }
+    }
+
+    /// Adds the entries that are written in the mapping `id`, if their key `is_visible`. Returns the route
+    /// that continues inside it.
+    fn layer(
+        &mut self,
+        id: Id,
+        route: Route,
+        as_text: bool,
+        entries: &mut Vec<Entry>,
+        mut is_visible: impl FnMut(&Key) -> bool,
+    ) -> Route {
+        let (graph, repeated) = (self.graph, self.find_duplicates(id, route));
+        let route = Route { is_muted: route.is_muted || !repeated.is_empty(), ..route };
+        let is_entry =
+            |key: Id| !is_merge_key(graph.node(key)) && repeated.binary_search(&key).is_err();
+        for (key, value) in graph.pairs(id).filter(|it| is_entry(it.0)) {
+            if let Some(key) = self.key(key, as_text, route).filter(&mut is_visible) {
+                entries.push(Entry { key, node: self.node(value, route.deeper()) });
+            }
+        }
+        route
+    }
+
+    /// Returns the mapping that a base stands for and the route to it, or reports why there is none.
+    fn reach_base(&mut self, id: Id, base: Base, route: Route) -> Option<(Id, Route)> {
+        if self.is_too_deep(id, route) || base == Base::Unknown {
+            return None;
+        }
+        if base == Base::Invalid {
+            let message = "a merge key needs a mapping, or a list of mappings";
+            let problem = "map merge requires map or sequence of maps as the value".to_owned();
+            self.report_as(id, route, message, problem, "write `<<: *name` or `<<: [*a, *b]`");
+            return None;
+        }
+        self.charge_node(route);
+        if self.graph.resolved(id) == id {
+            return Some((id, route.deeper()));
+        }
+        // The first alias says more about where an entry comes from than the merge key does.
+        let via = route.via.filter(|_| route.is_copy());
+        self.jump(id, Route { via, ..route }).inspect(|it| self.charge_node(it.1))
+    }
+
+    /// Decodes a key. Returns `None` if it is not a scalar, or if it is null and is wanted `as_text`.
+    fn key(&mut self, id: Id, as_text: bool, route: Route) -> Option<Key> {
+        let written = Some(self.graph.resolved(id)).filter(|it| *it != NONE)?;
+        let node = self.graph.node(written);
+        let Shape::Scalar { text, .. } = &node.shape else {
+            let kind = if matches!(node.shape, Shape::List { .. }) { "list" } else { "mapping" };
+            self.refuse_key(id, kind, route);
+            return None;
+        };
+        self.charge_key(id, route);
+        self.charge_text(text, route);
+        let tag = self.tag(written);
+        if as_text && tag == resolve::NULL {
+            return None;
+        }
+        let is_text = as_text || is_text(tag);
+        let text = match node.tag.is_some().then(|| self.scalar(written, route)) {
+            Some(Value::Text(converted)) => converted,
+            _ => text.to_string(),
+        };
+        let via = if written == id { route.via } else { route.through(self.span(id)).via };
+        Some(Key { text, is_text, span: self.span(written), via })
+    }
+
+    /// Reports a key that is a collection, after the errors inside it.
+    fn refuse_key(&mut self, id: Id, kind: &str, route: Route) {
+        let problem =
+            format!("invalid map key: {}", syntax::of(&self.node(id, route.deeper()).value));
+        let help = "braces and brackets begin mappings and lists: put a template such as \
+                    `{{.Node.Hostname}}` in quotes, and write a variable as `${NAME}`";
+        self.report_as(id, route, &format!("a {kind} cannot be a key"), problem, help);
+    }
+}
+
+/// Whether a key with this tag is a string.
+fn is_text(tag: &str) -> bool {
+    matches!(tag, resolve::TEXT | resolve::MERGE)
+}
