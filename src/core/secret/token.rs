@@ -15,6 +15,21 @@ use std::sync::OnceLock;
 /// The maximum length of a private key, in bytes.
 const LONGEST_KEY: usize = 1 << 14;
 
+/// The names in the shapes of `tokens.tsv`, each with its regular expression.
+const ENCODINGS: &[(&str, &str)] = &[
+    ("<hex>", "[0-9a-f]"),
+    ("<anyhex>", "[0-9a-fA-F]"),
+    ("<base36>", "[0-9a-z]"),
+    ("<BASE36>", "[0-9A-Z]"),
+    ("<base62>", "[A-Za-z0-9]"),
+    ("<base64>", "[A-Za-z0-9+/]"),
+    ("<base64url>", "[A-Za-z0-9_-]"),
+    ("<BASE32>", "[A-Z2-7]"),
+    ("<BECH32>", "[02-9AC-HJ-NP-Z]"),
+    ("<crypt64>", "[./A-Za-z0-9]"),
+    ("<uuid>", "[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}"),
+];
+
 /// A token format: one row of `tokens.tsv`.
 #[derive(Debug)]
 pub(super) struct Shape {
@@ -76,9 +91,14 @@ impl Shape {
         self.names.split('|').filter(|it| !it.is_empty())
     }
 
+    /// Returns the pattern as a plain regular expression.
+    pub(super) fn expression(&self) -> String {
+        ENCODINGS.iter().fold(self.pattern.to_owned(), |it, (name, class)| it.replace(name, class))
+    }
+
     /// Returns the compiled pattern. Its first group, if it has one, is the token.
     pub(super) fn regex(&self) -> Option<&Regex> {
-        let compile = || RegexBuilder::new(self.pattern).unicode(false).build().ok();
+        let compile = || RegexBuilder::new(&self.expression()).unicode(false).build().ok();
         self.regex.get_or_init(compile).as_ref()
     }
 

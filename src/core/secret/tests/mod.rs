@@ -42,6 +42,7 @@ fn every_row_is_read_and_every_shape_compiles() {
     assert_eq!(table().shapes.len(), rows);
     for shape in &table().shapes {
         assert!(shape.regex().is_some(), "{} {}", shape.provider, shape.kind);
+        assert!(!shape.expression().contains('<'), "unknown encoding in {}", shape.pattern);
         let searched = (shape.keywords().count() > 0) != (shape.names().count() > 0);
         assert!(searched, "{} {}: keywords or names", shape.provider, shape.kind);
     }
@@ -51,7 +52,7 @@ fn every_row_is_read_and_every_shape_compiles() {
 fn keywords_find_what_shapes_match() {
     for (at, shape) in table().shapes.iter().enumerate() {
         for seed in 0..20 {
-            let text = example(shape.pattern, seed);
+            let text = example(&shape.expression(), seed);
             let regex = shape.regex().expect("a shape");
             assert!(regex.is_match(text.as_bytes()), "{}: {text}", shape.pattern);
             let found = shape.names().count() > 0 || table().candidates(&text).contains(&at);
@@ -66,7 +67,7 @@ fn finds_tokens_in_any_context() {
     const SHARED: &[&str] = &["personal-access-token-routable", "cloud-token"];
     let anywhere = |it: &&Shape| it.names().count() == 0 && !it.pattern.starts_with('^');
     for shape in table().shapes.iter().filter(anywhere) {
-        let token = example(shape.pattern, 7);
+        let token = example(&shape.expression(), 7);
         let value = format!("see {} there", token.replace('$', "$$"));
         let found = find(&Text { name: None, value: &value, context: Context::Other });
         if shape.kind == "publishable-key" {
@@ -81,7 +82,7 @@ fn finds_tokens_in_any_context() {
 fn named_tokens_are_found_under_their_names() {
     for shape in table().shapes.iter().filter(|it| it.names().count() > 0) {
         let name = shape.names().next().expect("a name").to_uppercase();
-        let value = example(shape.pattern, 3);
+        let value = example(&shape.expression(), 3);
         assert_eq!(leaks(Context::Environment, &name, &value), [value.as_str()], "{name}");
     }
 }
