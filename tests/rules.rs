@@ -1,9 +1,9 @@
 //! Checks every rule against its documentation and its fixture.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
-use std::path::Path;
-use std::sync::Arc;
+use std::path::{Path, PathBuf};
+use std::sync::{Arc, LazyLock};
 
 use swarm_plan::analysis::{self, Request, Subject};
 use swarm_plan::diagnostic::{Diagnostic, Severity};
@@ -13,7 +13,16 @@ use swarm_plan::source::{NoFiles, SourceId, Sources};
 use swarm_plan::stack::Fact;
 use swarm_plan::stack::environment::Environment;
 
-use crate::support::{Case, examples, read, root, rule_fixtures, wording};
+use crate::support::{Case, Findings, examples, read, root, rule_fixtures, wording};
+
+/// Each fixture with the findings of all rules. Several tests read them.
+static CHECKED: LazyLock<BTreeMap<PathBuf, Findings>> = LazyLock::new(|| {
+    rule_fixtures().into_iter().map(|it| (it.clone(), fixture(&it).check())).collect()
+});
+
+fn all_findings() -> impl Iterator<Item = &'static Diagnostic> {
+    CHECKED.values().flat_map(|it| &it.analysis.diagnostics)
+}
 
 fn fixture(path: &Path) -> Case {
     Case::fixture(path).all_rules()
@@ -29,8 +38,7 @@ fn is_checked_everywhere(rule: &str) -> bool {
 #[test]
 fn fixtures_report_exactly_what_they_mark() {
     let mut wrong = String::new();
-    for path in rule_fixtures() {
-        let findings = fixture(&path).check();
+    for (path, findings) in &*CHECKED {
         let (mut places, marked) = (findings.places(), findings.marked());
         let is_marked = |rule: &str| marked.iter().any(|it| it.2 == rule);
         places.retain(|it| is_checked_everywhere(&it.2) || is_marked(&it.2));
@@ -96,7 +104,7 @@ fn every_rule_has_a_fixture_that_triggers_it() {
         let folder = root().join("fixtures/rules");
         let path = [folder.join(format!("{name}.yml")), folder.join(&name)];
         let path = path.into_iter().find(|it| it.exists());
-        let found = path.is_some_and(|it| fixture(&it).check().rules().contains(&rule.id));
+        let found = path.is_some_and(|it| CHECKED[&it].rules().contains(&rule.id));
         if !found {
             silent.push(name);
         }
@@ -106,8 +114,7 @@ fn every_rule_has_a_fixture_that_triggers_it() {
 
 #[test]
 fn each_problem_is_reported_by_exactly_one_rule() {
-    for path in rule_fixtures() {
-        let findings = fixture(&path).check();
+    for (path, findings) in &*CHECKED {
         for problem in &findings.analysis.stack.problems {
             let rules = words(&wording(problem, &findings.sources));
             // The loader also records normal file sizes and numbers that wrap around. No rule
@@ -196,25 +203,21 @@ fn starts_in_lowercase(text: &str) -> bool {
 
 #[test]
 fn messages_are_one_line_without_a_full_stop() {
-    for path in rule_fixtures() {
-        for it in fixture(&path).check().analysis.diagnostics {
-            let fits = !it.message.ends_with('.')
-                && !it.message.contains('\n')
-                && it.message.matches('`').count() % 2 == 0
-                && starts_in_lowercase(&it.message);
-            assert!(fits, "{}: {:?}", it.rule, it.message);
-            assert!(it.help.is_some(), "{}: say what to do: {:?}", it.rule, it.message);
-        }
+    for it in all_findings() {
+        let fits = !it.message.ends_with('.')
+            && !it.message.contains('\n')
+            && it.message.matches('`').count() % 2 == 0
+            && starts_in_lowercase(&it.message);
+        assert!(fits, "{}: {:?}", it.rule, it.message);
+        assert!(it.help.is_some(), "{}: say what to do: {:?}", it.rule, it.message);
     }
 }
 
 /// The output does not group these findings, because each has a different suggestion.
 #[test]
 fn rules_with_spelling_suggestions_are_listed_in_guessing() {
-    let findings =
-        rule_fixtures().into_iter().flat_map(|it| fixture(&it).check().analysis.diagnostics);
     let guesses =
-        findings.filter(|it| it.help.as_ref().is_some_and(|it| it.contains("did you mean")));
+        all_findings().filter(|it| it.help.as_ref().is_some_and(|it| it.contains("did you mean")));
     let silent: BTreeSet<_> =
         guesses.map(|it| it.rule).filter(|it| !rules::GUESSING.contains(it)).collect();
     assert!(silent.is_empty(), "set `suggests_spelling` in the traits of: {silent:?}");
@@ -310,11 +313,9 @@ fn a_tilde_in_a_bind_mount_is_reported_as_relative() {
 /// Annotations and logs show a message without its source excerpt.
 #[test]
 fn messages_do_not_start_with_a_pronoun() {
-    for path in rule_fixtures() {
-        for it in fixture(&path).check().analysis.diagnostics {
-            let first = it.message.split(' ').next().unwrap_or_default();
-            assert!(!["it", "its", "they"].contains(&first), "{}: {}", it.rule, it.message);
-        }
+    for it in all_findings() {
+        let first = it.message.split(' ').next().unwrap_or_default();
+        assert!(!["it", "its", "they"].contains(&first), "{}: {}", it.rule, it.message);
     }
 }
 

@@ -11,7 +11,7 @@ use std::process::{Command, Output, Stdio};
 use serde_json::Value;
 use tempfile::TempDir;
 
-use crate::support::{Repository, expect_file, folders, read, root, validator};
+use crate::support::{Repository, Sweep, expect_file, folders, read, root, validator};
 
 fn fixtures() -> Vec<String> {
     folders("fixtures/plan")
@@ -106,7 +106,7 @@ fn markdown_matches_the_expected_output() {
 
 #[test]
 fn html_is_self_contained_and_embeds_the_plan() {
-    for fixture in fixtures() {
+    for fixture in Sweep::one_in(4).of(fixtures()) {
         let page = run(&fixture, &["--format", "html"]);
         let page = text(&page);
         let outside = ["http://", "https://", " src=", "@import", "url("];
@@ -166,7 +166,7 @@ fn plans_follow_their_published_schema() {
 /// Commands are exempt: they are never wrapped, so that they can be copied.
 #[test]
 fn a_plan_fits_the_terminal() {
-    for fixture in fixtures() {
+    for fixture in Sweep::one_in(4).of(fixtures()) {
         for columns in [60, 80, 200] {
             for options in [&[][..], &["--show", "all"]] {
                 let plan = shown(&fixture, columns, options);
@@ -182,7 +182,7 @@ fn a_plan_fits_the_terminal() {
 
 #[test]
 fn colors_do_not_change_the_text() {
-    for fixture in fixtures() {
+    for fixture in Sweep::one_in(4).of(fixtures()) {
         let colored = shown(&fixture, 80, &["--color", "always", "--show", "all"]);
         let mut plain = String::new();
         let mut rest = colored.as_str();

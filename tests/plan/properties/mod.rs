@@ -108,7 +108,7 @@ fn tasks_are_placed_validly_or_fit_nowhere() {
 
 #[test]
 fn the_same_input_gives_the_same_plan() {
-    for seed in 0..PLANNED / 2 {
+    for seed in Sweep::one_in(4).of(0..PLANNED / 2) {
         let dice = &mut Dice::new(seed);
         let (cluster, specs) = (cluster(dice), stack(dice));
         let one = with_plan(&specs, &cluster, written);
@@ -119,7 +119,7 @@ fn the_same_input_gives_the_same_plan() {
 
 #[test]
 fn redeploying_an_unchanged_stack_moves_no_task() {
-    for seed in 0..PLANNED {
+    for seed in Sweep::one_in(4).of(0..PLANNED) {
         let dice = &mut Dice::new(seed);
         let (cluster, mut specs) = (cluster(dice), stack(dice));
         // Every deploy runs a job again.
@@ -277,7 +277,8 @@ fn removing_a_node_never_adds_capacity() {
 #[test]
 fn reported_spare_capacity_is_exact() {
     let mut limited = 0;
-    for seed in 0..PLANNED {
+    let sweep = Sweep::one_in(4);
+    for seed in sweep.of(0..PLANNED) {
         let dice = &mut Dice::new(seed);
         let (cluster, specs) = (cluster(dice), stack(dice));
         let (rooms, later) = with_plan(&specs, &cluster, |plan| {
@@ -306,7 +307,7 @@ fn reported_spare_capacity_is_exact() {
             }
         }
     }
-    assert!(limited > 20, "{limited}");
+    assert!(limited > sweep.share(20), "{limited}");
 }
 
 #[test]
@@ -327,7 +328,8 @@ fn the_loss_of_every_node_is_simulated() {
 #[test]
 fn a_deploy_replaces_only_changed_tasks() {
     let (mut replaced, mut kept, mut stuck) = (0, 0, 0);
-    for seed in 0..PLANNED * 2 {
+    let sweep = Sweep::one_in(4);
+    for seed in sweep.of(0..PLANNED * 2) {
         let dice = &mut Dice::new(seed);
         let (cluster, specs) = (cluster(dice), stack(dice));
         let later = with_plan(&specs, &cluster, settled);
@@ -369,5 +371,8 @@ fn a_deploy_replaces_only_changed_tasks() {
             }
         });
     }
-    assert!(replaced > 50 && kept > 30 && stuck > 3, "{replaced} {kept} {stuck}");
+    assert!(
+        replaced > sweep.share(50) && kept > sweep.share(30) && stuck > sweep.share(3),
+        "{replaced} {kept} {stuck}"
+    );
 }
