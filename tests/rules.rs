@@ -343,14 +343,20 @@ fn a_weak_password_is_an_error() {
 }
 
 #[test]
-fn placeholders_samples_and_hashes_are_warnings() {
+fn a_hash_in_a_label_is_info() {
+    let service =
+        "labels: ['traefik.http.middlewares.a.basicauth.users=admin:$$apr1$$abc$$tobedone']";
+    assert_eq!(secret_severities(service), [Severity::Info]);
+}
+
+#[test]
+fn placeholders_and_samples_are_warnings() {
     for service in [
         "environment: {DB_PASSWORD: <password>}",
         "environment: {DB_URL: 'postgres://app:PLACEHOLDER@db/app'}",
         "environment: ['API_KEY=${KEY:-yourapikeyhere}']",
         "environment: ['DB_PASSWORD=${PASSWORD:-myp@ssw0rd}']",
         "environment: ['DB_PASSWORD=${PASSWORD:-postgres}']",
-        "labels: ['traefik.http.middlewares.a.basicauth.users=admin:$$apr1$$abc$$tobedone']",
         "environment: {DB_PASSWORD: db_login_v2}\nsecrets: {db_login_v2: {external: true}}",
     ] {
         assert_eq!(secret_severities(service), [Severity::Warning], "{service}");

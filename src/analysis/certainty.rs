@@ -13,6 +13,7 @@ use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::{Diagnostic, Safety, Severity};
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::{Group, Rule};
+use crate::rules::framework::subject::Subject;
 use crate::rules::framework::suppression::Directive;
 
 /// The parts of one stack that are unknown or assumed.
@@ -46,6 +47,10 @@ impl<'a> Uncertainty<'a> {
 
     /// Adds to each finding what it assumes, and removes the fixes that could be wrong.
     pub(super) fn add_assumptions(&self, findings: &mut Vec<Finding>) {
+        for finding in findings.iter_mut() {
+            let assumption = self.about_role(finding);
+            finding.assumptions.extend(assumption);
+        }
         let unknown = &self.stack.unknown;
         if self.stack.given.is_empty() && !unknown.variables && unknown.partial.is_none() {
             return;
@@ -65,7 +70,22 @@ impl<'a> Uncertainty<'a> {
         }
     }
 
-    /// Whether Docker has a problem only with the value that a variable is assumed to have.
+    /// Returns what a finding assumes about where its stacks run.
+    fn about_role(&self, finding: &Finding) -> Option<Assumption> {
+        if let Some(Subject::Shared { stacks, .. }) = finding.conflict() {
+            return self
+                .stack
+                .neighborhood()
+                .needs_left_out_stack(stacks.iter())
+                .then_some(Assumption::LeftOutStack);
+        }
+        (self.stack.surroundings.nodes.are_for_development()
+            && rules::traits(finding.rule).needs_visitors)
+            .then_some(Assumption::Reachable)
+    }
+
+    /// Whether Docker has a problem only with the value that a variable is assumed to have, or with what looks like
+    /// a placeholder.
     pub(super) fn rests_on_default(&self, problem: &Problem) -> bool {
         let is_of_value = problem.refusal.as_ref().is_some_and(|it| match it.step {
             Step::File(_, step) => step > FileStep::Interpolate,
@@ -73,6 +93,7 @@ impl<'a> Uncertainty<'a> {
         });
         (is_of_value || matches!(problem.fact, Fact::Cast { .. }))
             && self.default_at(problem.span).is_some()
+            || self.has_suspected_mark(problem.span)
     }
 
     /// Returns whether an ignore comment may be needed once the unknown inputs are known.
@@ -126,7 +147,7 @@ impl<'a> Uncertainty<'a> {
         if rules::is_about_written_text(rule) {
             return None;
         }
-        if self.has_suspected_mark(rule, span) {
+        if rule.group != Group::Secrets && self.has_suspected_mark(span) {
             return Some(Assumption::NoPlaceholder);
         }
         self.default_at(span).or_else(|| {
@@ -144,10 +165,12 @@ impl<'a> Uncertainty<'a> {
     }
 
     /// Returns whether a finding is about a value that a deploy outside the repository may rewrite.
-    fn has_suspected_mark(&self, rule: &Rule, span: Span) -> bool {
+    fn has_suspected_mark(&self, span: Span) -> bool {
+        if self.stack.unknown.suspected_marks.is_empty() {
+            return false;
+        }
         let text = self.sources.get(span.source).text.get(span.range()).unwrap_or_default();
-        rule.group != Group::Secrets
-            && !text.contains('\n')
+        !text.contains('\n')
             && self.stack.unknown.suspected_marks.iter().any(|it| text.contains(it))
     }
 

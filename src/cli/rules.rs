@@ -34,6 +34,8 @@ struct Row<'a> {
     id: &'a str,
     group: &'a str,
     severity: &'a str,
+    /// The levels that its findings can have, the lowest first.
+    levels: Vec<&'a str>,
     preset: &'a str,
     summary: &'a str,
     documentation: String,
@@ -45,6 +47,7 @@ impl<'a> Row<'a> {
             id: entry.rule.id,
             group: entry.rule.group.word(),
             severity: entry.rule.severity.word(),
+            levels: entry.levels().into_iter().map(Severity::word).collect(),
             preset: entry.rule.preset.word(),
             summary: entry.rule.summary,
             documentation: entry.documentation(),
@@ -108,6 +111,7 @@ fn describe_policy(
         id,
         group: "policy",
         severity: policy.level.map_or("off", Severity::word),
+        levels: policy.level.into_iter().map(Severity::word).collect(),
         preset: Preset::Default.word(),
         summary: policy.message.as_deref().unwrap_or("service does not satisfy the policy"),
         documentation: format!(
@@ -156,32 +160,40 @@ pub(super) fn unknown(id: &str) -> Error {
 const ID_WIDTH: usize = 30;
 
 /// The column in which the summaries start.
-const SUMMARY_COLUMN: usize = ID_WIDTH + 14;
+const SUMMARY_COLUMN: usize = ID_WIDTH + 20;
+
+/// Returns the level of a rule, or the range of its levels, such as `info-error`.
+fn levels(entry: &Entry) -> String {
+    match entry.levels()[..] {
+        [lowest, .., highest] => format!("{lowest}-{highest}"),
+        _ => entry.rule.severity.to_string(),
+    }
+}
 
 fn list(entries: &[&Entry], width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
-    let mut rules: Vec<_> = entries.iter().map(|it| it.rule).collect();
-    rules.sort_by_key(|it| (it.group, it.id));
-    if rules.iter().any(|it| it.preset != Preset::Default) {
+    let mut rules: Vec<_> = entries.iter().map(|it| (it.rule, levels(it))).collect();
+    rules.sort_by_key(|it| (it.0.group, it.0.id));
+    if rules.iter().any(|it| it.0.preset != Preset::Default) {
         let legend =
             "Rules marked `p` need `--preset pedantic`, and those marked `a` need `--preset all`.";
         writeln!(out, "{}\n", wrap_to(legend, 0, 0, width))?;
     }
-    for group in rules.chunk_by(|one, other| one.group == other.group) {
-        terminal::bold(out, group[0].group.word())?;
+    for group in rules.chunk_by(|one, other| one.0.group == other.0.group) {
+        terminal::bold(out, group[0].0.group.word())?;
         writeln!(out)?;
-        for rule in group {
+        for (rule, levels) in group {
             let mark = match rule.preset {
                 Preset::Default => ' ',
                 Preset::Pedantic => 'p',
                 Preset::All => 'a',
             };
-            let start = format!("  {:ID_WIDTH$}  {:7} {mark} ", rule.id, rule.severity);
+            let start = format!("  {:ID_WIDTH$}  {levels:13} {mark} ", rule.id);
             if width < SUMMARY_COLUMN + ID_WIDTH {
                 writeln!(
                     out,
                     "  {}  {}\n      {}",
                     rule.id,
-                    format!("{} {mark}", rule.severity).trim_end(),
+                    format!("{levels} {mark}").trim_end(),
                     wrap_to(rule.summary, 6, 6, width)
                 )?;
             } else {
@@ -194,7 +206,7 @@ fn list(entries: &[&Entry], width: usize, out: &mut dyn WriteColor) -> io::Resul
         }
         writeln!(out)?;
     }
-    let levels = "A finding that is uncertain or harmless can have a lower level than its rule.";
+    let levels = "Within a range, the level depends on how certain and how harmful a finding is.";
     writeln!(out, "{}", wrap_to(levels, 0, 0, width))?;
     writeln!(out, "{}", wrap_to("Run `swarm-plan rules ID` to read about a rule.", 0, 0, width))
 }
@@ -202,7 +214,7 @@ fn list(entries: &[&Entry], width: usize, out: &mut dyn WriteColor) -> io::Resul
 fn page(entry: &Entry, width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
     let rule = entry.rule;
     terminal::bold(out, rule.id)?;
-    write!(out, "\n{} · {}", rule.severity, rule.group.word())?;
+    write!(out, "\n{} · {}", levels(entry), rule.group.word())?;
     if rule.preset != Preset::Default {
         write!(out, " · with the preset {}", rule.preset.word())?;
     }

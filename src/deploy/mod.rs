@@ -150,6 +150,7 @@ impl StackDeploy {
         let is_listed = matches!(stack.from, Origin::Settings { .. });
         let facts = project.facts(stack);
         let mut deploy = Self {
+            node_signs: project.node_signs(stack, &facts),
             files: paths(&stack.files),
             name: stack.name.clone(),
             id: Some(facts.id),
@@ -160,11 +161,6 @@ impl StackDeploy {
             unknown: facts.unknown,
             root: project.root.clone(),
             method: facts.method,
-            node_signs: NodeSigns {
-                has_second_node: project.has_second_node,
-                is_complete: true,
-                ..NodeSigns::default()
-            },
             routes: facts.routes,
             evidence: facts.evidence,
             comment: facts.comment,

@@ -93,6 +93,7 @@ fn relate(
                 routes,
                 may_share_network: networks && has_external,
                 evidence: deploy.evidence,
+                is_for_development: deploy.node_signs.is_for_development,
                 place: match &deploy.from {
                     Some(Origin::Deployed { path, line } | Origin::Settings { path, line }) => {
                         Some((path.clone(), *line))
@@ -185,7 +186,7 @@ impl<'a> Objects<'a> {
 }
 
 impl StackDeploy {
-    /// Whether two deploys have different inventories or targets, or exclude each other.
+    /// Whether two deploys have different inventories or targets, or are for different environments.
     pub(crate) fn is_apart_from(&self, other: &Self) -> bool {
         let meets = |own: &Route| other.routes.iter().any(|it| own.meets(it));
         let has_routes = !self.routes.is_empty() && !other.routes.is_empty();

@@ -56,10 +56,10 @@ fn lines(not_checked: &NotChecked) -> Vec<Line<'_>> {
     for (kind, gaps) in not_checked.iter() {
         let mut by_cause: BTreeMap<Option<&str>, Vec<&Gap>> = BTreeMap::new();
         for gap in gaps {
-            let cause = gap
-                .reason
-                .as_deref()
-                .filter(|_| matches!(kind, Kind::ImageLookups | Kind::UnreadParts));
+            let cause = gap.reason.as_deref().filter(|it| {
+                kind == Kind::SkippedFiles && it.contains("; ")
+                    || matches!(kind, Kind::ImageLookups | Kind::UnreadParts)
+            });
             by_cause.entry(cause).or_default().push(gap);
         }
         lines.extend(by_cause.into_iter().map(|(cause, gaps)| {

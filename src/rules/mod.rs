@@ -60,6 +60,7 @@ mod fixes;
 mod former;
 mod health;
 mod inventory_facts;
+mod levels;
 mod lifetime;
 mod list;
 mod listening;

@@ -27,7 +27,9 @@ fn is_checked(report: &Value, path: &str) -> bool {
 #[test]
 fn a_file_with_a_key_for_swarm_is_checked() {
     let other_file = ("Makefile", "up:\n\tdocker compose -f old/edge/compose.yml up\n");
-    for path in ["swarm/edge/compose.yml", ".deploy/web.yml", "web/compose.local.yml"] {
+    for path in
+        ["swarm/edge/compose.yml", ".deploy/web.yml", "web/compose.dev.yml", "web/stack.local.yml"]
+    {
         let files = [DEPLOY, ("shop.yml", PLAIN), other_file, (path, GLOBAL)];
         assert!(is_checked(&folder(&files).json("check"), path), "{path}");
     }
@@ -38,7 +40,8 @@ fn a_skipped_file_is_named_with_its_reason() {
     let started = ("Makefile", "up:\n\tdocker compose -f edge/compose.yml up\n");
     for (path, text, reason) in [
         ("stacks/blog/compose.yml", PLAIN, "no key that only Swarm reads"),
-        ("edge/compose.yml", GLOBAL, "docker compose up"),
+        ("edge/compose.yml", GLOBAL, "for Compose"),
+        ("web/compose.local.yml", GLOBAL, "for Compose"),
         ("examples/compose.yml", GLOBAL, "a sample"),
         ("live.yml", "services:\n  web:\n    environment: [MODE=live]\n", "only adds to another"),
     ] {

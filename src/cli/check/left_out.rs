@@ -6,7 +6,7 @@ use std::fmt::Write as _;
 use crate::analysis::not_checked::{Gap, Kind, NotChecked};
 use crate::cli::terminal;
 use crate::output::{About, escaped};
-use crate::repository::project::{LeftOut, Reason};
+use crate::repository::project::{LeftOut, Reason, is_retired};
 
 /// The maximum number of skipped files listed in the error "no stack files found".
 const MAX_LISTED_FILES: usize = 5;
@@ -25,7 +25,7 @@ pub(in crate::cli) fn not_checked(left_out: &[LeftOut]) -> NotChecked {
     let gap = |file: &LeftOut| Gap {
         is_minor: is_minor(file),
         name: file.path.clone(),
-        reason: Some(describe_reason(&file.reason).into_owned()),
+        reason: Some(describe_reason(file).into_owned()),
     };
     gaps.add(Kind::SkippedFiles, skipped.map(gap));
     gaps
@@ -63,14 +63,13 @@ pub(super) fn no_stacks_message(left_out: &[LeftOut]) -> String {
 }
 
 fn describe_skipped(file: &LeftOut) -> String {
-    format!("not checked: {}: {}", escaped(&file.path), escaped(&describe_reason(&file.reason)))
+    format!("not checked: {}: {}", escaped(&file.path), escaped(&describe_reason(file)))
 }
 
-fn describe_reason(reason: &Reason) -> Cow<'static, str> {
-    Cow::Borrowed(match reason {
-        Reason::Development => {
-            "a `docker compose up`, its name or its `build` keys show that it is for Compose"
-        }
+fn describe_reason(file: &LeftOut) -> Cow<'static, str> {
+    Cow::Borrowed(match &file.reason {
+        Reason::Development => "it is for Compose; see `swarm-plan convert`",
+        Reason::Sample if is_retired(&file.path) => "its path shows that it is retired",
         Reason::NoServices => "it has no `services`",
         Reason::NoSign => "nothing deploys it, and it has no key that only Swarm reads",
         Reason::Sample => "its path shows that it is a sample, a test or a copy",

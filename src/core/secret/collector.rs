@@ -1,6 +1,7 @@
 //! Collects the leaks of one text. If two overlap, the one that was added first is kept.
 
 use crate::secret::leak::{Confidence, Gravity, Leak, LeakKind};
+use crate::secret::published::is_example_key;
 use crate::secret::strength::is_sample;
 use crate::secret::value::is_sentence;
 use crate::secret::written::Written;
@@ -46,6 +47,9 @@ impl LeakCollector {
         let confidence =
             if is_doubtful(written, &found) { Confidence::Low } else { found.confidence };
         let value = written.text.get(found.range).unwrap_or_default();
+        if is_example_key(value) {
+            return self.take(range, None);
+        }
         let has_shape = matches!(found.kind, LeakKind::Token { .. } | LeakKind::PrivateKey);
         let is_example = in_default && !has_shape && is_sample(value);
         let leak = Leak {

@@ -23,6 +23,7 @@ mod path;
 mod placeholder;
 mod prefilter;
 mod programs;
+mod published;
 mod purpose;
 mod reference;
 mod segments;
@@ -46,9 +47,9 @@ pub use deployed::{in_deployed, in_deployed_words};
 pub use dollar::{HASH_PREFIXES, stray_variables};
 pub(crate) use encrypted::is_encrypted;
 pub use leak::{Confidence, Gravity, Leak, LeakKind};
-pub(crate) use purpose::looks_like_name;
 #[doc(hidden)]
 pub use purpose::takes_value;
+pub(crate) use purpose::{is_plain_setting, looks_like_name};
 pub use text::{Context, Text};
 
 use std::collections::BTreeMap;

@@ -93,6 +93,7 @@ fn credential_at_level(
         Level::None => return,
         Level::Secret if names_secret(name, value) => return,
         Level::Secret if is_number(value.trim()) && is_amount(name) => return,
+        Level::Password if is_small_number(value.trim()) && is_amount(name) => return,
         Level::Evidence => (judge(value, level), Confidence::Low),
         Level::Secret => (judge(value, level), Confidence::Medium),
         Level::Password => (judge(value, level), Confidence::High),
@@ -104,6 +105,11 @@ fn credential_at_level(
             RawLeak { range, kind, name: Some(name.to_owned()), gravity, confidence },
         );
     }
+}
+
+/// Whether a value has at most 5 digits, and is no well-known password such as `1234`.
+fn is_small_number(value: &str) -> bool {
+    is_number(value) && value.len() <= 5 && !words().weak.contains(value)
 }
 
 fn trimmed(text: &str, range: Range<usize>) -> Range<usize> {

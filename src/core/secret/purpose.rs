@@ -2,7 +2,7 @@
 
 use crate::secret::name::{Level, level};
 use crate::secret::segments::segments;
-use crate::secret::strength::is_weak;
+use crate::secret::strength::{is_weak, looks_random};
 
 /// Words of a name that ask for a file.
 const PATHS: &[&str] =
@@ -35,6 +35,20 @@ pub fn takes_value(name: &str) -> bool {
         }
         [.., last] => SETTINGS.contains(last) || level(name) >= Level::Secret && !takes_name(name),
     }
+}
+
+/// Whether a name such as `POSTGRES_DB_FILE` asks for a setting that is no secret, and the value looks like one.
+pub(crate) fn is_plain_setting(name: &str, value: &str) -> bool {
+    const PLAIN: &[&str] = &[
+        "database", "db", "dbname", "host", "hostname", "name", "port", "schema", "user",
+        "username",
+    ];
+    let segments = segments(name);
+    let words: Vec<&str> = segments.iter().filter(|it| *it != "file").collect();
+    words.last().is_some_and(|it| PLAIN.contains(it))
+        && words.iter().all(|it| level(it) < Level::Secret)
+        && value.bytes().all(|it| it.is_ascii_alphanumeric() || b"_-.".contains(&it))
+        && !looks_random(value)
 }
 
 /// Whether the name asks for a Docker secret, as `DB_PASSWORD_SECRET` and `DOCKER_SECRET` do.

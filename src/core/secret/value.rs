@@ -27,6 +27,7 @@ const HARMLESS: &[(Test, Level)] = &[
     (is_description, Level::Secret),
     (is_store_path, Level::Secret),
     (is_licence, Level::Evidence),
+    (is_query_key, Level::Evidence),
 ];
 
 /// Returns the gravity of a value whose name has the given level, or `None` if the value is not a
@@ -72,6 +73,12 @@ fn is_switch(value: &str) -> bool {
         || matches!(value, "~" | "*")
         || words().booleans.contains(lower.as_str())
         || lower.split_whitespace().all(|it| words().enumerations.contains(it))
+}
+
+/// Whether the value identifies a query in a dashboard of Grafana: `Q-`, a UUID or a time, and a number.
+fn is_query_key(value: &str) -> bool {
+    let is_part = |it: u8| it.is_ascii_hexdigit() || b"-.".contains(&it);
+    value.strip_prefix("Q-").is_some_and(|it| it.contains('-') && it.bytes().all(is_part))
 }
 
 /// Whether the value names a licence, such as `BSD-2-Clause`.

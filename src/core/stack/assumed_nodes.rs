@@ -75,7 +75,7 @@ pub fn shows_second_node(stack: &Stack) -> bool {
 }
 
 /// Returns the number of nodes that `max_replicas_per_node` requires.
-fn nodes_for_replicas(service: &Service) -> u64 {
+pub(super) fn nodes_for_replicas(service: &Service) -> u64 {
     match (service.replicas(), service.max_replicas_per_node()) {
         (Field::Known(all), Field::Known(most)) if most.value > 0 => all.value.div_ceil(most.value),
         _ => 1,
@@ -89,6 +89,22 @@ pub(super) fn known_constraints(service: &Service) -> impl Iterator<Item = &Cons
         .iter()
         .flat_map(|it| it.placement.constraints.iter().zip(&it.placement.conditions));
     written.filter(|it| !Field::of(it.0).is_unknown()).filter_map(|it| it.1.as_ref())
+}
+
+/// Whether the role in the constraints of a service keeps it off the managers.
+pub(super) fn excludes_managers(service: &Service) -> bool {
+    let manager = Node { is_manager: true, ..Node::default() };
+    known_constraints(service).any(|it| it.key == Key::Role && !manager.meets(&[it]))
+}
+
+/// Whether two keys are labels that differ only in a number, as `db-1` and `db-2` do.
+fn are_of_one_series(one: &Key, other: &Key) -> bool {
+    let (Key::NodeLabel(one), Key::NodeLabel(other)) = (one, other) else { return false };
+    let is_digit = |it: char| it.is_ascii_digit();
+    one != other
+        && one.contains(is_digit)
+        && other.contains(is_digit)
+        && one.matches(|it| !is_digit(it)).eq(other.matches(|it| !is_digit(it)))
 }
 
 /// A node of which only the properties are fixed that constraints ask for.
@@ -119,11 +135,21 @@ impl Node {
     /// Returns the node with the values that the constraints ask for, unless it cannot meet them.
     fn meeting(&self, constraints: &[&Constraint]) -> Option<Self> {
         let mut node = self.clone();
+        // People number labels to keep services apart, unless a service names the node or wants both.
+        let has_sibling = |key: &Key| {
+            let mut others =
+                self.values.iter().map(|it| &it.0).filter(|it| are_of_one_series(it, key));
+            others.any(|other| constraints.iter().all(|it| it.key != *other))
+                && !has_identity(self, constraints)
+        };
         for it in constraints.iter().filter(|it| it.key != Key::Role) {
             let pair = (it.key.clone(), it.value.text.clone());
             if it.operator == Operator::NotEqual {
                 node.excluded.push(pair);
-            } else if node.value(&it.key).is_none() && !node.excluded.contains(&pair) {
+            } else if node.value(&it.key).is_none()
+                && !node.excluded.contains(&pair)
+                && !has_sibling(&it.key)
+            {
                 node.values.push(pair);
             }
         }

@@ -9,8 +9,8 @@ use indexmap::IndexSet;
 
 use crate::image::build::Builds;
 use crate::image::quirks::keeps_newline;
-use crate::secret::is_encrypted;
 use crate::source::{Files, Named};
+use crate::stack::exposure::secret_file;
 use crate::stack::field::{has_unknown, known_items};
 use crate::stack::model::{FileObject, Mount, is_true, text};
 use crate::stack::neighborhood::Neighborhood;
@@ -35,7 +35,7 @@ pub struct Beside {
     pub with_windows_lines: IndexSet<String>,
     /// The UDP port of overlay networks, if the inventory overrides Docker's default.
     pub data_path_port: Option<u16>,
-    /// The paths of secret files that are tracked in Git and not encrypted.
+    /// The paths of secret files that are tracked in Git, and that give a secret away.
     pub tracked: IndexSet<String>,
 }
 
@@ -207,9 +207,12 @@ pub fn read(stack: &Stack, disk: &dyn Files) -> Beside {
         }
     }
     let secrets = stack.secrets.iter().filter(|it| !is_true(&it.external));
-    for file in secrets.filter_map(|it| it.file.as_ref()).filter(|it| !it.value.is_empty()) {
+    for secret in secrets {
+        let Some(file) = secret.file.as_ref().filter(|it| !it.value.is_empty()) else { continue };
         let path = Path::new(&file.value);
-        if disk.is_tracked(path) && !text(path).is_some_and(|it| is_encrypted(&it)) {
+        if disk.is_tracked(path)
+            && !text(path).is_some_and(|it| secret_file::is_harmless(&secret.name, &it, stack))
+        {
             found.tracked.insert(file.value.clone());
         }
     }

@@ -48,16 +48,19 @@ pub struct Directory {
     stacks: Vec<Arc<NeighborStack>>,
     /// Each of `stacks` with only the names of its services.
     copies: Vec<OnceLock<Arc<NeighborStack>>>,
+    /// For each of `stacks`, whether the commands that deploy most stacks leave it out.
+    left_out: Vec<bool>,
     relate: Relate,
     /// An [`Index`] for each type of key.
     indexes: Mutex<FxHashMap<TypeId, Box<dyn Any + Send>>>,
 }
 
 impl Directory {
-    /// `relate` takes two indexes into `stacks`, and says how the first stack sees the second.
-    pub fn new(stacks: Vec<Arc<NeighborStack>>, relate: Relate) -> Arc<Self> {
+    /// `relate` takes two indexes into `stacks`, and says how the first stack sees the second. Stacks that are
+    /// `left_out` by the deploy commands are found last.
+    pub fn new(stacks: Vec<Arc<NeighborStack>>, left_out: Vec<bool>, relate: Relate) -> Arc<Self> {
         let copies = stacks.iter().map(|_| OnceLock::new()).collect();
-        Arc::new(Self { stacks, copies, relate, indexes: Mutex::default() })
+        Arc::new(Self { stacks, copies, left_out, relate, indexes: Mutex::default() })
     }
 
     /// Returns the neighbors of the stack at this index.
@@ -81,7 +84,9 @@ impl Directory {
                 }
             }
         };
-        for (at, stack) in self.stacks.iter().enumerate() {
+        let mut stacks: Vec<_> = self.stacks.iter().enumerate().collect();
+        stacks.sort_by_key(|it| self.left_out[it.0]);
+        for (at, stack) in stacks {
             add(K::of_stack(stack), (at, None));
             for (position, service) in stack.services.iter().enumerate() {
                 add(K::of_service(stack, service), (at, Some(position)));
@@ -124,12 +129,22 @@ impl Neighborhood {
             neighbors.0.iter().map(|it| (Arc::clone(&it.stack), it.tie)).unzip();
         let own = stacks.len();
         let relate = move |_, at: usize| Some(Relation { tie: ties[at], is_copy: false });
-        Directory::new(stacks, Box::new(relate)).around(own)
+        Directory::new(stacks, vec![false; own], Box::new(relate)).around(own)
     }
 
     /// Returns `true` if the stack certainly has no neighbors. `false` does not imply that it has any.
     pub fn is_alone(&self) -> bool {
         self.directory.is_none()
+    }
+
+    /// Whether a conflict with the neighbors of these names needs a stack that the deploy commands leave out.
+    pub fn needs_left_out_stack<'n>(&self, names: impl Iterator<Item = &'n String>) -> bool {
+        let Some(directory) = &self.directory else { return false };
+        let named = names.flat_map(|it| self.owners(&StackName(it.clone())));
+        let mut others = named.map(|it| it.0).filter(|at| self.view(*at).is_some()).peekable();
+        others.peek().is_some()
+            && (directory.left_out.get(self.own) == Some(&true)
+                || others.all(|at| directory.left_out[at]))
     }
 
     /// Lists all neighbors. This visits every stack of the run.

@@ -1,10 +1,10 @@
 //! What the inventory tells rules about the nodes on which a service can run.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::source::Named;
 use crate::stack::Service;
-use crate::stack::assumed_nodes::AssumedNodes;
+use crate::stack::assumed_nodes::{AssumedNodes, excludes_managers, nodes_for_replicas};
 use crate::stack::field::Field;
 
 /// What a repository shows about its nodes if it has no inventory.
@@ -17,6 +17,10 @@ pub struct NodeSigns {
     pub is_complete: bool,
     /// Whether the stack has an unknown constraint, which may be a sign of a second node.
     pub may_hide_sign: bool,
+    /// Whether the stack runs on a developer's machine, which is one node.
+    pub is_for_development: bool,
+    /// Whether only other files show the second node.
+    pub is_sign_elsewhere: bool,
 }
 
 /// The nodes of a swarm, as far as rules need them.
@@ -28,6 +32,8 @@ pub enum Nodes {
         has_workers: bool,
         /// The number of nodes that meet the constraints of each service.
         eligible: BTreeMap<String, usize>,
+        /// The services whose constraints only workers meet.
+        on_workers: BTreeSet<String>,
     },
     Assumed(NodeSigns),
 }
@@ -57,6 +63,22 @@ impl Nodes {
             }
             _ => Holds::Yes,
         }
+    }
+
+    /// Whether the only node is assumed to be a developer's machine.
+    pub fn are_for_development(&self) -> bool {
+        matches!(self, Self::Assumed(NodeSigns { is_for_development: true, .. }))
+    }
+
+    /// Whether a service must have a task on another node than the manager that deploys it.
+    pub fn force_off_manager(&self, service: &Named<Service>) -> bool {
+        let is_spread = service.mode().is(|it| it == "global") || nodes_for_replicas(service) > 1;
+        let needs_worker = match self {
+            Self::Known { on_workers, .. } => on_workers.contains(&service.name.value),
+            Self::Assumed(_) => excludes_managers(service),
+        };
+        !self.are_for_development()
+            && (needs_worker || is_spread && self.let_move(service) == Holds::Yes)
     }
 
     /// Whether the swarm has a worker.

@@ -12,6 +12,7 @@ use crate::repository::disk::discover::{Kind, kind_of};
 use crate::repository::project::deployment::{Deployment, LeftOut, Origin, Reason};
 use crate::repository::project::kind::is_vendored;
 use crate::repository::project::path;
+use crate::repository::project::role::{LOCAL, Role, needs_swarm};
 use crate::repository::project::stack_file::StackFile;
 use crate::repository::project::world::World;
 
@@ -24,24 +25,22 @@ pub(super) struct RepositoryContext {
     pub(super) collections: BTreeSet<String>,
     /// Files that Compose starts.
     pub(super) started: BTreeSet<String>,
+    /// Files that a document or a comment starts with Compose.
+    pub(super) instructed: BTreeSet<String>,
+    /// Whether the path of a stack file names production or staging.
+    pub(super) has_production: bool,
     /// Whether no deploy command was resolved to a stack.
     pub(super) nothing_deployed: bool,
 }
 
 /// Directory names that suggest that the files inside are not deployed.
-const SAMPLES: [&str; 22] = [
+const SAMPLES: [&str; 14] = [
     "template",
     "templates",
     "example",
     "examples",
     "sample",
     "samples",
-    "attic",
-    "archive",
-    "archives",
-    "archived",
-    "old",
-    "deprecated",
     "test",
     "tests",
     "fixtures",
@@ -50,28 +49,11 @@ const SAMPLES: [&str; 22] = [
     "demos",
     "docs",
     "backup",
-    "unused",
-    "disabled",
-];
-
-/// Words in a file name that suggest local development or testing.
-const LOCAL: [&str; 12] = [
-    "dev",
-    "devel",
-    "development",
-    "local",
-    "test",
-    "tests",
-    "testing",
-    "ci",
-    "debug",
-    "build",
-    "e2e",
-    "localhost",
 ];
 
 /// Returns the reason to skip a file, or `None` if it looks like a stack.
 pub(super) fn skip_reason(
+    world: &World,
     file: &str,
     stack_file: &StackFile,
     context: &RepositoryContext,
@@ -86,9 +68,10 @@ pub(super) fn skip_reason(
     if is_sample(file, stack_file, context) {
         return Some(Reason::Sample);
     }
-    let is_local = stack_file.builds || words.iter().any(|it| LOCAL.contains(it));
-    if context.started.contains(file) || is_local && !stack_file.is_for_swarm {
-        return Some(Reason::Development);
+    match Role::of_file(world, file, stack_file, context) {
+        Role::Retired => return Some(Reason::Sample),
+        Role::Compose => return Some(Reason::Development),
+        Role::Deployed | Role::Development => {}
     }
     if stack_file.is_partial || words.contains(&"override") {
         return Some(Reason::Override);
@@ -126,7 +109,7 @@ pub(super) fn is_sample(file: &str, stack_file: &StackFile, context: &Repository
     let is_stack_name = |it: &str| is_among_stacks && matches!(it, "docs" | "backup");
     let is_sample =
         |it: &str| SAMPLES.contains(&it) && !is_stack_name(it) || it.starts_with("legacy");
-    // A hidden directory such as `.deploy` can have real stacks, but not one such as `.stacks_old`.
+    // A hidden directory such as `.deploy` can have real stacks, but not one such as `.stack_tests`.
     let is_hidden = |it: &str| {
         it.starts_with('.')
             && (!stack_file.is_for_swarm || it.split(['.', '_', '-']).any(is_sample))
@@ -164,16 +147,18 @@ pub(super) fn is_called_stack(file: &str) -> bool {
 /// Splits `files` into stacks and skipped files. An overlay is combined with the base that its name
 /// suggests.
 ///
-/// `nothing_deployed` means that no deploy command was found. If every file would then be skipped,
-/// weaker evidence is accepted.
+/// If no command names a file for Swarm or for Compose, and every file would be skipped, weaker evidence is
+/// accepted.
 pub(super) fn stacks(
     world: &World,
     files: Vec<(&String, Option<Reason>)>,
-    nothing_deployed: bool,
+    context: &RepositoryContext,
 ) -> (Vec<Deployment>, Vec<LeftOut>) {
     let mut found = Vec::new();
     let mut left_out = Vec::new();
-    let is_last_resort = nothing_deployed && files.iter().all(|it| it.1.is_some());
+    let is_last_resort = context.nothing_deployed
+        && context.instructed.is_empty()
+        && files.iter().all(|it| it.1.is_some());
     let certain: Vec<&String> = files.iter().filter(|it| it.1.is_none()).map(|it| it.0).collect();
     let networks = OnceCell::new();
     let joins_a_stack = |file: &str| {
@@ -189,6 +174,12 @@ pub(super) fn stacks(
         let is_alone = sibling.is_none() && is_called_stack(file);
         let base = sibling.filter(|_| stack_file.is_some_and(|it| it.lacks_images));
         let is_override = path::name(file).contains(".override.");
+        let extends_compose = context.nothing_deployed
+            && base
+                .as_ref()
+                .is_some_and(|it| context.instructed.contains(it) && !certain.contains(&it))
+            && !stack_file.is_some_and(|it| needs_swarm(file, it));
+        let reason = if extends_compose { Some(Reason::Development) } else { reason };
         let is_stack = match &reason {
             None => true,
             Some(Reason::Override) => {

@@ -8,7 +8,7 @@
 //! 1. **Read** the relevant files and classify them as stack files or scripts (`read`).
 //! 2. **Interpret** the scripts to find their deploy commands (`script`, `shell`).
 //! 3. **Resolve** the paths in those commands to stacks (`resolve`).
-//! 4. **Choose** among those, and the files that resemble stacks (`evidence`, `heuristics`).
+//! 4. **Choose** among those, and the files that resemble stacks (`evidence`, `role`, `heuristics`).
 //! 5. **Complete** each stack with its env files, variables and generated files (`gather`).
 //! 6. **Record** which inputs of each deploy remain unknown (`unknown`).
 //!
@@ -25,6 +25,7 @@ mod followed;
 mod forgotten;
 mod gather;
 mod heuristics;
+mod instructions;
 mod inventory;
 mod kind;
 mod label;
@@ -38,6 +39,7 @@ mod pattern;
 mod placeholder;
 mod read;
 mod resolve;
+mod role;
 mod route;
 mod scan;
 mod script;
@@ -64,6 +66,7 @@ pub(crate) use label::{DeployId, is_in_label, label};
 pub use neighbors::{Home, deployed_by, neighbors};
 pub(crate) use neighbors::{Member, related_stacks};
 pub use open::{Failure, Project, root_of};
+pub(crate) use role::is_retired;
 pub(crate) use route::Route;
 pub(crate) use settings::Configuration;
 pub use settings::{NAME, SettingsCache, SettingsFile, Unreadable, is_repository};
@@ -83,7 +86,6 @@ use crate::repository::project::read::ClassifiedFiles;
 use crate::repository::project::script::Script;
 use crate::repository::project::script_facts::ScriptFacts;
 
-use crate::repository::project::stack_file::StackFile;
 use crate::repository::project::world::{Among, World};
 
 /// Finds the stacks that a tree deploys, and the files that resemble stacks but were skipped.
@@ -97,8 +99,7 @@ pub fn find(tree: &Tree) -> Found {
 struct Discovery {
     stacks: Vec<Discovered>,
     left_out: Vec<LeftOut>,
-    /// Whether a stack or a script shows that the swarm has a second node.
-    has_second_node: bool,
+    nodes: role::NodesByEnvironment,
     /// The scripts and deploy commands that are not followed.
     given_up: Vec<GivenUp>,
     absent: Vec<AbsentFile>,
@@ -121,11 +122,12 @@ fn discover(tree: &Tree) -> Discovery {
     let (commands, missing_bases, mut given_up) = resolve_deploys(&world, &facts);
     given_up.extend(facts.given_up.iter().cloned());
 
+    let all_scripts: Vec<&Script> = scripts.iter().chain(&possible_callers).collect();
     let (mut context, mut left_out) = Default::default();
     let mut stacks = evidence::choose(&mut world, commands, |world, chosen| {
         // The context covers the whole repository, so that the guess for a file does not depend on
         // which directories were requested.
-        context = repository_context(world, &facts, chosen);
+        context = repository_context(world, &facts, &all_scripts, chosen);
         keep_requested(world, chosen);
         let guessed;
         (guessed, left_out) =
@@ -135,21 +137,14 @@ fn discover(tree: &Tree) -> Discovery {
 
     complete_stacks(&world, &facts, &tools, &context, &mut stacks);
 
-    let all_scripts: Vec<&Script> = scripts.iter().chain(&possible_callers).collect();
     forgotten::record_commands(&world, &mut stacks);
     unknown::record(&world, &all_scripts, &facts, &left_out, &mut stacks);
 
     let unreadable = facts.unreadable.iter().cloned();
     left_out.extend(unreadable.map(|path| LeftOut { path, reason: Reason::Unreadable }));
 
-    let is_sign = |(file, it): (&String, &StackFile)| {
-        it.shows_second_node && !heuristics::is_sample(file, it, &context)
-    };
-    let joins = |it: &&Script| {
-        it.kind != Kind::Document && it.text.contains("swarm join") && !evidence::is_test(&it.path)
-    };
-    let has_second_node = world.stack_files.iter().any(is_sign) || all_scripts.iter().any(joins);
-    Discovery { stacks, left_out, has_second_node, given_up, absent: absent::find(&world, &facts) }
+    let nodes = role::NodesByEnvironment::new(&world, &all_scripts, &context);
+    Discovery { stacks, left_out, nodes, given_up, absent: absent::find(&world, &facts) }
 }
 
 /// Returns the contents of the shell scripts and Makefiles that deploy, remove or edit a stack, build an image,
@@ -226,6 +221,7 @@ fn resolve_deploys(
 fn repository_context(
     world: &World,
     facts: &ScriptFacts,
+    scripts: &[&Script],
     deployed: &[Discovered],
 ) -> RepositoryContext {
     let files = deployed.iter().flat_map(|it| &it.stack.files);
@@ -233,6 +229,8 @@ fn repository_context(
         folders: files.map(|it| path::folder(it).to_owned()).collect(),
         collections: heuristics::collections(world),
         started: started_files(world, facts),
+        instructed: instructions::started_with_compose(world, scripts, deployed.is_empty()),
+        has_production: world.stack_files.keys().any(|it| role::is_for_production(it)),
         nothing_deployed: deployed.is_empty(),
     }
 }
@@ -288,10 +286,9 @@ fn guess_stacks(
             let missing = missing_bases.get(path);
             let missing = missing.filter(|it| *it != path);
             let reason = missing.map(|it| Reason::MadeBase(placeholder::shown(it)));
-            (path, reason.or_else(|| heuristics::skip_reason(path, file, context)))
+            (path, reason.or_else(|| heuristics::skip_reason(world, path, file, context)))
         });
-    let (stacks, mut left_out) =
-        heuristics::stacks(world, candidates.collect(), context.nothing_deployed);
+    let (stacks, mut left_out) = heuristics::stacks(world, candidates.collect(), context);
 
     left_out.extend(without_services.into_iter().filter(|it| !deployed.contains(&it.path)));
     let only_resources = undeployed()

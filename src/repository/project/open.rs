@@ -8,6 +8,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use swarm_plan_core::source::Files;
 use swarm_plan_core::stack::environment::Environment;
+use swarm_plan_core::stack::nodes::NodeSigns;
 
 use globset::GlobSet;
 
@@ -16,6 +17,7 @@ use crate::analysis::settings::StackSetting;
 use crate::repository::disk::{base, below, clean, is_tidy, stack_name};
 use crate::repository::project::absent::AbsentFile;
 use crate::repository::project::facts::{Discovered, ListedEntry};
+use crate::repository::project::role::NodesByEnvironment;
 use crate::repository::project::settings::{
     Configuration, NAME, SettingsCache, SettingsFile, Unreadable, is_repository,
 };
@@ -36,8 +38,7 @@ pub struct Project {
     pub left_out: Vec<LeftOut>,
     /// The facts about each of `stacks`, in the same order.
     facts: Vec<DeployFacts>,
-    /// Whether a stack or a script shows that the swarm has a second node.
-    pub(crate) has_second_node: bool,
+    nodes: NodesByEnvironment,
     /// The scripts and deploy commands that are not followed.
     pub(crate) given_up: Vec<GivenUp>,
     /// The files that deploy commands name in vain.
@@ -108,9 +109,8 @@ impl Project {
                 listed.push(found);
             }
         }
-        let Discovery { stacks: found, left_out, has_second_node, given_up, absent } =
-            discover(tree);
-        project.has_second_node = has_second_node;
+        let Discovery { stacks: found, left_out, nodes, given_up, absent } = discover(tree);
+        project.nodes = nodes;
         project.given_up = given_up;
         project.absent = absent;
         project.left_out = left_out;
@@ -206,6 +206,11 @@ impl Project {
             id: DeployId { files: stack.files.clone(), number: 0 },
             ..DeployFacts::default()
         })
+    }
+
+    /// Returns what the repository shows about the nodes of a stack with these facts.
+    pub(crate) fn node_signs(&self, stack: &Deployment, facts: &DeployFacts) -> NodeSigns {
+        self.nodes.signs(stack, facts)
     }
 
     /// Returns the identity of the stack at this index.

@@ -18,6 +18,7 @@ use crate::repository::project::kind::{Kind, kind};
 use crate::repository::project::locate::{self, TEMPLATES};
 use crate::repository::project::path;
 use crate::repository::project::placeholder::{self, Part};
+use crate::repository::project::role::is_retired;
 use crate::repository::project::route::Route;
 use crate::repository::project::script_facts::{DeployCommand, Made, ScriptFacts, Wanted};
 use crate::repository::project::shell::{Output, Processing, Source, bind_selection, is_name};
@@ -148,17 +149,51 @@ impl Resolver<'_, '_> {
             return Vec::new();
         }
         let mut found = self.find(source, wanted, Among::StackFiles);
+        if let [only] = &found[..]
+            && self.is_of_other_stack(source, wanted, &only.path)
+        {
+            return Vec::new();
+        }
         // A path that is all unknown matches any file, so it is no evidence for one that Swarm
         // could not run.
         if placeholder::settled(wanted).is_none() && !is_specific(wanted) {
             found.retain(|it| !self.world.stack_files.get(&it.path).is_some_and(|it| it.builds));
         }
-        // A variable in the path is unlikely to select a file that is only for development.
-        let is_deployable = |it: &Match| !heuristics::is_only_local(self.world, &it.path);
+        // A variable in the path is unlikely to select a file that is retired, or only for development.
+        let is_deployable = |it: &Match| {
+            !heuristics::is_only_local(self.world, &it.path)
+                && (it.values.is_empty() || !is_retired(&it.path))
+        };
         if found.iter().any(is_deployable) {
             found.retain(is_deployable);
         }
         if found.is_empty() { self.other(source, wanted) } else { found }
+    }
+
+    /// Returns whether a file only has the name of the one that a command deploys: it is retired, or is in a
+    /// sibling of the directory that the command names, and the script does not copy it there.
+    fn is_of_other_stack(&self, source: &Source, wanted: &str, file: &str) -> bool {
+        let full = path::join(source.folders.first().map_or("", |it| it), wanted);
+        let (named, own) = (path::folder(&full), path::folder(file));
+        let is_literal = source.folders.iter().any(|it| path::join(it, wanted) == file);
+        if is_literal
+            || !placeholder::is_known(&full)
+            || has_glob(&full)
+            || self.world.has_folder(named)
+        {
+            return false;
+        }
+        let parent = path::name(path::folder(own));
+        let is_sibling = !parent.is_empty()
+            && path::name(named) != path::name(own)
+            && path::folder(named).split('/').any(|it| it == parent);
+        let is_copied = || {
+            let script = self.world.tree.text(&self.deploy.path).unwrap_or_default();
+            script.lines().flat_map(locate::copied_paths).any(|it| it.contains(path::name(own)))
+        };
+        (is_sibling || is_retired(file) && !is_retired(&full))
+            && !self.deploy.path.starts_with(own)
+            && !is_copied()
     }
 
     /// Returns whether Docker receives the committed contents of a file rather than a version that
@@ -222,8 +257,20 @@ impl Resolver<'_, '_> {
                     && !own.is_empty()
                     && path::folder(&from(&made.file, &made.file.path)) == own
             };
+            // Several files have this name, so a copy counts only if it goes to the directory of the deploy.
+            let is_other_copy = |made: &Made| {
+                let folder = path::name(path::folder(&target));
+                made.by != self.deploy.path
+                    && placeholder::is_known(folder)
+                    && !self.world.has_folder(path::folder(&target))
+                    && made.from.sources.iter().any(|it| path::name(&it.path) == name)
+                    && !self.world.tree.text(&made.by).unwrap_or_default().contains(folder)
+            };
             all.find(|it| {
-                name.contains('.') && path::name(&it.file.path) == name && !is_foreign(it)
+                name.contains('.')
+                    && path::name(&it.file.path) == name
+                    && !is_foreign(it)
+                    && !is_other_copy(it)
             })
         }?;
         // A file without sources is written inline or fetched, so there is nothing to follow.

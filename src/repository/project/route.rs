@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::repository::project::placeholder;
+use crate::repository::project::words::EnvironmentSet;
 
 /// One way in which a stack is deployed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -76,9 +77,13 @@ impl Route {
         known.collect::<BTreeSet<_>>().into_iter().collect()
     }
 
-    /// Returns whether both deploys can reach one swarm.
+    /// Returns whether both deploys can reach one swarm. The values of an argument separate them only if they
+    /// name different environments.
     pub(crate) fn meets(&self, other: &Self) -> bool {
-        !self.target.differs_from(&other.target) && !self.excludes(other)
+        let chosen = |it: &Self| EnvironmentSet::named_in(it.branches.iter().map(|it| &it.arm));
+        let is_apart = self.target.differs_from(&other.target)
+            || self.excludes(other) && chosen(self).is_apart_from(chosen(other));
+        !is_apart
     }
 
     /// Returns whether both deploys belong to the same run, but no execution of it reaches both.

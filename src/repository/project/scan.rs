@@ -3,7 +3,7 @@
 //! Discovery uses it to avoid parsing every file as YAML. It gives up on any syntax that needs the
 //! real parser.
 
-use crate::repository::project::stack_file::{KEYS, SWARM, StackFile};
+use crate::repository::project::stack_file::{KEYS, SWARM, StackFile, is_default_mode};
 
 /// The facts collected about one service.
 #[derive(Default)]
@@ -152,7 +152,9 @@ impl Scan {
             }
             ["services", _, "deploy"] => {
                 *self.services.last_mut()?.deploy.as_mut()? += 1;
-                self.stack_file.is_for_swarm |= SWARM.contains(&key);
+                let is_shared = is_default_mode(key, value);
+                self.stack_file.is_for_swarm |= SWARM.contains(&key) && !is_shared;
+                self.stack_file.signs += usize::from(is_shared);
                 let scales = key == "replicas" && !matches!(value, "1" | "");
                 self.stack_file.signs += usize::from(SWARM.contains(&key) || scales);
             }
@@ -163,7 +165,9 @@ impl Scan {
             }
             [kind @ ("secrets" | "configs"), _] => match key {
                 "external" => {
-                    self.stack_file.signs += usize::from(matches!(value, "true" | "") || is_flow);
+                    let is_external = matches!(value, "true" | "") || is_flow;
+                    self.stack_file.signs += usize::from(is_external);
+                    self.stack_file.has_swarm_object |= is_external;
                 }
                 "file" if value.is_empty() => {}
                 "file" if *kind == "secrets" => self.secrets.push(unquoted(value)),
@@ -175,6 +179,7 @@ impl Scan {
                     key == "attachable" || key == "driver" && unquoted(value) == "overlay";
                 self.stack_file.signs += usize::from(is_sign && !self.is_overlay);
                 self.is_overlay |= is_sign;
+                self.stack_file.has_swarm_object |= is_sign && key == "driver";
             }
             _ => {}
         }

@@ -22,6 +22,8 @@ pub(super) struct StackFile {
     pub(super) signs: usize,
     /// Whether the file has a key that Compose ignores and only Swarm reads.
     pub(super) is_for_swarm: bool,
+    /// Whether it declares an overlay network, or an external secret or config. These exist only in a swarm.
+    pub(super) has_swarm_object: bool,
     /// Whether a service has `build` but no `image`, so that other nodes could not pull it.
     pub(super) builds: bool,
     /// Whether a service has neither `image` nor `build`, so that another file must add one.
@@ -67,9 +69,15 @@ impl CommentedDeploy {
     }
 }
 
-/// Keys of `deploy` that have a meaning only in a swarm.
+/// Keys of `deploy` that are signs of Swarm.
 pub(super) const SWARM: [&str; 6] =
     ["placement", "mode", "update_config", "rollback_config", "endpoint_mode", "labels"];
+
+/// Whether a key of `deploy` is `mode: replicated`. Compose reads it too, but few write it there, so it counts
+/// as two signs of Swarm instead of as proof.
+pub(super) fn is_default_mode(key: &str, value: &str) -> bool {
+    key == "mode" && value.trim_matches(['"', '\'']) == "replicated"
+}
 
 /// Keys that distinguish a Compose service from the `services` of other file formats.
 pub(super) const KEYS: [&str; 18] = [
@@ -196,8 +204,11 @@ impl StackFile {
             stack_file.has_deploy |= it.get("deploy").is_some();
             stack_file.signs += signs(it);
             let deploy = it.get("deploy");
-            stack_file.is_for_swarm |=
-                SWARM.iter().any(|key| deploy.and_then(|it| it.get(key)).is_some());
+            for (key, value) in SWARM.iter().filter_map(|key| Some((key, deploy?.get(key)?))) {
+                let is_shared = is_default_mode(key, value.as_text().unwrap_or_default());
+                stack_file.is_for_swarm |= !is_shared;
+                stack_file.signs += usize::from(is_shared);
+            }
             if let Some(files) = it.get("env_file") {
                 texts(files, &mut stack_file.files);
             }
@@ -205,11 +216,13 @@ impl StackFile {
         for kind in ["secrets", "configs"] {
             for it in entries(root, kind) {
                 stack_file.signs += usize::from(is_true(it.get("external")));
+                stack_file.has_swarm_object |= is_true(it.get("external"));
                 stack_file.files.extend(it.get("file").and_then(Node::as_text).map(str::to_owned));
             }
         }
         for it in entries(root, "networks") {
             let is_overlay = it.get("driver").and_then(Node::as_text) == Some("overlay");
+            stack_file.has_swarm_object |= is_overlay;
             stack_file.signs += usize::from(is_overlay || it.get("attachable").is_some());
         }
         stack_file

@@ -64,7 +64,7 @@ pub(super) fn record(
         );
         created.extend(runs_elsewhere(scripts, stack, &mut downloads).then(|| tree.root.clone()));
         unknown.files = Elsewhere { repository: Some(tree.root.clone()), created };
-        if is_guessed {
+        if is_guessed || renders_in_loop(scripts, stack) {
             unknown.suspected_marks = suspected_marks(world, scripts, stack);
         }
         if may_be_part && count > stack.files.len() {
@@ -134,6 +134,14 @@ fn runs_elsewhere<'s>(
     let Some(script) = scripts.iter().find(|it| it.path == *path) else { return false };
     let read = || script.text.lines().filter(|it| is_download(it)).collect();
     known.entry(&script.path).or_insert_with(read).iter().any(|it| it.contains(path::name(file)))
+}
+
+/// Returns whether the playbook that deploys a stack renders templates in a loop, which may include its files.
+fn renders_in_loop(scripts: &[&Script], stack: &Deployment) -> bool {
+    let Origin::Deployed { path, .. } = &stack.from else { return false };
+    let playbook = scripts.iter().find(|it| it.kind == Kind::Yaml && it.path == *path);
+    let mut tasks = playbook.into_iter().flat_map(|it| it.text.split("template:").skip(1));
+    tasks.any(|it| it.lines().take(4).any(|it| it.contains("src:") && it.contains("{{ item")))
 }
 
 /// Returns the strings in the stack's files that a deploy outside the repository may replace.

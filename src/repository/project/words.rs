@@ -33,6 +33,28 @@ pub(super) fn environment(word: &str) -> Option<usize> {
     ENVIRONMENTS.iter().position(|it| it.contains(&word))
 }
 
+/// The kinds of environments that some names mention, with a bit for each [`environment`].
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct EnvironmentSet(u8);
+
+impl EnvironmentSet {
+    /// Returns the environments among the words of paths or names.
+    pub(super) fn named_in(texts: impl IntoIterator<Item = impl AsRef<str>>) -> Self {
+        let all = texts.into_iter().flat_map(|it| words(it.as_ref()));
+        Self(all.filter_map(|it| environment(&it)).fold(0, |all, it| all | 1 << it))
+    }
+
+    /// Whether both name environments, and none in common.
+    pub(super) fn is_apart_from(self, other: Self) -> bool {
+        self.0 != 0 && other.0 != 0 && self.0 & other.0 == 0
+    }
+
+    /// Whether it has production or staging, which are the first two of [`ENVIRONMENTS`].
+    pub(super) fn has_servers(self) -> bool {
+        self.0 & 0b11 != 0
+    }
+}
+
 /// Returns the usual spelling of a lowercase word, such as `production` for `prod`.
 pub(super) fn spelled_out(word: &str) -> &str {
     SPELLINGS.iter().find(|it| it.0 == word).map_or(word, |it| it.1)

@@ -52,7 +52,8 @@ pub(crate) struct Call {
     pub source: Source,
     pub role: Role,
     pub balancing: Balancing,
-    /// Whether the text only looks like an address, as `redis:7` does, and names no known service.
+    /// Whether the text only looks like an address, as `redis:7` does, and names no known service. An address in an
+    /// env file that several services share is a guess too.
     pub is_guess: bool,
     /// The value that contains the address. For a config it is the mount, and for the health check of
     /// an image it is the image.

@@ -50,6 +50,7 @@ impl Calls {
     pub(crate) fn new(stack: &Stack, sources: &Sources) -> Self {
         let (mut table, dns) = (Self::default(), Dns::new(stack));
         let hidden = HiddenPlaces::new(stack, sources);
+        let shared = settings::shared_env_files(stack);
         for service in &stack.services {
             let (caller, start) = (Member::own(service, stack), table.calls.len());
             if start > MAX_CALLS {
@@ -61,6 +62,7 @@ impl Calls {
             if start < table.calls.len() {
                 table.calls[start..].iter_mut().for_each(|it| hidden.apply(it));
                 dns.resolve_all(caller, &mut table.calls[start..]);
+                settings::doubt_shared(service, &shared, &mut table.calls[start..]);
                 table.by_service.insert(service.name.value.clone(), start..table.calls.len());
             }
         }

@@ -1,6 +1,6 @@
 //! Finds the addresses in the variables, the command and the health check of a service.
 
-use rustc_hash::FxHashMap;
+use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::secret;
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::field::known_items;
@@ -80,6 +80,27 @@ pub(super) fn read_image(caller: Member, stack: &Stack, calls: &mut Vec<Call>) {
     let place = known_items(&service.image).next().unwrap_or(&service.name).place;
     let words: Vec<_> = check.test.into_iter().skip(1).map(|it| Text::new(it, place)).collect();
     Reader { caller, sources: None, calls }.script(&words, Source::ImageHealthCheck);
+}
+
+/// Returns the paths of the env files that several services read.
+pub(super) fn shared_env_files(stack: &Stack) -> FxHashSet<&str> {
+    let mut seen = FxHashSet::default();
+    let all =
+        stack.services.iter().flat_map(|it| &it.env_file).map(|it| it.trim_start_matches("./"));
+    all.filter(|it| !seen.insert(*it)).collect()
+}
+
+/// Turns the calls of a service that come from `shared` env files into guesses. Such a file does not say which
+/// of its readers uses an address.
+pub(super) fn doubt_shared(service: &Service, shared: &FxHashSet<&str>, calls: &mut [Call]) {
+    let is_shared = |at: usize| {
+        service.env_file.get(at).is_some_and(|it| shared.contains(it.trim_start_matches("./")))
+    };
+    let variables = service.environment.iter().filter(|it| it.env_file.is_some_and(is_shared));
+    let names: FxHashSet<&str> = variables.map(|it| it.name.as_str()).collect();
+    for call in calls.iter_mut().filter(|it| it.source == Source::EnvFile) {
+        call.is_guess |= names.contains(call.setting.as_str());
+    }
 }
 
 struct Reader<'a> {

@@ -50,7 +50,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::EXPOSES;
+pub(crate) const TRAITS: Traits = Traits::OPENS;
 
 fn check(problem: &Problem, found: &mut Findings) {
     let Fact::PortAddressIgnored { address, .. } = &problem.fact else { return };

@@ -30,6 +30,8 @@
 //!         condition: any
 //! ```
 //!
+//! This is info, except in the change that adds it.
+//!
 //! ## Source
 //!
 //! Docker CLI 28.2.2, `cli/compose/convert/service.go`: `convertRestartPolicy`.
@@ -78,6 +80,8 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let ignored = code(&format!("restart: {}", restart.value));
     let used = code(&format!("condition: {condition}"));
     found
+        .draft()
+        .mild_unless_added()
         .report(
             key,
             format!("Docker ignores {ignored}, because `deploy.restart_policy` has {used}"),

@@ -27,6 +27,10 @@ pub(crate) enum Assumption {
     SameSwarm,
     /// A stack that nothing deploys runs next to the deployed ones.
     WeakStack,
+    /// A stack runs, although commands deploy most others and not this one.
+    LeftOutStack,
+    /// Other people can reach the developer's machine that runs the stack.
+    Reachable,
     /// The commit that the files are compared with is what runs.
     BaseRuns,
     /// The deploy does not replace a value that looks like a placeholder.
@@ -75,7 +79,9 @@ impl Assumption {
     /// Returns the highest level of a finding that assumes this, or `None` if it is not worth reporting.
     fn limit(&self, finding: &Finding, rule: Option<Standing>) -> Option<Severity> {
         match self {
-            Self::MoreNodes(_) | Self::Possible => Some(Severity::Info),
+            Self::MoreNodes(_) | Self::Possible | Self::LeftOutStack | Self::Reachable => {
+                Some(Severity::Info)
+            }
             Self::NoBaseFile | Self::StandIn | Self::UnreadLinesDoNotMatter => None,
             Self::WholeStack { is_unseen: true, .. } => {
                 let rule = rule?;
@@ -124,6 +130,8 @@ impl Assumption {
             Self::NothingAdded => {
                 "Docker on the nodes is newer than swarm-plan knows, and may accept it."
             }
+            Self::LeftOutStack => "The commands that deploy most stacks leave one of these out.",
+            Self::Reachable => "The stack is for development. This applies if others can reach it.",
             Self::WeakStack => "This assumes that the stack runs next to the deployed ones.",
             Self::BaseRuns if stops == Stops::Deploy => {
                 "This stops the deploy if the previous version is what runs."

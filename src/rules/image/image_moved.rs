@@ -24,6 +24,8 @@
 //!     image: bitnamilegacy/postgresql:16.4.0
 //! ```
 //!
+//! An image that only gets no updates is info, except in the change that adds it.
+//!
 //! ## Source
 //!
 //! bitnami/containers#83267; google/cadvisor#3806; the pages of the old names on Docker Hub.
@@ -61,6 +63,8 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         let patch =
             is_newest.then(|| Patch::part(written.place, &(0..image.path_range.end), successor));
         found
+            .draft()
+            .mild_unless_added()
             .report(written, format!("{} gets no more updates", code(name)))
             .help(format!("use {}", code(successor)))
             .fix(Patch::risky(patch.flatten(), format!("use {}", code(successor))));

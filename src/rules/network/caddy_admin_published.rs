@@ -52,7 +52,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::EXPOSES;
+pub(crate) const TRAITS: Traits = Traits::OPENS;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if service.ports.is_empty() {

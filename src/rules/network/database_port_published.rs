@@ -57,7 +57,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::EXPOSES;
+pub(crate) const TRAITS: Traits = Traits::OPENS;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for port in &service.ports {

@@ -29,7 +29,8 @@
 //! ```
 //!
 //! This is a warning for a service that is meant to stay up: a known server, or one that is published, routed,
-//! health-checked or called. For others, such as a migration, it is info.
+//! health-checked or called. For others, such as a migration, it is info. With 10 or more attempts, or in a stack for
+//! development, it is a warning only in the change that adds it.
 //!
 //! ## Source
 //!
@@ -59,11 +60,15 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
+/// The number of attempts that a service rarely uses up between two deploys.
+const MANY_ATTEMPTS: u64 = 10;
+
 fn check(stack: &Stack, found: &mut Findings) {
     for service in &stack.services {
         let Some(most) = lifetime_limit(service) else { continue };
         let stays_up = lifetime::of(service, stack, found) == Lifetime::Server;
-        let finding = report(service, most, found);
+        let is_mild = most.value >= MANY_ATTEMPTS || stack.surroundings.nodes.are_for_development();
+        let finding = report(service, most, is_mild, found);
         if stays_up {
             finding.at_least(Severity::Warning);
         }
@@ -84,6 +89,7 @@ fn lifetime_limit(service: &Service) -> Option<&Spanned<u64>> {
 fn report<'f>(
     service: &Named<Service>,
     most: &Spanned<u64>,
+    is_mild: bool,
     found: &'f mut Findings,
 ) -> &'f mut Diagnostic {
     let restarts = if most.value == 1 { "restart" } else { "restarts" };
@@ -92,7 +98,7 @@ fn report<'f>(
         format!("after {} {restarts}, Swarm never starts this task of {name} again", most.value);
     let site = found.site(most.span()).and_then(|it| it.up());
     let patch = site.and_then(|it| it.insert(&["window"], New::text("2m")));
-    let finding = found.report(most, message);
+    let finding = found.draft().mild_unless_added_if(is_mild).report(most, message);
     finding.service = Some(service.name.value.clone());
     finding.fix(Patch::risky(patch, "count only the restarts of the last 2m"));
     finding.help("remove `max_attempts`, or add `window: 2m` to count only recent restarts");

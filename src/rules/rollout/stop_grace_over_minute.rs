@@ -30,6 +30,8 @@
 //! volumes: {data: {}}
 //! ```
 //!
+//! This is info, except in the change that adds it.
+//!
 //! ## Source
 //!
 //! SwarmKit, `manager/orchestrator/restart/restart.go`.
@@ -77,6 +79,10 @@ fn check(service: &Named<Service>, _stack: &Stack, found: &mut Findings) {
     });
     // Overlapping tasks are harmless if they write no shared data, and intended with `start-first`.
     let is_harmless = !writes || may_start_first(service);
-    let finding = found.draft().milder_if(is_harmless, Severity::Info).report(grace, message);
+    let finding = found
+        .draft()
+        .mild_unless_added()
+        .milder_if(is_harmless, Severity::Info)
+        .report(grace, message);
     finding.help("use `1m` or less, or make sure that 2 tasks can run at the same time");
 }

@@ -37,7 +37,9 @@ pub(super) fn report<'f>(
             Assumption::Likely
         })
     };
-    let finding = draft.report(exposure.span, message(exposure));
+    // That is how proxies document their logins.
+    let is_usual = exposure.section == Section::Label && matches!(leak.kind, LeakKind::Hash { .. });
+    let finding = draft.mild_unless_added_if(is_usual).report(exposure.span, message(exposure));
     finding.note(readers(exposure));
     Some(finding)
 }

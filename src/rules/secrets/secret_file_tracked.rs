@@ -41,7 +41,8 @@
 //! ## Source
 //!
 //! Git's manual, "index format". Files that are encrypted with SOPS, Ansible Vault, age, git-crypt, PGP,
-//! OpenSSL or a filter of `.gitattributes` are not reported.
+//! OpenSSL or a filter of `.gitattributes` are not reported. Neither is an empty file, or one with the name of a
+//! database or a user.
 
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::is_true;

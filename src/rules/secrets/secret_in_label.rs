@@ -30,6 +30,8 @@
 //!         backup.password-file: /run/secrets/backup
 //! ```
 //!
+//! The hash of a password is info, except in the change that adds it.
+//!
 //! ## Source
 //!
 //! [Manage sensitive data with Docker secrets](https://docs.docker.com/engine/swarm/secrets/).

@@ -58,7 +58,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::EXPOSES;
+pub(crate) const TRAITS: Traits = Traits::OPENS;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some((image, known)) = image(service).zip(known(service)) else { return };

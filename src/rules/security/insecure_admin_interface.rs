@@ -94,7 +94,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::EXPOSES;
+pub(crate) const TRAITS: Traits = Traits::OPENS;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for it in service.environment.iter().filter(|it| it.env_file.is_none()) {

@@ -74,7 +74,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::EXPOSES };
+pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::OPENS };
 
 /// Middlewares that do not restrict access. All others are assumed to be able to reject a request.
 const HARMLESS: &[&str] = &[

@@ -33,6 +33,9 @@
 //!
 //! The same holds for `${PWD}`, `${HOME}` and a relative default such as `${DATA:-./data}`.
 //!
+//! This is a warning if the service must run on a worker or on several nodes. It is one too if the service can
+//! move, and its own stack or the inventory shows a second node.
+//!
 //! ## Source
 //!
 //! `absPath` in the CLI's loader; moby/moby#29219.
@@ -40,7 +43,7 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::model::{Mount, Text, is_true, text};
-use swarm_plan_core::stack::nodes::Holds;
+use swarm_plan_core::stack::nodes::{Holds, Nodes};
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
@@ -82,9 +85,14 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             "{} is a path of the machine that deploys, which every node must have",
             path(written)
         );
-        let moves = stack.surroundings.nodes.let_move(service);
+        let nodes = &stack.surroundings.nodes;
+        let must_leave = nodes.force_off_manager(service);
+        let moves = if must_leave { Holds::Yes } else { nodes.let_move(service) };
+        let may_stay = !must_leave
+            && matches!(nodes, Nodes::Assumed(it) if it.is_sign_elsewhere && it.is_complete);
         let finding = found
             .given(moves)
+            .mild_unless_added_if(may_stay)
             .milder_if(moves == Holds::No, Severity::Info)
             .report(source, message);
         finding

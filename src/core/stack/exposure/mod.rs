@@ -3,6 +3,7 @@
 
 mod references;
 mod replaced;
+pub(super) mod secret_file;
 
 use std::path::Path;
 

@@ -2,7 +2,7 @@
 //!
 //! | two deploys are | if | [`Tie`] |
 //! |---|---|---|
-//! | apart | they have different known targets or inventories, or are alternatives | none |
+//! | apart | they have different known targets, inventories or environments, or the same name | none |
 //! | together | they have the same inventory | `Nodes` |
 //! | together | one run of a script, job or Make target reaches both | `Deployed` |
 //! | probably together | they share an external network, or one file lists both | `Named` |
@@ -15,8 +15,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use swarm_plan_core::stack::field::known_items;
-use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::neighborhood::{Directory, Neighborhood, Relation};
 use swarm_plan_core::stack::neighbors::{NeighborStack, Neighbors, Tie};
 
@@ -60,6 +58,8 @@ pub(crate) struct Member {
     /// Whether it may be on a network that another stack uses.
     pub(crate) may_share_network: bool,
     pub(crate) evidence: Evidence,
+    /// Whether it runs on a developer's machine.
+    pub(crate) is_for_development: bool,
     /// The file and the line of the evidence.
     pub(crate) place: Option<(String, usize)>,
 }
@@ -95,6 +95,7 @@ pub fn neighbors(
         routes: Vec::new(),
         may_share_network: false,
         evidence: Evidence::Deployed,
+        is_for_development: false,
         place: None,
     };
     let load = |all: &[usize]| load(all).into_iter().map(Arc::new).collect();
@@ -114,7 +115,7 @@ pub(crate) fn related_stacks(
     for (at, member) in members.iter().enumerate() {
         member.bonds().into_iter().for_each(|it| groups.entry(it).or_default().push(at));
     }
-    groups.retain(|_, all| all.len() > 1 && all[0] < chosen);
+    groups.retain(|_, all| all.len() > 1 && (needs_swarms || all[0] < chosen));
     let mut wanted: BTreeSet<usize> = groups.values().flatten().copied().collect();
     wanted.extend((0..members.len()).filter(|_| needs_swarms));
     let wanted: Vec<usize> = wanted.into_iter().collect();
@@ -138,17 +139,33 @@ pub(crate) fn related_stacks(
     let has_bond: Vec<bool> = bonds[..chosen].iter().map(|it| !it.is_empty()).collect();
     let strongest = members.iter().map(|it| it.evidence).max().unwrap_or_default();
     let is_grouped = needs_swarms || members.iter().any(|it| it.home.nodes.is_some());
+    let left_out = left_out(&members);
     let swarm_of = vec![0; members.len()];
     let mut ties = Ties { members, traits, bonds, swarm_of, strongest };
-    let swarms = if is_grouped { ties.swarms(&stacks) } else { Vec::new() };
+    let swarms = if is_grouped {
+        swarms(&ties.members, |own, at| ties.can_meet(own, at))
+    } else {
+        Vec::new()
+    };
     for (number, swarm) in swarms.iter().enumerate() {
         for at in swarm {
             ties.swarm_of[*at] = number;
         }
     }
-    let directory = Directory::new(stacks, Box::new(move |own, at| ties.relation(own, at)));
+    let directory =
+        Directory::new(stacks, left_out, Box::new(move |own, at| ties.relation(own, at)));
     let around = |own| if has_bond[own] { directory.around(own) } else { Neighborhood::default() };
     Relations { neighbors: (0..chosen).map(around).collect(), swarms }
+}
+
+/// Returns for each member whether the commands that deploy most stacks leave it out.
+fn left_out(members: &[Member]) -> Vec<bool> {
+    let is_usual = |least: &Evidence| {
+        2 * members.iter().filter(|it| it.evidence >= *least).count() > members.len()
+    };
+    let usual =
+        [Evidence::Deployed, Evidence::Described].into_iter().find(is_usual).unwrap_or_default();
+    members.iter().map(|it| it.evidence < usual).collect()
 }
 
 /// The data for deciding whether two members share a swarm. Each list has an item for each member.
@@ -164,8 +181,12 @@ struct Ties {
 }
 
 impl Ties {
+    fn have_bond(&self, own: usize, at: usize) -> bool {
+        self.bonds[at].iter().any(|it| self.bonds[own].binary_search(it).is_ok())
+    }
+
     fn relation(&self, own: usize, at: usize) -> Option<Relation> {
-        if !self.bonds[at].iter().any(|it| self.bonds[own].binary_search(it).is_ok()) {
+        if !self.have_bond(own, at) {
             return None;
         }
         let (one, other) = (&self.members[own], &self.members[at]);
@@ -187,15 +208,30 @@ impl Ties {
             && traits.is_some_and(|it| it.0.is_variant_of(it.1, tie))
     }
 
-    fn swarms(&self, stacks: &[Arc<NeighborStack>]) -> Vec<Vec<usize>> {
-        let ports: Vec<_> = stacks.iter().map(|it| ingress_ports(it)).collect();
-        let members = &self.members;
-        swarms(members, |own, at| match members[own].tie(&members[at]) {
-            // Nothing says that they share a swarm, and they cannot.
-            Some(Tie::Named) if !ports[own].is_disjoint(&ports[at]) => false,
-            Some(tie) => !self.are_variants(own, at, tie),
-            None => members[own].adds_to(&members[at]),
-        })
+    /// Whether two members are planned on one swarm.
+    fn can_meet(&self, own: usize, at: usize) -> bool {
+        let (one, other) = (&self.members[own], &self.members[at]);
+        let traits = self.traits[own].as_ref().zip(self.traits[at].as_ref());
+        let is_other_environment = || traits.is_some_and(|it| it.0.is_other_environment(it.1));
+        let replaces = || traits.is_some_and(|it| it.0.replaces(it.1));
+        let weaker = one.evidence.min(other.evidence);
+        // On known nodes, two alternatives would take room from each other, and that would be an error.
+        let compete = one.home.nodes.is_some() && weaker == self.strongest;
+        match one.tie(other) {
+            Some(tie) if self.are_variants(own, at, tie) => {
+                !(compete || is_other_environment() || replaces())
+            }
+            // Unrelated commands that need the same port must have different targets.
+            Some(_) if weaker == Evidence::Deployed && !self.have_bond(own, at) => {
+                !traits.is_some_and(|it| it.0.shares_port(it.1))
+            }
+            Some(_) => true,
+            // A guessed name does not say that two files are one stack.
+            None if weaker == Evidence::Resembles => {
+                !(compete || is_other_environment() || replaces() || one.is_apart_from(other))
+            }
+            None => one.adds_to(other),
+        }
     }
 }
 
@@ -216,18 +252,6 @@ fn by_network<'a>(
         }
     }
     networks.into_iter().filter(|it| it.1.0).map(|(name, it)| (name, it.1))
-}
-
-/// Returns the known ports that a stack publishes on all nodes, each with its protocol.
-fn ingress_ports(stack: &NeighborStack) -> BTreeSet<(u32, &'static str)> {
-    let ports = stack
-        .services
-        .iter()
-        .flat_map(|it| &it.service.ports)
-        .filter(|it| text(it.mode.as_ref()) != "host");
-    let numbers =
-        ports.filter_map(|it| Some((known_items(&it.published).next()?.value, it.transport())));
-    numbers.filter(|it| it.0 > 0).collect()
 }
 
 /// Puts each member into the first swarm in which it can run next to all others. The result does not
@@ -276,7 +300,9 @@ impl Member {
 
     /// Whether one run deploys both stacks to the same target.
     fn is_in_run_of(&self, other: &Self) -> bool {
-        self.meetings(other).any(|(one, other)| one.run == other.run && one.target == other.target)
+        self.meetings(other).any(|(one, other)| {
+            one.run == other.run && one.target == other.target && !one.excludes(other)
+        })
     }
 
     /// Whether nothing shows a difference between the targets of the stacks.
@@ -293,17 +319,31 @@ impl Member {
             && self.is_in_run_of(other)
     }
 
+    /// Whether the stacks have different inventories or targets, or only one runs on a developer's machine.
+    fn is_apart_from(&self, other: &Self) -> bool {
+        let has_routes = !self.routes.is_empty() && !other.routes.is_empty();
+        self.home.nodes.as_ref().zip(other.home.nodes.as_ref()).is_some_and(|it| it.0 != it.1)
+            || has_routes && self.meetings(other).next().is_none()
+            || self.is_for_development != other.is_for_development
+                && self.home.nodes.is_none()
+                && !self.is_in_run_of(other)
+    }
+
     /// Returns how sure it is that two stacks with a common bond share a swarm. `None` if they do not.
     pub(crate) fn tie(&self, other: &Self) -> Option<Tie> {
         let (own, others) = (&self.home, &other.home);
-        let has_routes = !self.routes.is_empty() && !other.routes.is_empty();
-        let inventories = own.nodes.as_ref().zip(others.nodes.as_ref());
-        let is_apart = !own.name.is_empty() && own.name == others.name
-            || inventories.is_some_and(|it| it.0 != it.1)
-            || has_routes && self.meetings(other).next().is_none();
+        // If a condition or an argument chooses between them, nothing shows that both are ever chosen.
+        let are_choices = || {
+            let mut meetings = self.meetings(other).peekable();
+            meetings.peek().is_some() && meetings.all(|it| it.0.excludes(it.1))
+        };
         match () {
-            () if is_apart => None,
-            () if inventories.is_some() => Some(Tie::Nodes),
+            () if !own.name.is_empty() && own.name == others.name || self.is_apart_from(other) => {
+                None
+            }
+            () if own.nodes.is_some() && others.nodes.is_some() && !are_choices() => {
+                Some(Tie::Nodes)
+            }
             () if self.is_in_run_of(other) => Some(Tie::Deployed),
             () => Some(Tie::Named),
         }
@@ -311,7 +351,10 @@ impl Member {
 
     /// Whether every run that deploys both stacks deploys this one first, and there is such a run.
     pub(crate) fn is_before(&self, other: &Self) -> bool {
-        let mut runs = self.meetings(other).filter(|it| it.0.run == it.1.run).peekable();
+        let mut runs = self
+            .meetings(other)
+            .filter(|it| it.0.run == it.1.run && !it.0.excludes(it.1))
+            .peekable();
         runs.peek().is_some() && runs.all(|it| it.0.position < it.1.position)
     }
 }

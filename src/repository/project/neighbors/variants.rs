@@ -6,11 +6,12 @@ use std::path::{Path, PathBuf};
 
 use rustc_hash::FxHashMap;
 use swarm_plan_core::image;
+use swarm_plan_core::stack::field::known_items;
 use swarm_plan_core::stack::model::text;
-use swarm_plan_core::stack::neighbors::{NeighborStack, Tie};
+use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack, Tie};
 
 use crate::repository::project::neighbors::Home;
-use crate::repository::project::words::{environment, words};
+use crate::repository::project::words::{EnvironmentSet, environment, words};
 
 /// Returns the deepest directory that contains all of the files.
 pub(super) fn common_folder<'a>(files: impl Iterator<Item = &'a PathBuf>) -> PathBuf {
@@ -45,8 +46,8 @@ pub(super) struct StackTraits {
     files: Vec<usize>,
     /// The script that deploys it.
     by: Option<usize>,
-    /// The environments that its name and path mention, with a bit for each [`environment`].
-    environments: u8,
+    /// The environments that its name and path mention.
+    environments: EnvironmentSet,
     /// The words of its path.
     words: usize,
     /// The words of its path that name neither an environment nor a variant.
@@ -55,6 +56,31 @@ pub(super) struct StackTraits {
     services: Vec<(usize, usize)>,
     /// Those of them whose name is a word of its path, as `traefik` is in `traefik-host.yml`.
     namesakes: Vec<(usize, usize)>,
+    /// Each service that has ports or labels, together with them and its image.
+    claims: Vec<usize>,
+    /// The names that its services get in the swarm.
+    full_names: BTreeSet<usize>,
+    /// The known ports that it publishes on all nodes, each with its protocol.
+    ports: BTreeSet<(u32, &'static str)>,
+}
+
+/// Describes a service with the ports and labels that can conflict, or returns `None` if it has none.
+fn claims(NeighborService { service, .. }: &NeighborService) -> Option<String> {
+    let ports: Vec<_> =
+        service.ports.iter().flat_map(|it| &it.published).map(|it| it.value).collect();
+    let labels = service.deploy.iter().flat_map(|it| &it.labels);
+    let labels: Vec<_> = labels.flat_map(|it| [it.name.as_str(), it.value.as_str()]).collect();
+    let (name, image) = (&service.name.value, image::repository(text(service.image.as_ref())));
+    (!ports.is_empty() || !labels.is_empty())
+        .then(|| format!("{name} {image} {ports:?} {}", labels.join(" ")))
+}
+
+fn ingress_ports(stack: &NeighborStack) -> BTreeSet<(u32, &'static str)> {
+    let ports = stack.services.iter().flat_map(|it| &it.service.ports);
+    let ports = ports.filter(|it| text(it.mode.as_ref()) != "host");
+    let numbers =
+        ports.filter_map(|it| Some((known_items(&it.published).next()?.value, it.transport())));
+    numbers.filter(|it| it.0 > 0).collect()
 }
 
 impl StackTraits {
@@ -66,9 +92,7 @@ impl StackTraits {
     ) -> Self {
         let file = home.files.first().map_or(Path::new(""), PathBuf::as_path);
         let mut words = words(&file.strip_prefix(folder).unwrap_or(file).to_string_lossy());
-        let named = self::words(&home.name);
-        let environments = words.iter().chain(&named).filter_map(|it| environment(it));
-        let environments = environments.fold(0, |all, it| all | 1 << it);
+        let environments = EnvironmentSet::named_in(words.iter().chain([&home.name]));
         let all_words = numbers.of(&words.join(" "));
         words.retain(|it| environment(it).is_none() && !VARIANTS.contains(&it.as_str()));
         let services = stack.services.iter().map(|it| {
@@ -87,6 +111,13 @@ impl StackTraits {
             own_words: numbers.of(&words.join(" ")),
             services,
             namesakes,
+            ports: ingress_ports(stack),
+            claims: stack.services.iter().filter_map(claims).map(|it| numbers.of(&it)).collect(),
+            full_names: stack
+                .services
+                .iter()
+                .map(|it| numbers.of(&format!("{}_{}", stack.name, it.service.name.value)))
+                .collect(),
         }
     }
 
@@ -96,17 +127,36 @@ impl StackTraits {
         let is_same_path = self.words != other.words && self.own_words == other.own_words;
         self.name.is_some() && self.name == other.name
             || self.files.iter().any(|it| other.files.contains(it))
-            || self.is_apart_from(other)
+            || self.environments.is_apart_from(other.environments)
+            || self.is_part_of(other)
+            || other.is_part_of(self)
             || is_same_path
             || self.is_like(other, tie)
             || tie != Tie::Nodes && self.namesakes.iter().any(|it| other.namesakes.contains(it))
     }
 
-    /// Returns whether the stacks are for different environments.
-    fn is_apart_from(&self, other: &Self) -> bool {
-        self.environments != 0
-            && other.environments != 0
-            && self.environments & other.environments == 0
+    /// Returns whether the other stack has a copy of each service, as a file has that is put together from others.
+    fn is_part_of(&self, other: &Self) -> bool {
+        (self.by.is_none() || other.by.is_none())
+            && self.services.len() < other.services.len()
+            && self.services.iter().all(|it| other.services.binary_search(it).is_ok())
+            && self.claims.iter().any(|it| other.claims.contains(it))
+    }
+
+    /// Returns whether two variants are for different environments: their names say so, or they share a file.
+    pub(super) fn is_other_environment(&self, other: &Self) -> bool {
+        self.environments != other.environments
+            || self.files.iter().any(|it| other.files.contains(it))
+    }
+
+    /// Returns whether both publish the same port on all nodes.
+    pub(super) fn shares_port(&self, other: &Self) -> bool {
+        !self.ports.is_disjoint(&other.ports)
+    }
+
+    /// Returns whether a deploy of one stack would replace a service of the other.
+    pub(super) fn replaces(&self, other: &Self) -> bool {
+        !self.full_names.is_disjoint(&other.full_names)
     }
 
     /// Returns whether one script deploys both stacks under different names to the same

@@ -23,6 +23,8 @@ pub(crate) struct Traits {
     /// Whether the rule reports a lack that another file of the stack could make up for. This is
     /// implied by [`Rule::is_of_absence`](super::Rule::is_of_absence).
     pub(crate) needs_all_files: bool,
+    /// Whether the findings are about an open port or page, which does no harm on a developer's machine.
+    pub(crate) needs_visitors: bool,
     /// Whether the findings depend on how much room the other stacks of the swarm take.
     pub(crate) depends_on_capacity: bool,
     /// Whether a finding is milder in a stack that its author has seen run than in the change that adds it.
@@ -40,11 +42,15 @@ impl Traits {
         has_one_cause: false,
         suggests_spelling: false,
         needs_all_files: false,
+        needs_visitors: false,
         depends_on_capacity: false,
         is_stricter_for_changes: false,
     };
     /// The traits of a rule whose findings leave a port, a page, a secret or a node open.
     pub(crate) const EXPOSES: Self = Self { harm: Harm::Exposure, ..Self::STOPS_NOTHING };
+
+    /// Like [`Self::EXPOSES`], for a port or a page.
+    pub(crate) const OPENS: Self = Self { needs_visitors: true, ..Self::EXPOSES };
 
     /// The traits of a rule whose findings let the tasks run, but make requests fail or lose data.
     pub(crate) const BREAKS: Self = Self { harm: Harm::Failure, ..Self::STOPS_NOTHING };

@@ -38,8 +38,11 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
     let is_stock = stack.images.dockerfile(service).is_none()
         && (is_official(image) || known(service).is_some());
     let is_minor = !relies || is_stock || image_has_none != Some(true);
-    let finding =
-        found.draft().milder_if(is_minor, Severity::Info).report(at.unwrap_or(image), message);
+    let finding = found
+        .draft()
+        .mild_unless_added()
+        .milder_if(is_minor, Severity::Info)
+        .report(at.unwrap_or(image), message);
     finding.help(if image_has_none == Some(true) {
         "add a `healthcheck`; the image does not define one"
     } else {

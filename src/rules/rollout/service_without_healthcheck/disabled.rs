@@ -13,6 +13,8 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let relies = start_first(service).is_some() || rolls_back(service);
     if relies && (none || service.disables_healthcheck().is(|it| *it)) {
         found
+            .draft()
+            .mild_unless_added()
             .report(
                 healthcheck.place,
                 format!(

@@ -6,9 +6,8 @@
 //! then stops the old task, even if the new one cannot answer yet. It never rolls back a version that starts but
 //! does not work.
 //!
-//! - This is a warning if an update relies on the check, and the Dockerfile or the registry shows that your own
-//!   image has none.
-//! - For a stock image it is info.
+//! This is info. In the change that adds it, it is a warning if an update relies on the check, and the Dockerfile
+//! or the registry shows that your own image has none.
 //!
 //! ## Example
 //!

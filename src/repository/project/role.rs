@@ -1,0 +1,231 @@
+//! Decides what a file is for: a swarm, a developer's machine, Compose, or nothing any more.
+
+use std::collections::BTreeSet;
+
+use swarm_plan_core::stack::nodes::NodeSigns;
+
+use crate::deployers::Tool;
+use crate::repository::project::heuristics::{RepositoryContext, is_sample};
+use crate::repository::project::kind::{Kind, kind};
+use crate::repository::project::script::Script;
+use crate::repository::project::stack_file::StackFile;
+use crate::repository::project::words::{EnvironmentSet, GENERIC, words};
+use crate::repository::project::world::World;
+use crate::repository::project::{DeployFacts, Deployment, Route, evidence, path};
+
+/// What a file with services is for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Role {
+    /// It is for a swarm, whether a command, a person or a UI deploys it.
+    Deployed,
+    /// It is for a swarm of one node on a developer's machine.
+    Development,
+    Retired,
+    Compose,
+}
+
+/// Words in a file name that suggest local development or testing.
+pub(super) const LOCAL: [&str; 12] = [
+    "dev",
+    "devel",
+    "development",
+    "local",
+    "test",
+    "tests",
+    "testing",
+    "ci",
+    "debug",
+    "build",
+    "e2e",
+    "localhost",
+];
+
+impl Role {
+    /// Returns the role of a file that no command deploys, and that the user has not named.
+    pub(super) fn of_file(
+        world: &World,
+        file: &str,
+        summary: &StackFile,
+        context: &RepositoryContext,
+    ) -> Self {
+        if is_retired(file) && !context.folders.contains(path::folder(file))
+            || is_retired(path::name(file))
+        {
+            Self::Retired
+        } else if is_for_compose(world, file, summary, context) {
+            Self::Compose
+        } else {
+            Self::of_path(file, context.has_production)
+        }
+    }
+
+    /// Returns the role of a stack that is checked. One that a pipeline or a tool deploys, or that goes to
+    /// another machine, is deployed whatever its name.
+    fn of_stack(stack: &Deployment, facts: &DeployFacts, has_production: bool) -> Self {
+        let is_remote = |it: &Route| {
+            let script = it.run.split([' ', ':']).next().unwrap_or_default();
+            let is_task = path::name(script).to_ascii_lowercase().starts_with("taskfile");
+            it.target.is_given() || kind(script) == Some(Kind::Yaml) && !is_task
+        };
+        let is_local = facts.method.tool.is_none_or(|it| it == Tool::Docker)
+            && !facts.routes.iter().any(is_remote);
+        let last = stack
+            .files
+            .last()
+            .filter(|_| is_local && !stack.files.iter().any(|it| is_for_production(it)));
+        last.map_or(Self::Deployed, |it| Self::of_path(it, has_production))
+    }
+
+    /// Returns the role that the path of a stack file shows. Only in a repository that `has_production` is
+    /// `dev/` or `dev.yml` an environment. Elsewhere, it often has tools for developers.
+    fn of_path(file: &str, has_production: bool) -> Self {
+        let is_word =
+            |it: &str| matches!(it, "dev" | "devel" | "development" | "local" | "localhost");
+        let name = stem_words(file);
+        let has_suffix = matches!(&name[..], [_, .., last] if is_word(last));
+        let mut own = name.iter().filter(|it| !GENERIC.contains(&it.as_str()));
+        let is_whole_name = own.next().is_some_and(|it| is_word(it)) && own.next().is_none();
+        let is_environment =
+            has_production && (is_whole_name || path::folder(file).split('/').any(is_word));
+        if has_suffix || is_environment { Self::Development } else { Self::Deployed }
+    }
+}
+
+/// Returns the words in the name of a file, without its extension.
+fn stem_words(file: &str) -> Vec<String> {
+    let name = path::name(file);
+    words(name.rsplit_once('.').map_or(name, |it| it.0))
+}
+
+/// Whether the path of a file names production or staging.
+pub(super) fn is_for_production(file: &str) -> bool {
+    EnvironmentSet::named_in([file]).has_servers()
+}
+
+/// Whether the path of a file shows that it is no longer in use.
+pub(crate) fn is_retired(file: &str) -> bool {
+    const CERTAIN: [&str; 9] = [
+        "archived",
+        "bak",
+        "decommissioned",
+        "deprecated",
+        "disabled",
+        "inactive",
+        "obsolete",
+        "retired",
+        "unused",
+    ];
+    // Next to another word, these are a part of a name, as in `mail-archive`.
+    const ALONE: [&str; 6] = ["archive", "archives", "attic", "graveyard", "legacy", "old"];
+    let is_certain = |all: &[String]| all.iter().any(|it| CERTAIN.contains(&it.as_str()));
+    let is_filler = |it: &str| {
+        GENERIC.contains(&it)
+            || matches!(it, "stacks" | "apps" | "configs" | "files")
+            || it.chars().all(|it| it.is_ascii_digit() || it == 'z')
+    };
+    let is_alone = |all: &[String], among: &[&str]| {
+        let mut own = all.iter().filter(|it| !is_filler(it)).peekable();
+        own.peek().is_some() && own.all(|it| among.contains(&it.as_str()))
+    };
+    let name = stem_words(file);
+    is_certain(&name)
+        || is_alone(&name, &["old"])
+        || path::name(file).contains(".old.")
+        || path::folder(file)
+            .split('/')
+            .map(words)
+            .any(|it| is_certain(&it) || is_alone(&it, &ALONE))
+}
+
+/// Whether the name of a file says that it is for a swarm.
+fn is_named_for_swarm(file: &str) -> bool {
+    stem_words(file).iter().any(|it| it == "stack" || it == "swarm")
+}
+
+/// Whether a file has something that means nothing to Compose, or is named for a swarm. Compose also reads
+/// `replicas` and `configs`.
+pub(super) fn needs_swarm(file: &str, summary: &StackFile) -> bool {
+    summary.is_for_swarm
+        || summary.has_swarm_object
+        || !summary.comments.is_empty()
+        || is_named_for_swarm(file)
+}
+
+/// Weighs the signs for Compose against those for Swarm.
+fn is_for_compose(
+    world: &World,
+    file: &str,
+    summary: &StackFile,
+    context: &RepositoryContext,
+) -> bool {
+    let is_local = summary.builds || stem_words(file).iter().any(|it| LOCAL.contains(&it.as_str()));
+    let is_private = path::name(file).contains(".local.")
+        && summary.comments.is_empty()
+        && !is_named_for_swarm(file);
+    let has_sign = || context.instructed.contains(file) || reserves_gpu(&world.stack_text(file));
+    context.started.contains(file)
+        || is_private
+        || is_local && !summary.is_for_swarm && !(is_named_for_swarm(file) && summary.signs > 1)
+        || !needs_swarm(file, summary) && has_sign()
+}
+
+/// Whether a service asks for a GPU in one of the ways that only Compose has.
+fn reserves_gpu(text: &str) -> bool {
+    (text.contains("gpu") || text.contains("nvidia"))
+        && text.lines().any(|line| {
+            let line = words(line.split('#').next().unwrap_or_default());
+            let is_pair = |it: &[String]| {
+                matches!(
+                    (&*it[0], &*it[1]),
+                    ("driver" | "runtime", "nvidia") | ("capabilities", "gpu") | ("gpus", "all")
+                )
+            };
+            line.windows(2).any(is_pair) || line == ["gpu"] && text.contains("capabilities:")
+        })
+}
+
+/// What a repository shows about the nodes of each of its environments.
+#[derive(Debug, Default)]
+pub(super) struct NodesByEnvironment {
+    /// The environments of each file that shows a second node.
+    with_second_node: BTreeSet<EnvironmentSet>,
+    has_production: bool,
+}
+
+impl NodesByEnvironment {
+    /// Collects the signs in the stack files and in the scripts that join nodes.
+    pub(super) fn new(world: &World, scripts: &[&Script], context: &RepositoryContext) -> Self {
+        let has_production = context.has_production;
+        let stacks = world.stack_files.iter().filter(|(file, it)| {
+            it.shows_second_node
+                && !is_sample(file, it, context)
+                && (!is_retired(file) || context.folders.contains(path::folder(file)))
+                && Role::of_path(file, has_production) == Role::Deployed
+        });
+        let joining = scripts.iter().filter(|it| {
+            it.kind != Kind::Document
+                && it.text.contains("swarm join")
+                && !evidence::is_test(&it.path)
+        });
+        let files = stacks.map(|it| it.0).chain(joining.map(|it| &it.path));
+        Self {
+            with_second_node: files.map(|it| EnvironmentSet::named_in([it])).collect(),
+            has_production,
+        }
+    }
+
+    /// Returns the signs that apply to one stack.
+    pub(super) fn signs(&self, stack: &Deployment, facts: &DeployFacts) -> NodeSigns {
+        let is_for_development =
+            Role::of_stack(stack, facts, self.has_production) == Role::Development;
+        let targets: Vec<_> = facts.routes.iter().filter_map(Route::destination).collect();
+        let own = EnvironmentSet::named_in(stack.files.iter().chain(&stack.name).chain(&targets));
+        NodeSigns {
+            has_second_node: !is_for_development
+                && self.with_second_node.iter().any(|it| !it.is_apart_from(own)),
+            is_for_development,
+            is_complete: true,
+            ..NodeSigns::default()
+        }
+    }
+}
