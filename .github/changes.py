@@ -4,18 +4,14 @@
 Usage: changes.py SWARM-PLAN [ARGUMENTS OF CHECK...], in a GitHub Actions step. Other events have no base, and pass.
 `changes.py --annotate SWARM-PLAN` runs `check` for annotations, and prints those first that the change adds.
 """
+from __future__ import annotations
+
 import json
 import os
 import subprocess
 import sys
 
 from isolated import arguments, environment
-
-# The options of `check` that take a value, and those that `diff` has too.
-WITH_VALUE = {"--baseline", "--color", "--context", "--fail-on", "--format", "-H", "--host", "--show"}
-SHARED_WITH_VALUE = {"-c", "--compose-file", "-s", "--stack", "-n", "--nodes", "--env-file", "--settings", "--docker",
-                     "--resolve-image", "--ignore", "--preset", "--select"}
-SHARED = SHARED_WITH_VALUE | {"--images", "--prune", "--strict", "--with-registry-auth"}
 
 NOT_CHECKED_OUT = ("swarm-plan has not checked this pull request: `pull_request_target` checks out the base branch. "
                    "Use `on: pull_request`, or check out the head of the pull request.")
@@ -77,17 +73,9 @@ def base(pull):
     return (git("merge-base", commit, "HEAD") or "").strip() or None
 
 
-def diff_commands(commit, args):
-    """Returns the arguments of `diff` for the stacks that `check` gets with `args`: one list for each path."""
-    options, paths, words = [], [], iter(args)
-    for word in words:
-        if not word.startswith("-"):
-            paths.append([word])
-            continue
-        value = [next(words, "")] if word in WITH_VALUE | SHARED_WITH_VALUE else []
-        if word.partition("=")[0] in SHARED or word[:2] in SHARED:
-            options += [word, *value]
-    return [["diff", "--git", commit, "--changed", *options, *path] for path in paths or [[]]]
+def diff_command(commit: str, args: list[str]) -> list[str]:
+    """Returns the arguments that compare the deploys of the stacks which `check` gets with `args`."""
+    return ["check", f"--changes-since={commit}", *(["--new"] if is_only_new() else []), *args]
 
 
 def annotate(program):
@@ -135,14 +123,11 @@ def main():
     # The report quotes the stack files, which must not issue commands to the runner.
     token = os.urandom(16).hex()
     print(f"::stop-commands::{token}", flush=True)
-    codes = [subprocess.run([program, *it], env=environment()).returncode for it in diff_commands(commit, args)]
+    code = subprocess.run([program, *diff_command(commit, args)], env=environment()).returncode
     print(f"::{token}::")
-    if max(codes) == 1 and is_only_new() and (added(program, commit, args) or {}).get("summary", {}).get("still_refused"):
-        print("::warning::Docker already refused a stack before this pull request; the log of this step shows where")
-        return 0
-    if 1 in codes:
+    if code == 1:
         print("::error::a deploy of this pull request would fail; the log of this step shows where")
-    return max(codes)
+    return code
 
 
 if __name__ == "__main__":

@@ -15,7 +15,7 @@ import urllib.error
 import urllib.parse
 import urllib.request
 
-from changes import NOT_CHECKED_OUT, added, base, diff_commands, is_checked_out, is_only_new, pull_request
+from changes import NOT_CHECKED_OUT, added, base, diff_command, is_checked_out, is_only_new, pull_request
 from isolated import arguments, environment, written_arguments
 
 MOST = 65_000  # GitHub limits a comment to 65,536 characters.
@@ -114,7 +114,7 @@ def main():
     if not is_checked_out(pull):
         return tell(NOT_CHECKED_OUT)
     mark, args, commit = mark_of(folder, args), arguments(args), base(pull)
-    changes = [report(program, "Changes", *it) for it in (diff_commands(commit, args) if commit else [])]
+    changes = [report(program, "Changes", *diff_command(commit, args))] if commit else []
     code, title, check = report(program, "Check", "check", *([f"--new={commit}"] if commit and is_only_new() else []), *args)
     reports = [*changes, (code, title, check)]
     trouble = FAILED if any(it[0] > 1 for it in reports) else None if commit else NOT_COMPARED

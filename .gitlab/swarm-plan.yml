@@ -19,8 +19,12 @@ variables:
 # The job has no `rules`, so it joins the pipelines that the project already has. A rule without `if` would
 # also match merge request events, and start a second pipeline.
 swarm-plan:
-  # Every pipeline has this stage, whatever its `stages` are.
-  stage: .pre
+  # GitLab starts no pipeline for a job in `.pre` alone. If your `stages` lack `test`, name another one.
+  stage: test
+  needs: []
+  # The defaults of the project are for its own jobs.
+  services: []
+  after_script: []
   image:
     name: $SWARM_PLAN_IMAGE
     entrypoint: [""]
@@ -65,10 +69,7 @@ swarm-plan:
     - isolated check $new $SWARM_PLAN_ARGS || true
     - |
       if [ -n "$base" ]; then
-        isolated diff --git "$base" --changed "$images" $SWARM_PLAN_DIFF_ARGS || failure=$?
-        # A stack that Docker already refused is nothing new.
-        if [ "${failure:-}" = 1 ] && [ -n "$new" ] &&
-          isolated check $new $SWARM_PLAN_ARGS --format json | grep -q '"still_refused": *[1-9]'; then failure=; fi
+        isolated diff --git "$base" --changed ${new:+--new} "$images" $SWARM_PLAN_DIFF_ARGS || failure=$?
         code=${code:-${failure:-}}
       fi
     - exit ${code:-0}

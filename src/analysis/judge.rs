@@ -24,8 +24,10 @@ use crate::rules::framework::assumption::{self, Assumption, Decision, Standing};
 use crate::rules::framework::collected::{self, Collected};
 use crate::rules::framework::finding::{Finding, Origin};
 use crate::rules::framework::found::place;
+use crate::rules::framework::identity::Identity;
+use crate::rules::framework::paths::Paths;
 use crate::rules::framework::rule::{Group, Rule, Stops, Subjects};
-use crate::rules::framework::subject::{Paths, Subject, step};
+use crate::rules::framework::subject::{Subject, step};
 use crate::rules::framework::suppression;
 use swarm_plan_core::stack::environment::Environment;
 
@@ -68,9 +70,7 @@ impl Scope {
         match self.rules {
             Rules::All => true,
             Rules::Verdict => rules::traits(rule.id).stops != Stops::Nothing || is_of_change(),
-            Rules::AssumedChange => {
-                is_of_change() || rules::traits(rule.id).is_stricter_for_changes
-            }
+            Rules::AssumedChange => is_of_change(),
         }
     }
 }
@@ -212,7 +212,7 @@ impl<'a> Trial<'a, '_> {
         let line_of = |span: Span| sources.get(span.source).line_of(span.start());
         let mut refused = take_refused(&mut findings);
         let mut silenced = suppression::silence(&mut directives, line_of, &mut findings);
-        classify_unused(&mut directives, levels, &refused, line_of, |directive| {
+        classify_unused(&mut directives, prepared, &refused, line_of, |directive| {
             unparsed.is_covered_by(directive, sources) || uncertainty.may_need(directive)
         });
         let mut of_comments = Collected::default();
@@ -250,9 +250,9 @@ fn decide_all(findings: &mut Vec<Finding>, levels: &Levels) {
     });
 }
 
-/// Gives each finding the subject that follows from its span, unless its rule has named one.
+/// Gives each finding the subject that follows from its span, unless its rule has named one, and its identity.
 fn identify(findings: &mut [Finding], stack: &Stack, sources: &Sources, environment: &Environment) {
-    let mut paths = Paths::new(&stack.files);
+    let mut paths = Paths::new(stack, sources);
     let mut values: BTreeMap<Span, u64> = BTreeMap::new();
     for it in stack.variables.iter().filter(|_| !findings.is_empty()) {
         let hash = values.entry(it.place.span).or_default();
@@ -268,16 +268,17 @@ fn identify(findings: &mut [Finding], stack: &Stack, sources: &Sources, environm
             .filter(|it| depends_on_values && it.0.contains(finding.span));
         finding.values ^= around.map_or(0, |it| *it.1);
         finding.is_new = finding.origin == Origin::Change;
-        if !finding.subjects.is_empty() {
-            continue;
-        }
         let span = finding.span;
-        let subject = if rules::ONE_CAUSE.contains(&finding.rule) {
-            let name = sources.get(span.source).text.get(span.range()).unwrap_or_default();
-            Subject::named(name.trim_matches(['"', '\'']))
-        } else {
-            paths.subject(span, finding.service.as_deref(), sources)
-        };
-        finding.subjects.push(subject);
+        let (path, marked) = paths.locate(span, finding.service.as_deref());
+        if finding.subjects.is_empty() {
+            let subject = if rules::ONE_CAUSE.contains(&finding.rule) {
+                let name = sources.get(span.source).text.get(span.range()).unwrap_or_default();
+                Subject::named(name.trim_matches(['"', '\'']))
+            } else {
+                Subject::Key { service: finding.service.clone(), path }
+            };
+            finding.subjects.push(subject);
+        }
+        finding.identities = finding.subjects.iter().map(|it| Identity::of(it, marked)).collect();
     }
 }

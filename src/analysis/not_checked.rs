@@ -57,6 +57,8 @@ pub(crate) enum Kind {
     UntrackedFiles,
     /// The stack files that a change removes, each with the place that still deploys it.
     RemovedFiles,
+    /// The files, variables and commands that a deploy needs, and that it lacks after a change.
+    LostInputs,
     /// The changes in a release of Docker that is newer than the tables. The names are its versions.
     NewerEngine,
 }
@@ -86,6 +88,7 @@ impl Kind {
             Self::ChangedFiles => "check by hand which services need it",
             Self::UnreadParts => "check it by hand",
             Self::UntrackedFiles => "add it with `git add`, or ignore it",
+            Self::LostInputs => "restore it, unless this is intended",
             Self::RemovedFiles => "change or remove that command",
             Self::NewerEngine => "update swarm-plan",
             Self::Ports => "set the values, or use --env-file",
@@ -195,9 +198,16 @@ impl NotChecked {
         });
     }
 
-    /// Whether a commit cannot be deployed from a clone, because it lacks a file.
+    /// Whether a commit cannot be deployed from a clone, because it lacks an input.
     pub(crate) fn has_incomplete_commit(&self) -> bool {
-        [Kind::UntrackedFiles, Kind::RemovedFiles].iter().any(|it| self.0.contains_key(it))
+        [Kind::UntrackedFiles, Kind::RemovedFiles, Kind::LostInputs]
+            .iter()
+            .any(|it| self.0.contains_key(it))
+    }
+
+    /// Returns the clause that the verdict about such a commit gets, or an empty string.
+    pub(crate) fn lost_clause(&self) -> &'static str {
+        if self.has_incomplete_commit() { "; an input of the deploy is missing" } else { "" }
     }
 
     /// Forgets all kinds but one.

@@ -7,7 +7,7 @@ use swarm_plan_core::plan::diff::{self, Change, Diff, Object, Remark, ServiceNot
 use crate::analysis::not_checked::{Kind, NotChecked};
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::{Finding, Origin};
 use crate::rules::framework::found::Unlisted;
 use crate::rules::framework::rule::{Group, Stops};
 use crate::rules::framework::suppression::Silenced;
@@ -138,7 +138,7 @@ impl DeploySign {
     pub(crate) fn of_gaps(gaps: &NotChecked) -> Self {
         let hides_change =
             gaps.iter().any(|it| matches!(it.0, Kind::ChangedFiles | Kind::RunningState));
-        if hides_change { Self::Risk } else { Self::Works }
+        if hides_change || gaps.has_incomplete_commit() { Self::Risk } else { Self::Works }
     }
 
     /// The sign that a concern gives its deploy. It `breaks` the deploy, or is a risk.
@@ -195,7 +195,20 @@ fn sign_of_finding(finding: &Finding, is_idle: bool) -> DeploySign {
         Stops::Deploy | Stops::Tasks => DeploySign::of_concern(fails),
         Stops::Nothing if breaks_policy => DeploySign::of_concern(fails),
         Stops::Nothing if finding.is_new && !is_of_nodes => DeploySign::Risk,
+        Stops::Nothing if finding.origin == Origin::Restart => DeploySign::Risk,
         Stops::Nothing => DeploySign::Works,
+    }
+}
+
+impl Finding {
+    /// Whether it can keep a deploy from getting a tick.
+    pub(crate) fn is_concern(&self) -> bool {
+        sign_of_finding(self, false) > DeploySign::Works
+    }
+
+    /// Whether a deploy that starts the tasks of its service certainly fails.
+    pub(crate) fn fails_deploy(&self) -> bool {
+        sign_of_finding(self, false) == DeploySign::Fails
     }
 }
 

@@ -187,9 +187,7 @@ fn read_surroundings(stack: &mut Stack, context: &Context) {
     stack.surroundings = beside::StackContext {
         config_contents,
         unread_configs,
-        is_established: context.node_signs.is_complete
-            && context.is_swarm_current
-            && context.running().is_none(),
+        is_established: context.node_signs.is_complete,
         set_variables: request.environment.keys().take_while(|_| lacks_variable).cloned().collect(),
         nodes: context.inventory().nodes_of(stack),
         shared_paths: context.shared_paths.clone(),

@@ -6,9 +6,10 @@ use swarm_plan_core::source::{Source, SourceId, Sources, Span};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::yaml::Comment;
 
-use crate::analysis::settings::Levels;
+use crate::analysis::Prepared;
 use crate::rules;
 use crate::rules::framework::finding::Finding;
+use crate::rules::framework::rule::{Rule, Subjects};
 use crate::rules::framework::suppression::{self, Directive, Standing};
 
 /// Returns the suppression comments in all stack files and env files, with former rule IDs replaced
@@ -53,11 +54,12 @@ pub(super) fn take_refused(findings: &mut Vec<Finding>) -> Vec<Finding> {
 /// returns true is not marked as unused, because it may apply to unparsed lines or unknown values.
 pub(super) fn classify_unused(
     directives: &mut [Directive],
-    levels: &Levels,
+    prepared: &Prepared,
     refused: &[Finding],
     line_of: impl Fn(Span) -> usize,
     is_uncertain: impl Fn(&Directive) -> bool,
 ) {
+    let levels = prepared.context.request.levels;
     let places: BTreeSet<_> =
         refused.iter().map(|it| (it.span.source, it.rule, line_of(it.span))).collect();
     for directive in directives {
@@ -84,9 +86,20 @@ pub(super) fn classify_unused(
                 }
                 None if levels.policy_ids().any(|it| it == id) => Standing::Unjudged,
                 None => Standing::Unknown,
-                Some(it) if uncertain || levels.is_off(it.rule) => Standing::Unjudged,
+                Some(it) if uncertain || !has_run(it.rule, prepared) => Standing::Unjudged,
                 Some(_) => Standing::Unused,
             };
         }
     }
+}
+
+/// Whether a rule has had all that it can find something in. One about changes never has: which state the comment
+/// was written for is not known.
+fn has_run(rule: &Rule, Prepared { stack, context, .. }: &Prepared) -> bool {
+    let needs = |subjects| Subjects::of(&rule.check).intersects(subjects);
+    let lacks_images = || stack.services.iter().any(|it| stack.images.facts(it).is_none());
+    !(context.request.levels.is_off(rule)
+        || needs(Subjects::CHANGES)
+        || needs(Subjects::CLUSTER) && context.inventory().known().is_none()
+        || rules::traits(rule.id).needs_registry && lacks_images())
 }

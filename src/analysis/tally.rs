@@ -1,108 +1,162 @@
 //! Matches the findings of two states: a change adds, keeps or repairs each of them.
+//!
+//! 1. A finding with the rule, the subject and the value of an earlier one is old.
+//! 2. So is one with the rule and the content of a finding that the change removes, because it has moved.
+//! 3. All others are new. So is a finding with a further subject, or with a higher level.
 
-use rustc_hash::FxHashMap;
-use swarm_plan_core::source::Sources;
+use std::cmp::Reverse;
 
+use rustc_hash::{FxHashMap, FxHashSet};
+
+use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Finding;
-use crate::rules::framework::subject::{Subject, step};
+use crate::rules::framework::finding::{Finding, Origin};
+use crate::rules::framework::identity::Identity;
+use crate::rules::framework::rule::Subjects;
 
 /// The findings of the state before a change.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Tally {
-    findings: Vec<Earlier>,
-    /// The indexes of the findings with each rule and subject.
-    by_identity: FxHashMap<(&'static str, Subject), Vec<usize>>,
+pub(crate) struct Tally<'a>(Vec<Entry<'a>>);
+
+/// A finding at one of its subjects.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Entry<'a> {
+    pub rule: &'a str,
+    /// A number for its stack or its file, which is the same in both states.
+    pub home: u64,
+    pub identity: Identity,
+    pub severity: Severity,
+    /// Whether all later findings of its home are compared, so that it is gone if none is the same.
+    pub can_leave: bool,
 }
 
-#[derive(Clone, Debug)]
-struct Earlier {
-    rule: &'static str,
-    subject: Option<Subject>,
-    severity: Severity,
-    /// A hash of the text at its span. It distinguishes findings with the same subject.
-    text: u64,
+/// The result of matching later findings with a [`Tally`].
+pub(crate) struct Matches<'a> {
+    /// For each later finding, whether the earlier state lacks it.
+    pub are_new: Vec<bool>,
+    /// The earlier findings that are gone.
+    pub gone: Vec<Entry<'a>>,
 }
 
-/// A finding that a change has repaired: its rule, its subject and a hash of its text. Its copies are equal.
-pub(crate) type Repaired = (&'static str, Option<Subject>, u64);
-
-fn marked_text(finding: &Finding, sources: &Sources) -> u64 {
-    let span = finding.span;
-    step(0, sources.get(span.source).text.get(span.range()).unwrap_or_default())
+/// A reason to take two entries for the same.
+#[derive(Clone, Copy)]
+enum Likeness {
+    Content,
+    Value,
+    /// The earlier entry, or else the later one, has no value.
+    Subject {
+        lacks_earlier: bool,
+    },
+    Moved,
 }
 
-impl Tally {
-    /// Takes findings with the sources of their stack.
-    pub(crate) fn of(findings: &[Finding], sources: &Sources) -> Self {
-        let mut tally = Self::default();
-        for (at, finding) in findings.iter().enumerate() {
-            let text = marked_text(finding, sources);
-            tally.findings.push(Earlier {
-                rule: finding.rule,
-                subject: finding.subjects.first().cloned(),
-                severity: finding.severity,
-                text,
-            });
-            for subject in &finding.subjects {
-                tally.by_identity.entry((finding.rule, subject.clone())).or_default().push(at);
+impl Likeness {
+    /// Better reasons come first, so that a new finding cannot take the past of another one.
+    const ALL: [Self; 5] = [
+        Self::Content,
+        Self::Value,
+        Self::Subject { lacks_earlier: true },
+        Self::Subject { lacks_earlier: false },
+        Self::Moved,
+    ];
+
+    /// Returns the parts that must be equal, or `None` if this reason does not apply to the entry.
+    fn key<'a>(self, entry: &Entry<'a>, is_earlier: bool) -> Option<(&'a str, [u64; 3])> {
+        let Identity { subject, value, content, .. } = entry.identity;
+        let last = match self {
+            Self::Content => content?,
+            Self::Value => value?,
+            Self::Subject { lacks_earlier } => {
+                (lacks_earlier != is_earlier || value.is_none()).then_some(0)?
             }
-        }
-        tally
+            Self::Moved => {
+                // The rules about leaks differ only in the place of the secret.
+                let rule = if is_of_leaks(entry.rule) { "" } else { entry.rule };
+                return entry.can_leave.then_some((rule, [0, 0, content?]));
+            }
+        };
+        Some((entry.rule, [entry.home, subject, last]))
+    }
+}
+
+/// Whether a rule reports nothing but secrets in plain text.
+pub(crate) fn is_of_leaks(rule: &str) -> bool {
+    rules::find(rule).is_some_and(|it| Subjects::of(&it.rule.check) == Subjects::EXPOSURES)
+}
+
+fn entries(home: u64, finding: &Finding, can_leave: bool) -> Vec<Entry<'static>> {
+    let mut identities = finding.identities.clone();
+    // Another use of the same name is no further subject.
+    identities.sort_unstable();
+    identities.dedup();
+    let (rule, severity) = (finding.rule, finding.severity);
+    let entry = |identity| Entry { rule, home, identity, severity, can_leave };
+    identities.into_iter().map(entry).collect()
+}
+
+impl<'a> FromIterator<Entry<'a>> for Tally<'a> {
+    fn from_iter<I: IntoIterator<Item = Entry<'a>>>(entries: I) -> Self {
+        Self(entries.into_iter().collect())
+    }
+}
+
+impl<'a> Tally<'a> {
+    /// Takes the findings of one stack.
+    pub(crate) fn of<'f>(findings: impl IntoIterator<Item = &'f Finding>) -> Self {
+        findings.into_iter().flat_map(|it| entries(0, it, true)).collect()
     }
 
-    /// Marks the findings of a stack as new that the earlier state lacks, or has at a lower level. `has_service`
-    /// returns whether the stack still has the service of a name. Returns the errors and warnings that are gone.
-    pub(crate) fn mark_new(
+    /// Adds a finding. [`Entry`] describes the other arguments.
+    pub(crate) fn add(&mut self, home: u64, finding: &Finding, can_leave: bool) {
+        self.0.extend(entries(home, finding, can_leave));
+    }
+
+    /// Matches later findings, each with its home. An earlier finding stands for at most one of them.
+    pub(crate) fn matches<'f>(
         &self,
-        findings: &mut [Finding],
-        has_service: impl Fn(&str) -> bool,
-        sources: &Sources,
-    ) -> Vec<Repaired> {
-        // A finding follows a service that got another name, if it marks the same text.
-        let mut departed: FxHashMap<_, Vec<usize>> = FxHashMap::default();
-        let mut identities: Vec<_> = self.by_identity.iter().collect();
-        identities.sort_by_key(|it| it.1);
-        for ((rule, subject), indexes) in identities {
-            if let Subject::Key { service: Some(service), path } = subject
-                && !has_service(service)
-            {
-                departed.entry((*rule, *path)).or_default().extend(indexes);
-            }
+        findings: impl Iterator<Item = (u64, &'f Finding)>,
+    ) -> Matches<'a> {
+        let (mut are_new, mut later) = (Vec::new(), Vec::new());
+        for (at, (home, finding)) in findings.enumerate() {
+            are_new.push(finding.identities.is_empty());
+            later.extend(entries(home, finding, true).into_iter().map(|it| (at, it)));
         }
-        let mut is_taken = vec![false; self.findings.len()];
-        for finding in findings.iter_mut() {
-            finding.is_new = true;
-        }
-        // Findings whose text is the same are matched first.
-        for needs_same_text in [true, false] {
-            for finding in findings.iter_mut().filter(|it| it.is_new) {
-                let text = marked_text(finding, sources);
-                let candidates = finding.subjects.iter().flat_map(|subject| {
-                    let renamed = match subject {
-                        Subject::Key { path, .. } if needs_same_text => {
-                            departed.get(&(finding.rule, *path))
-                        }
-                        _ => None,
-                    };
-                    self.by_identity
-                        .get(&(finding.rule, subject.clone()))
-                        .into_iter()
-                        .chain(renamed)
-                });
-                let earlier = candidates.flatten().copied().find(|at| {
-                    let earlier = &self.findings[*at];
-                    !is_taken[*at] && (!needs_same_text || earlier.text == text)
-                });
-                if let Some(at) = earlier {
-                    is_taken[at] = true;
-                    finding.is_new = self.findings[at].severity < finding.severity;
+        // The highest levels of both states meet first.
+        later.sort_by_key(|it| Reverse(it.1.severity));
+        let mut earlier = self.0.clone();
+        earlier.sort_by_key(|it| it.severity);
+        for likeness in Likeness::ALL {
+            let mut candidates: FxHashMap<_, Vec<usize>> = FxHashMap::default();
+            for (at, entry) in earlier.iter().enumerate() {
+                if let Some(key) = likeness.key(entry, true) {
+                    candidates.entry(key).or_default().push(at);
                 }
             }
+            let mut taken = FxHashSet::default();
+            later.retain(|(at, entry)| {
+                let same = likeness.key(entry, false).and_then(|it| candidates.get_mut(&it)?.pop());
+                are_new[*at] |= same.is_some_and(|it| earlier[it].severity < entry.severity);
+                taken.extend(same);
+                same.is_none()
+            });
+            let left = earlier.into_iter().enumerate().filter(|it| !taken.contains(&it.0));
+            earlier = left.map(|it| it.1).collect();
         }
-        let gone = self.findings.iter().zip(is_taken).filter(|it| !it.1);
-        gone.filter(|it| it.0.severity >= Severity::Warning)
-            .map(|(it, _)| (it.rule, it.subject.clone(), it.text))
-            .collect()
+        // A fault that only got another value is not gone.
+        let place = |it: &Entry<'a>| (it.rule, it.home, it.identity.subject);
+        let replaced: FxHashSet<_> = later.iter().map(|it| place(&it.1)).collect();
+        earlier.retain(|it| it.can_leave && !replaced.contains(&place(it)));
+        for (at, _) in later {
+            are_new[at] = true;
+        }
+        Matches { are_new, gone: earlier }
+    }
+
+    /// Marks the findings of one stack that the tally [of](Self::of) its earlier version lacks.
+    pub(crate) fn mark_new(&self, findings: &mut [Finding]) {
+        let are_new = self.matches(findings.iter().map(|it| (0, it))).are_new;
+        for (finding, is_new) in findings.iter_mut().zip(are_new) {
+            finding.set_new(is_new && finding.origin != Origin::Restart);
+        }
     }
 }

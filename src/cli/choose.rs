@@ -257,6 +257,7 @@ pub(super) fn with_options(deploy: &mut StackDeploy, args: &Stack) {
         deploy.name.clone_from(&args.name);
         deploy.unknown.name = false;
     }
+    deploy.env_files.retain(|it| !args.env_files.contains(it));
     deploy.env_files.extend(args.env_files.iter().cloned());
     if args.nodes.is_some() {
         deploy.nodes.clone_from(&args.nodes);

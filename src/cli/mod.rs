@@ -1,7 +1,6 @@
 //! The command line: parses arguments, runs a command, and sets the exit code.
 
 mod args;
-mod baseline;
 mod check;
 mod choose;
 mod command;
@@ -71,6 +70,9 @@ fn run(arguments: Arguments) -> ExitCode {
     arguments.invocation().remember();
     let global = &arguments.global;
     let done = match arguments.command {
+        Command::Check(args) if args.changes_since.is_some() => {
+            diff::run(args.into(), global, &mut terminal)
+        }
         Command::Check(args) => check::run(&args, global, &mut terminal),
         Command::Config(args) => config::run(&args, global, &mut terminal),
         Command::Specs(args) => specs::run(&args, global, &mut terminal),

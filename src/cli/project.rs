@@ -211,7 +211,7 @@ impl<'a> Projects<'a> {
         let stack = index.map_or(stack, |it| &project.stacks[it]);
         let deploy = StackDeploy::found(project, stack, configuration.as_deref());
         let deploy = deploy.map_paths(deploy::relative);
-        self.complete(deploy, &directory)
+        Ok(self.complete(deploy, &directory))
     }
 
     /// Returns the stacks of the repositories of `chosen` that are not among them. Arguments choose what
@@ -269,28 +269,16 @@ impl<'a> Projects<'a> {
         if let Some(configuration) = self.configuration(&here)? {
             deploy.configure(&configuration);
         }
-        self.complete(StackDeploy { files, ..deploy }, &here)
+        Ok(self.complete(StackDeploy { files, ..deploy }, &here))
     }
 
     /// Adds the inventory of a directory and the global options.
-    fn complete(
-        &mut self,
-        mut deploy: StackDeploy,
-        directory: &Path,
-    ) -> Result<StackDeploy, Error> {
-        match &deploy.listed_nodes {
-            Some(listed) => deploy.nodes = listed.0.clone().map(deploy::relative),
-            None => match self.search_nodes(directory)?.transpose() {
-                Ok(nodes) => deploy.nodes = nodes,
-                Err(skipped) => deploy.skipped_nodes = Some(skipped),
-            },
-        }
-        deploy.strict |= self.global.strict;
-        deploy.given.others &= !deploy.strict;
-        if let Some(docker) = self.global.docker {
-            deploy.levels = deploy.levels.with_docker(docker);
-        }
-        Ok(deploy)
+    fn complete(&mut self, mut deploy: StackDeploy, directory: &Path) -> StackDeploy {
+        deploy.find_nodes(directory, &mut self.inventories, &self.disk);
+        deploy.nodes = deploy.nodes.map(deploy::relative);
+        deploy.skipped_nodes = deploy.skipped_nodes.map(|it| it.map(deploy::relative));
+        self.global.apply_to(&mut deploy);
+        deploy
     }
 
     fn configuration(&mut self, directory: &Path) -> Result<Option<Arc<Configuration>>, Error> {
@@ -324,6 +312,17 @@ impl<'a> Projects<'a> {
         }
         self.report(&settings.sources, &mistakes)?;
         Err(Error::Told)
+    }
+}
+
+impl Global {
+    /// Applies the options that all commands have.
+    pub(super) fn apply_to(&self, deploy: &mut StackDeploy) {
+        deploy.strict |= self.strict;
+        deploy.given.others &= !deploy.strict;
+        if let Some(docker) = self.docker {
+            deploy.levels = std::mem::take(&mut deploy.levels).with_docker(docker);
+        }
     }
 }
 

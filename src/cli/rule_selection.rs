@@ -35,10 +35,19 @@ impl RuleOptions {
     /// If a name is neither the id of a rule nor that of a policy.
     pub(super) fn apply(&self, deploys: &mut [StackDeploy]) -> Result<(), Error> {
         let policies: Vec<_> = deploys.iter().flat_map(|it| it.levels.policy_ids()).collect();
+        self.apply_with(deploys, &policies)
+    }
+
+    /// Like [`Self::apply`], with the ids of all policies that the options may name.
+    pub(super) fn apply_with(
+        &self,
+        deploys: &mut [StackDeploy],
+        policies: &[&'static str],
+    ) -> Result<(), Error> {
         let selected =
-            (!self.select.is_empty()).then(|| resolve_ids(&self.select, &policies)).transpose()?;
+            (!self.select.is_empty()).then(|| resolve_ids(&self.select, policies)).transpose()?;
         let selected = selected.map(|it| it.into_iter().chain([ALWAYS_SELECTED]).collect());
-        let ignored = resolve_ids(&self.ignore, &policies)?;
+        let ignored = resolve_ids(&self.ignore, policies)?;
         for levels in deploys.iter_mut().map(|it| &mut it.levels) {
             levels.preset = self.preset.map_or(levels.preset, Into::into);
             levels.choose(selected.as_ref(), &ignored);

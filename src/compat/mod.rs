@@ -3,6 +3,7 @@
 
 #![expect(deprecated, reason = "this module defines the deprecated items")]
 
+pub(crate) mod baseline;
 pub mod side;
 mod with_made;
 

@@ -71,28 +71,26 @@ pub(crate) fn judge_after<T>(
     let prepared = Refused::unless(analysis::prepare(&mut sources, context), &sources)?;
     let mut outcome = analysis::judge(&prepared, &sources, scope);
     if let Some(least) = marks_from {
-        review::mark_new(&mut outcome, old, &prepared.stack, &sources, inputs, least);
+        review::mark_new(&mut outcome, old, &sources, inputs, least);
     }
     Ok(work(&prepared, &outcome, &sources))
 }
 
 /// Judges a deploy whose earlier version, `old_name`, is the same, without reading that version. Passes the
-/// outcome to `work`. `parsed` is the stack if it has been loaded, and `is_same` is asked after the stack has
-/// read its files.
+/// outcome to `work`. `parsed` is the stack if it has been loaded.
 ///
-/// Returns `None` if it is not the same, or has a problem that only [`judge_after`] can decide.
+/// Returns `None` if it has a problem that only [`judge_after`] can decide.
 pub(crate) fn judge_unchanged<T>(
     inputs: &Inputs,
     old_name: &str,
     parsed: Option<(Sources, Stack)>,
-    is_same: impl FnOnce(&Stack) -> bool,
     simulation: Option<PlanRequest>,
     work: impl FnOnce(&Prepared, &Judgment, &Sources) -> Option<T>,
 ) -> Option<T> {
     let (mut sources, stack) = inputs.to_prepare(parsed);
     let context = Context { contents: Contents::Read, loaded: Some(&stack), ..inputs.context() };
     let prepared = analysis::prepare(&mut sources, context);
-    if !is_same(&prepared.stack) || prepared.verdict.is_some() || context.running().is_some() {
+    if prepared.verdict.is_some() || context.running().is_some() {
         return None;
     }
     let scope = Scope { rules: Rules::Verdict, simulation };
@@ -156,6 +154,9 @@ pub(crate) fn not_checked(
             Kind::ChangedFiles,
             inputs.unfollowed_changes(stack, files, &|it| changed.contains(it)),
         );
+    }
+    if let Some(effect) = &old.effect {
+        gaps.extend(&effect.lost);
     }
     if old.stack.as_ref().is_some_and(|it| it.is_refused) {
         gaps.add(Kind::RunningState, [&inputs.name]);

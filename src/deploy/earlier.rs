@@ -5,19 +5,21 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use rustc_hash::FxHashMap;
+use swarm_plan_core::source::Files;
 use swarm_plan_core::stack::unknown::Unknown;
 
-use crate::deploy::departed::Departed;
+use crate::analysis::settings::Levels;
 use crate::deploy::{Error, StackDeploy, Texts};
 use crate::repository::disk::history;
 use crate::repository::disk::revision::Revision;
 use crate::repository::project::Origin;
-use crate::repository::project::{Deployment, Project, Tree, name_of};
+use crate::repository::project::{Deployment, Inventories, Project, Tree, name_of};
 
 /// A repository at a revision. Each of its stacks is matched with at most one of today's.
 pub(crate) struct EarlierProject {
     revision: Arc<Revision>,
     project: Project,
+    inventories: Inventories,
     /// All files of the revision, sorted, as paths from the root.
     files: Vec<String>,
     /// The indices of the stacks that are not matched yet.
@@ -70,6 +72,20 @@ impl Likeness {
     }
 }
 
+fn git_failed(error: &std::io::Error) -> Error {
+    Error::Invalid(format!("cannot run git: {error}"))
+}
+
+/// Opens a revision of the repository at `root`.
+///
+/// # Errors
+///
+/// If Git cannot run, or does not know the revision.
+pub(super) fn revision(root: &Path, name: &str) -> Result<Revision, Error> {
+    let unknown = || Error::Invalid(history::why_unknown(root, name));
+    Revision::open(root, name).map_err(|it| git_failed(&it))?.ok_or_else(unknown)
+}
+
 impl EarlierProject {
     /// Finds the stacks of the repository at `root` in a revision. `settings` replaces the nearest
     /// settings file.
@@ -78,14 +94,20 @@ impl EarlierProject {
     ///
     /// If Git cannot run, does not know the revision, or the settings cannot be read.
     pub(crate) fn open(root: &Path, name: &str, settings: Option<PathBuf>) -> Result<Self, Error> {
-        let failed = |error| Error::Invalid(format!("cannot run git: {error}"));
-        let unknown = || Error::Invalid(history::why_unknown(root, name));
-        let revision = Revision::open(root, name).map_err(failed)?.ok_or_else(unknown)?;
-        let files = revision.files_with_submodules().map_err(failed)?;
+        Self::of(root, Arc::new(revision(root, name)?), settings)
+    }
+
+    /// Like [`Self::open`], for a revision that is open.
+    pub(super) fn of(
+        root: &Path,
+        revision: Arc<Revision>,
+        settings: Option<PathBuf>,
+    ) -> Result<Self, Error> {
+        let files = revision.files_with_submodules().map_err(|it| git_failed(&it))?;
         let project =
-            Project::open(&Tree::new(root.to_owned(), files.clone(), &revision), settings)?;
+            Project::open(&Tree::new(root.to_owned(), files.clone(), &*revision), settings)?;
         let unmatched = (0..project.stacks.len()).collect();
-        Ok(Self { revision: Arc::new(revision), project, files, unmatched })
+        Ok(Self { revision, project, inventories: Inventories::default(), files, unmatched })
     }
 
     /// The files of the revision.
@@ -93,34 +115,34 @@ impl EarlierProject {
         self.revision.clone()
     }
 
-    /// The revision itself.
-    pub(super) fn revision(&self) -> &Revision {
-        &self.revision
+    /// The result of the search for stacks.
+    pub(super) fn project(&self) -> &Project {
+        &self.project
     }
 
-    /// The deploys of all stacks of the revision, except those whose settings cannot be read.
-    pub(super) fn deploys(&mut self) -> Vec<StackDeploy> {
-        (0..self.project.stacks.len()).filter_map(|it| self.deploy(it).ok()).collect()
+    /// The deploys of all stacks of the revision, with absolute paths. Fails if their settings cannot be read.
+    pub(super) fn deploys(&mut self) -> Result<Vec<StackDeploy>, Error> {
+        (0..self.project.stacks.len()).map(|it| self.deploy(it)).collect()
     }
 
-    /// The files of all stacks of the revision, as paths from the root.
-    pub(super) fn stack_files(&self) -> impl Iterator<Item = &String> {
-        self.project.stacks.iter().flat_map(|it| &it.files)
-    }
-
-    /// The deploy of a stack that had one of the files of `new`.
-    pub(super) fn sharing_a_file(&mut self, new: &StackDeploy) -> Option<StackDeploy> {
+    /// The index of the stack that had most of the files of `new`, if any had one.
+    pub(super) fn sharing_a_file(&self, new: &StackDeploy) -> Option<usize> {
         let files = self.old_paths(new);
         let shared = |it: &Deployment| it.files.iter().filter(|it| files.contains(it)).count();
-        let (index, _) = self
-            .project
-            .stacks
-            .iter()
-            .map(shared)
-            .enumerate()
-            .filter(|it| it.1 > 0)
-            .max_by_key(|it| it.1)?;
-        self.deploy(index).ok()
+        let counts = self.project.stacks.iter().map(shared).enumerate();
+        Some(counts.filter(|it| it.1 > 0).max_by_key(|it| it.1)?.0)
+    }
+
+    /// A deploy like `new` of the files that it had in the revision, if all existed. Fails if their settings cannot
+    /// be read.
+    pub(super) fn loose(&mut self, new: &StackDeploy) -> Result<Option<StackDeploy>, Error> {
+        let files = self.old_paths(new);
+        if files.iter().any(|it| self.files.binary_search(it).is_err()) {
+            return Ok(None);
+        }
+        let files = files.iter().map(|it| self.project.path(it)).collect();
+        let old = StackDeploy { files, ..new.clone() };
+        old.configured_in(&mut self.project, &mut self.inventories, &*self.revision).map(Some)
     }
 
     /// The paths from the root that the stack files of a deploy had in the revision.
@@ -146,16 +168,22 @@ impl EarlierProject {
         deploys: &mut [StackDeploy],
         names_stacks: bool,
     ) -> Result<Vec<Option<StackDeploy>>, Error> {
-        let olds = self.as_they_were(deploys, names_stacks)?.into_iter().zip(&*deploys);
-        Ok(olds.map(|(old, new)| Some(old?.before(new, &new.stack_name()))).collect())
+        let mut versions = Vec::new();
+        for (index, new) in self.pair(deploys).into_iter().zip(deploys) {
+            let old = match index {
+                Some(index) => Some(self.deploy(index)?),
+                None if names_stacks => self.loose(new)?,
+                None => None,
+            };
+            new.name = new.name.take().or_else(|| old.as_ref()?.name.clone());
+            versions.push(old.map(|it| it.described_like(new).before(new, &new.stack_name())));
+        }
+        Ok(versions)
     }
 
-    /// Like [`Self::versions_of`], but the earlier versions keep their own rules, and have no nodes or neighbors.
-    pub(super) fn as_they_were(
-        &mut self,
-        deploys: &mut [StackDeploy],
-        names_stacks: bool,
-    ) -> Result<Vec<Option<StackDeploy>>, Error> {
+    /// Returns the index of the earlier stack for each of today's, and marks these stacks as matched.
+    /// Better evidence is used first, so that a new stack cannot take the past of another one.
+    pub(super) fn pair(&mut self, deploys: &[StackDeploy]) -> Vec<Option<usize>> {
         let identity = |deploy: &StackDeploy| {
             let files = self.old_paths(deploy);
             let env_files = deploy.all_env_files().filter_map(|it| std::path::absolute(it).ok());
@@ -163,50 +191,7 @@ impl EarlierProject {
             let (name, label) = (deploy.stack_name(), deploy.label());
             Identity { name, is_guess: deploy.name.is_none(), files, label, env_files }
         };
-        let identities: Vec<Identity> = deploys.iter().map(identity).collect();
-        let matches = self.pair(&identities);
-        let mut versions = Vec::new();
-        for ((new, identity), index) in deploys.iter_mut().zip(identities).zip(matches) {
-            let existed = identity.files.iter().all(|it| self.files.binary_search(it).is_ok());
-            let old = match index {
-                Some(index) => Some(self.deploy(index)?),
-                None => (names_stacks && existed).then(|| {
-                    let files = identity.files.iter().map(|it| self.project.path(it)).collect();
-                    StackDeploy { files, ..new.clone() }
-                }),
-            };
-            if new.name.is_none() {
-                new.name = old.as_ref().and_then(|it| it.name.clone());
-            }
-            versions.push(old.map(|it| it.described_like(new)));
-        }
-        self.add_departed(deploys);
-        Ok(versions)
-    }
-
-    /// Tells each of today's deploys which services have left the other stacks of its swarm.
-    fn add_departed(&mut self, deploys: &mut [StackDeploy]) {
-        for index in 0..self.project.stacks.len() {
-            if self.project.stacks[index]
-                .files
-                .iter()
-                .all(|it| self.revision.is_known_unchanged(it))
-            {
-                continue;
-            }
-            let Ok(old) = self.deploy(index) else { continue };
-            let name = old.stack_name();
-            let is_other = |it: &StackDeploy| it.stack_name() != name && !it.is_apart_from(&old);
-            let departed = Arc::new(Departed::new(old.clone(), self.texts()));
-            for other in deploys.iter_mut().filter(|it| is_other(it)) {
-                other.departed.push(Arc::clone(&departed));
-            }
-        }
-    }
-
-    /// Returns the index of the earlier stack for each of today's, and marks these stacks as matched.
-    /// Better evidence is used first, so that a new stack cannot take the past of another one.
-    fn pair(&mut self, today: &[Identity]) -> Vec<Option<usize>> {
+        let today: Vec<Identity> = deploys.iter().map(identity).collect();
         let identity = |(index, stack): (usize, &Deployment)| Identity {
             label: self.project.label(index),
             env_files: stack.env_files.clone(),
@@ -238,33 +223,67 @@ impl EarlierProject {
         matches
     }
 
-    /// The unmatched stacks that have a file below an absolute directory.
-    ///
-    /// # Errors
-    ///
-    /// If the settings of the revision cannot be read.
-    pub(crate) fn removed(&mut self, directory: &Path) -> Result<Vec<StackDeploy>, Error> {
-        let mut removed = Vec::new();
-        for index in std::mem::take(&mut self.unmatched) {
-            let stack = &self.project.stacks[index];
-            if stack.files.iter().any(|it| self.project.path(it).starts_with(directory)) {
-                removed.push(self.deploy(index)?);
-            }
-        }
-        Ok(removed)
+    /// The indexes of the unmatched stacks that have a file below an absolute directory.
+    pub(super) fn unmatched_below(&self, directory: &Path) -> Vec<usize> {
+        let is_below = |it: &String| self.project.path(it).starts_with(directory);
+        self.unmatched
+            .iter()
+            .copied()
+            .filter(|it| self.project.stacks[*it].files.iter().any(is_below))
+            .collect()
     }
 
     fn deploy(&mut self, index: usize) -> Result<StackDeploy, Error> {
         let directory = self.project.folder(&self.project.stacks[index]);
         let configuration = self.project.configuration(&directory, &*self.revision)?;
-        Ok(StackDeploy::found(&self.project, &self.project.stacks[index], configuration.as_deref()))
+        let mut deploy = StackDeploy::found(
+            &self.project,
+            &self.project.stacks[index],
+            configuration.as_deref(),
+        );
+        deploy.find_nodes(&directory, &mut self.inventories, &*self.revision);
+        Ok(deploy)
     }
 }
 
 impl StackDeploy {
+    /// Returns this deploy, whose paths are absolute, with the settings and the inventory of another tree. Fails if
+    /// the settings cannot be read.
+    pub(super) fn configured_in(
+        self,
+        project: &mut Project,
+        inventories: &mut Inventories,
+        files: &dyn Files,
+    ) -> Result<Self, Error> {
+        let directory = self.directory()?;
+        let mut deploy = Self { levels: Levels::default(), settings: None, baseline: None, ..self };
+        if let Some(configuration) = project.configuration(&directory, files)? {
+            deploy.configure(&configuration);
+        }
+        deploy.find_nodes(&directory, inventories, files);
+        Ok(deploy)
+    }
+
+    /// Sets the absolute path of the inventory: the one in the settings, or else the nearest to `directory`.
+    pub(crate) fn find_nodes(
+        &mut self,
+        directory: &Path,
+        inventories: &mut Inventories,
+        files: &dyn Files,
+    ) {
+        let found = match &self.listed_nodes {
+            Some(listed) => listed.0.clone().map(Ok),
+            None => inventories.search(directory, self.settings.as_deref(), files),
+        };
+        (self.nodes, self.skipped_nodes) = match found.transpose() {
+            Ok(nodes) => (nodes, None),
+            Err(skipped) => (None, Some(skipped)),
+        };
+    }
+
     /// Adds what the settings of `new` say about its deploy, if they did not say it before. Settings only
     /// describe a deploy, so writing them changes nothing.
-    fn described_like(mut self, new: &Self) -> Self {
+    pub(super) fn described_like(mut self, new: &Self) -> Self {
         let is_listed = |it: &Self| matches!(it.from, Some(Origin::Settings { .. }));
         if self.settings.is_none() && new.settings.is_some() {
             self.method.tool = new.method.tool;
@@ -299,18 +318,6 @@ impl StackDeploy {
             in_swarm: new.in_swarm.clone(),
             node_signs: new.node_signs,
             created_earlier: Arc::clone(&new.created_earlier),
-            ..self
-        }
-    }
-
-    /// Gives this earlier version the swarm and the neighbors that `new` has learned of since [`Self::before`].
-    pub(crate) fn among_neighbors_of(self, new: &Self) -> Self {
-        Self {
-            neighbors: new.neighbors.clone(),
-            in_swarm: new.in_swarm.clone(),
-            created_earlier: Arc::clone(&new.created_earlier),
-            live: new.live.clone(),
-            lookups: new.lookups.clone(),
             ..self
         }
     }

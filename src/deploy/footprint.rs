@@ -13,7 +13,7 @@ use crate::analysis::Depth;
 use crate::analysis::swarm::Member;
 use crate::analysis::{Context, prepare};
 use crate::deploy::{Inputs, StackDeploy, Workspace, is_stdin};
-use crate::repository::disk::{Recorded, is_handed_over};
+use crate::repository::disk::is_handed_over;
 
 /// The size of the largest stack that is kept in memory after it was loaded for its neighbors.
 pub(super) const MAX_KEPT_BYTES: usize = 32 << 10;
@@ -107,8 +107,6 @@ pub(crate) struct Loaded {
     /// The sources of `inputs`, followed by the env files of the services.
     pub sources: Sources,
     pub stack: Stack,
-    /// The files of `inputs`.
-    pub files: Arc<Recorded>,
 }
 
 impl Loaded {
@@ -118,10 +116,9 @@ impl Loaded {
     ///
     /// As [`StackDeploy::read`].
     pub(crate) fn read(deploy: StackDeploy, workspace: &Workspace) -> Result<Self, super::Error> {
-        let files = Arc::new(Recorded::of(Arc::clone(&workspace.files)));
-        let inputs = deploy.read_from(&workspace.with_files(files.clone()))?;
+        let inputs = deploy.read_from(workspace)?;
         let (sources, stack) = workspace.memory.load(&inputs);
-        Ok(Self { inputs, sources, stack, files })
+        Ok(Self { inputs, sources, stack })
     }
 
     /// Takes over what `deploy`, from which it was loaded, has since learned about the other stacks.

@@ -12,7 +12,8 @@ use swarm_plan_core::value::shared_paths::SharedPaths;
 use crate::analysis;
 use crate::deploy::footprint::{Created, Footprint, MAX_KEPT_BYTES, Purpose};
 use crate::deploy::{Inputs, StackDeploy, Workspace};
-use crate::repository::disk::Recorded;
+use crate::repository::disk::{Record, Recorded};
+use crate::repository::project::DeployId;
 
 /// A parsed inventory or swarm.
 pub(super) struct ParsedNodes {
@@ -27,12 +28,16 @@ type Inventories = FxHashMap<(String, SourceId), (String, Arc<ParsedNodes>)>;
 /// A stack that was loaded for its neighbors, and all that it was loaded from.
 struct KeptStack {
     deploy: StackDeploy,
-    files: Arc<Recorded>,
+    record: Record,
     footprint: Arc<Footprint>,
 }
 
-/// The files and the name of a stack.
-type StackKey = (Vec<PathBuf>, Option<String>);
+/// The files, the name and the identity of a stack.
+type StackKey = (Vec<PathBuf>, Option<String>, Option<DeployId>);
+
+fn key_of(deploy: &StackDeploy) -> StackKey {
+    (deploy.files.clone(), deploy.name.clone(), deploy.id.clone())
+}
 
 type Shared<K, T> = Mutex<FxHashMap<K, Arc<T>>>;
 
@@ -59,6 +64,20 @@ impl Memory {
         Self { loaded: Some(Shared::default()), ..Self::default() }
     }
 
+    /// Takes over the stacks that `other` has loaded for these deploys. They must read the same in both trees.
+    pub(super) fn copy_from<'a>(
+        &self,
+        other: &Self,
+        deploys: impl Iterator<Item = &'a StackDeploy>,
+    ) {
+        let (Some(own), Some(other)) = (&self.loaded, &other.loaded) else { return };
+        let [mut own, other] =
+            [own, other].map(|it| it.lock().unwrap_or_else(PoisonError::into_inner));
+        own.extend(
+            deploys.map(key_of).filter_map(|key| other.get(&key).cloned().map(|it| (key, it))),
+        );
+    }
+
     /// Loads a stack. Also returns the sources of `inputs`, followed by the env files of the services.
     pub(crate) fn load(&self, inputs: &Inputs) -> (Sources, Stack) {
         let load = || {
@@ -71,7 +90,7 @@ impl Memory {
             inputs.size() < MAX_KEPT_BYTES && deploy.lookups.are_off() && deploy.exported.is_none();
         let Some(all) = self.loaded.as_ref().filter(|_| is_kept) else { return load() };
         let all = || all.lock().unwrap_or_else(PoisonError::into_inner);
-        let key = (deploy.files.clone(), deploy.name.clone());
+        let key = key_of(deploy);
         let known = all().get(&key).cloned();
         let known = known
             .filter(|it| it.0.loads_like(deploy) && it.2.release == inputs.environment.release());
@@ -107,19 +126,21 @@ impl Workspace {
     /// purpose must be the same for all deploys with the same inventory.
     pub(super) fn kept_footprint(&self, deploy: &StackDeploy, purpose: Purpose) -> Arc<Footprint> {
         let all = || self.memory.stacks.lock().unwrap_or_else(PoisonError::into_inner);
-        let key =
-            ((deploy.files.clone(), deploy.name.clone()), Arc::clone(&deploy.created_earlier));
+        let key = (key_of(deploy), Arc::clone(&deploy.created_earlier));
         let known = all().get(&key).cloned();
-        let is_current = |it: &Arc<KeptStack>| {
-            it.deploy.loads_like(deploy) && it.files.are_same_in(&*self.files)
-        };
+        let is_current =
+            |it: &Arc<KeptStack>| it.deploy.loads_like(deploy) && it.record.holds_in(&*self.files);
         if let Some(known) = known.filter(is_current) {
             return Arc::clone(&known.footprint);
         }
-        let files = Arc::new(Recorded::of(Arc::clone(&self.files)));
+        let files = Arc::new(Recorded::new(Arc::clone(&self.files), Record::default()));
         let recording = Self { inventories: files.clone(), ..self.with_files(files.clone()) };
         let footprint = Arc::new(Footprint::load(deploy, purpose, &recording).0);
-        let kept = KeptStack { deploy: deploy.clone(), files, footprint: Arc::clone(&footprint) };
+        let kept = KeptStack {
+            deploy: deploy.clone(),
+            record: files.take_record(),
+            footprint: Arc::clone(&footprint),
+        };
         all().insert(key, Arc::new(kept));
         footprint
     }

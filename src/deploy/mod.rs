@@ -26,6 +26,7 @@ mod not_checked;
 pub(crate) mod old_state;
 mod paths;
 mod read;
+pub(crate) mod report;
 pub(crate) mod review;
 mod swarm;
 pub(crate) mod together;
@@ -36,7 +37,7 @@ pub(crate) use digests::CHANGED_BY_HAND;
 pub(crate) use error::Error;
 pub(crate) use inputs::Inputs;
 pub(crate) use memory::Memory;
-pub(crate) use paths::{make_names_relative, relative};
+pub(crate) use paths::{full_path, make_names_relative, relative};
 pub(crate) use read::{Texts, Workspace, directory_of, is_stdin, read_text};
 pub(crate) use swarm::LiveSwarm;
 pub(crate) use variables::ChangedVariable;
@@ -128,6 +129,8 @@ pub(crate) struct StackDeploy {
     pub node_signs: NodeSigns,
     /// Whether the user names its file, and nothing deploys it. Such stacks probably share a swarm.
     pub is_named: bool,
+    /// Whether [`Self::with_known_inputs`] was applied.
+    pub has_known_inputs: bool,
     /// Whether `-c` names files that are no stack of their repository. Nothing then says that the
     /// repository's stacks take room on its nodes.
     pub is_stray: bool,
@@ -208,7 +211,7 @@ impl StackDeploy {
     pub(crate) fn with_known_inputs(self) -> Self {
         let node_signs =
             NodeSigns { is_complete: self.evidence == Evidence::Deployed, ..self.node_signs };
-        Self { unknown: Unknown::default(), node_signs, ..self }
+        Self { unknown: Unknown::default(), node_signs, has_known_inputs: true, ..self }
     }
 
     /// Replaces each path that reports show, for example by a relative one.

@@ -19,6 +19,7 @@ use crate::analysis::contents::running;
 use crate::analysis::tally::Tally;
 use crate::analysis::{self, Contents, Context, swarm};
 use crate::deploy::Inputs;
+use crate::deploy::change::Effect;
 use crate::deploy::compare::Refused;
 use crate::deploy::footprint::Loaded;
 
@@ -28,6 +29,8 @@ pub(crate) struct OldState {
     pub running: Running,
     /// The stack files that `running` was derived from; `None` for a real swarm.
     pub stack: Option<OldStack>,
+    /// What the reports of both trees say about the stack, if the state is a revision of its repository.
+    pub effect: Option<Effect>,
     /// The nodes with `running` on them, built on first use.
     swarm: OnceLock<Cluster>,
 }
@@ -44,7 +47,7 @@ pub(crate) struct OldStack {
     /// `None` if the stack did not exist.
     inputs: Option<Inputs>,
     /// The findings of `inputs`, analyzed on first use.
-    findings: OnceLock<Tally>,
+    findings: OnceLock<Tally<'static>>,
 }
 
 impl OldStack {
@@ -58,7 +61,7 @@ impl OldStack {
         Some(&self.inputs.as_ref()?.environment)
     }
 
-    pub(super) fn findings(&self) -> &Tally {
+    pub(super) fn findings(&self) -> &Tally<'static> {
         self.findings.get_or_init(|| {
             let Some(inputs) = &self.inputs else { return Tally::default() };
             // The new side always has a cluster, so the same rules must run here.
@@ -67,7 +70,7 @@ impl OldStack {
             let mut sources = inputs.sources.clone();
             let analyzed =
                 analysis::findings_of(vec![(&mut sources, inputs.context_on(&cluster))]).pop();
-            Tally::of(&analyzed.unwrap_or_default().report.findings, &sources)
+            Tally::of(&analyzed.unwrap_or_default().report.findings)
         })
     }
 }
@@ -75,7 +78,7 @@ impl OldStack {
 impl OldState {
     /// A running or saved swarm.
     pub(crate) fn swarm(running: Running) -> Self {
-        Self { running, stack: None, swarm: OnceLock::new() }
+        Self { running, stack: None, effect: None, swarm: OnceLock::new() }
     }
 
     /// A revision, called `name`, that does not have the stack.
@@ -125,7 +128,7 @@ impl OldState {
     /// The stack files of the revision `name`. If Docker refuses them, they were never deployed. Unless the `depth`
     /// includes their secrets, no report may quote them.
     pub(crate) fn revision(loaded: Loaded, name: &str, depth: Depth) -> Self {
-        let Loaded { mut inputs, sources, stack, .. } = loaded;
+        let Loaded { mut inputs, sources, stack } = loaded;
         let mut unversioned = inputs.object_files(&stack);
         unversioned.retain(|path| inputs.disk.0.is_ignored(path));
         let loaded = (!inputs.in_editor).then_some((sources, stack));
@@ -139,7 +142,12 @@ impl OldState {
     }
 
     fn of_files(name: &str, stack: OldStack) -> Self {
-        Self { running: running(name, &stack.specs), stack: Some(stack), swarm: OnceLock::new() }
+        Self {
+            running: running(name, &stack.specs),
+            stack: Some(stack),
+            effect: None,
+            swarm: OnceLock::new(),
+        }
     }
 
     /// The facts about the running services that only their stack files have.

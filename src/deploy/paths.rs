@@ -35,3 +35,8 @@ pub(crate) fn make_names_relative(sources: &mut Sources) {
         sources.rename(id, name.display().to_string());
     }
 }
+
+/// A path as the user sees it, made absolute and without `.` or `..`.
+pub(crate) fn full_path(path: &Path) -> PathBuf {
+    disk::clean(disk::absolute(path).as_deref().unwrap_or(path))
+}

@@ -1,8 +1,9 @@
 //! Reads the files of a deploy: from the disk, from a revision, or from an editor.
 
+use std::collections::BTreeMap;
 use std::io;
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
+use std::sync::{Arc, Mutex, PoisonError};
 
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::cluster::inventory::read_with_shared_paths;
@@ -26,7 +27,7 @@ pub(crate) type Texts = Arc<dyn Files + Send + Sync>;
 pub(crate) struct Workspace {
     /// The stack files and all files that they name.
     pub files: Texts,
-    /// The inventory. It describes today's nodes, so it is never read from a revision.
+    /// The inventory. A deploy that follows a revision runs on today's nodes.
     pub inventories: Texts,
     /// The variables of the shell.
     pub variables: Environment,
@@ -225,10 +226,8 @@ pub(crate) fn read_text(path: &Path) -> Result<String, Error> {
 }
 
 fn read_from(path: &Path, files: &dyn Files) -> Result<String, Error> {
-    let bytes = if is_stdin(path) {
-        disk::read_all(io::stdin().lock(), 0)
-    } else if disk::is_handed_over(path) {
-        disk::read_pipe(path)
+    let bytes = if is_stdin(path) || disk::is_handed_over(path) {
+        read_stream(path)
     } else {
         // A revision only knows absolute paths.
         disk::absolute(path).and_then(|it| files.read(&it))
@@ -241,4 +240,16 @@ fn read_from(path: &Path, files: &dyn Files) -> Result<String, Error> {
         _ => Error::Read { path: path.to_owned(), source },
     })?;
     decode(bytes).map_err(|source| Error::Decode { path: path.to_owned(), source })
+}
+
+/// Reads standard input or a pipe. Its content is kept, because both sides of a comparison can need it.
+fn read_stream(path: &Path) -> io::Result<Vec<u8>> {
+    static READ: Mutex<BTreeMap<PathBuf, Vec<u8>>> = Mutex::new(BTreeMap::new());
+    let mut read = READ.lock().unwrap_or_else(PoisonError::into_inner);
+    if let Some(content) = read.get(path) {
+        return Ok(content.clone());
+    }
+    let content =
+        if is_stdin(path) { disk::read_all(io::stdin().lock(), 0) } else { disk::read_pipe(path) }?;
+    Ok(read.entry(path.to_owned()).or_insert(content).clone())
 }

@@ -4,7 +4,6 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::cluster::running::Running;
 use swarm_plan_core::plan::diff::{self, Change, Diff, Field};
 use swarm_plan_core::source::{Sources, Span};
-use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::swarm::convert::{Existing, IMAGE_LABEL};
 
@@ -13,12 +12,13 @@ use crate::analysis::contents::running;
 use crate::analysis::tally::Tally;
 use crate::analysis::{self, Analyzed, Judgment, Request};
 use crate::deploy::Inputs;
+use crate::deploy::change::Effect;
 use crate::deploy::export::Exporter;
 use crate::deploy::old_state::OldState;
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::{Check, Group};
+use crate::rules::framework::finding::{Finding, Origin};
+use crate::rules::framework::rule::{Check, Group, Stops};
 use crate::rules::framework::subject::Subject;
 
 fn is_about_image(finding: &Diagnostic) -> bool {
@@ -43,15 +43,13 @@ impl Exports {
                 old.spec = diff::revealed(&old.spec, spec);
             }
         }
-        let (old_sources, old) = analyze_export(before, inputs);
-        let (sources, mut new) = analyze_export(running(diff.name, diff.specs), inputs);
-        Tally::of(&old.report.findings, &old_sources).mark_new(
-            &mut new.report.findings,
-            |it| new.stack.service(it).is_some(),
-            &sources,
-        );
+        let old = analyze_export(before, inputs);
+        let mut new = analyze_export(running(diff.name, diff.specs), inputs);
+        Tally::of(&old.report.findings).mark_new(&mut new.report.findings);
         let mut exports = Self::default();
-        for it in new.report.findings.into_iter().filter(|it| it.severity >= Severity::Warning) {
+        for it in
+            new.report.findings.into_iter().filter(|it| it.highest_level() >= Severity::Warning)
+        {
             *exports.grows.entry((it.rule, it.service.clone())).or_default() |= it.is_new;
             if !it.is_new {
                 exports.kept.extend(it.subjects.iter().map(|subject| (it.rule, subject.clone())));
@@ -61,27 +59,66 @@ impl Exports {
     }
 }
 
-/// Records which findings of `stack` the old state does not have, at least for those from the level `least` on.
+/// Records which findings the old state does not have, at least for those from the level `least` on.
 pub(super) fn mark_new(
     outcome: &mut Judgment,
     old: &OldState,
-    stack: &Stack,
     sources: &Sources,
     inputs: &Inputs,
     least: Severity,
 ) {
     let Judgment { diff: Some(diff), report, .. } = outcome else { return };
-    if report.findings.iter().all(|it| it.severity < least) {
-        return;
-    }
-    if let Some(old) = &old.stack {
-        old.findings().mark_new(&mut report.findings, |it| stack.service(it).is_some(), sources);
-    } else {
+    let findings = &mut report.findings;
+    let matters = |it: &Finding| it.highest_level() >= least;
+    let Some(stack) = &old.stack else {
         let mut is_caused = caused_by(diff, sources, inputs);
-        for finding in report.findings.iter_mut().filter(|it| it.severity >= least) {
-            finding.is_new |= is_caused(finding);
+        for finding in findings.iter_mut().filter(|it| matters(it)) {
+            finding.set_new(finding.is_new || is_caused(finding));
+        }
+        return;
+    };
+    let reported = old.effect.iter().flat_map(|it| &it.findings);
+    let reported: FxHashSet<_> = reported.map(|it| (it.rule, it.span)).collect();
+    // Some findings need the tasks that already run, so no report has them.
+    let is_open = |it: &Finding| {
+        matches!(it.origin, Origin::State | Origin::OtherSide)
+            && !reported.contains(&(it.rule, it.span))
+    };
+    if findings.iter().any(|it| matters(it) && is_open(it)) {
+        let are_new = stack.findings().matches(findings.iter().map(|it| (0, it))).are_new;
+        for (finding, is_new) in findings.iter_mut().zip(are_new).filter(|it| is_open(it.0)) {
+            finding.set_new(is_new);
         }
     }
+    if let Some(effect) = &old.effect {
+        add_new(effect, findings);
+    }
+}
+
+/// Marks the findings that the reports call new, and adds those that only they have.
+fn add_new(effect: &Effect, findings: &mut Vec<Finding>) {
+    for new in effect.findings.iter().filter(|it| it.is_new) {
+        let is_same = |it: &&mut Finding| it.is_at_place_of(new) && it.subjects == new.subjects;
+        match findings.iter_mut().filter(is_same).min_by_key(|it| it.is_new) {
+            Some(same) if same.highest_level() >= new.severity => same.set_new(true),
+            Some(milder) => milder.clone_from(new),
+            None => findings.push(new.clone()),
+        }
+    }
+}
+
+/// Whether nothing keeps a deploy from succeeding that did not do so before the change, or that a comment accepts.
+pub(crate) fn has_only_old_failures(outcome: &Judgment) -> bool {
+    let can_fail = |it: &Diagnostic, stops| {
+        it.severity >= Severity::Warning
+            && (stops != Stops::Nothing || rules::traits(it.rule).depends_on_capacity)
+    };
+    let causes: Vec<_> =
+        outcome.report.findings.iter().filter(|it| can_fail(it, it.stops)).collect();
+    let mut accepted = outcome.report.silenced.iter().map(|it| &it.diagnostic);
+    causes.iter().all(|it| !it.is_new || !it.fails_deploy() && it.stops != Stops::Deploy)
+        && (causes.iter().any(|it| !it.is_new && it.fails_deploy())
+            || accepted.any(|it| can_fail(it, rules::traits(it.rule).stops)))
 }
 
 /// Returns a test for the findings that a deploy to a running swarm introduces.
@@ -139,7 +176,7 @@ fn is_edited(change: &Change, field: &Field, diff: &Diff) -> bool {
 }
 
 /// Exports the stack of `inputs` from a state, and runs the rules on it.
-fn analyze_export(state: Running, inputs: &Inputs) -> (Sources, Analyzed) {
+fn analyze_export(state: Running, inputs: &Inputs) -> Analyzed {
     let mut sources = inputs.sources.clone();
     let text = Exporter::with_defaults(state).export(&inputs.name, true);
     let request = Request {
@@ -151,8 +188,7 @@ fn analyze_export(state: Running, inputs: &Inputs) -> (Sources, Analyzed) {
         ..inputs.request()
     };
     let context = Context::plain(request, &inputs.deploy.neighbors);
-    let analyzed = analysis::findings_of(vec![(&mut sources, context)]).pop().unwrap_or_default();
-    (sources, analyzed)
+    analysis::findings_of(vec![(&mut sources, context)]).pop().unwrap_or_default()
 }
 
 /// Whether the rule of a finding has a check that `matches`.

@@ -18,14 +18,13 @@ use swarm_plan_core::cluster::{Cluster, inventory};
 use swarm_plan_core::source::SourceId;
 
 use crate::analysis::Depth;
-use crate::deploy::change::Change;
+use crate::deploy::earlier::EarlierProject;
 use crate::deploy::footprint::Loaded;
 use crate::deploy::old_state::OldState;
 use crate::deploy::{StackDeploy, Workspace};
 use crate::lsp::check::Snapshot;
 use crate::lsp::project::Key;
 use crate::remote::engine::{self, Surroundings, Target};
-use crate::repository::disk;
 use crate::repository::disk::{Disk, Head};
 use crate::repository::project::root_of;
 use crate::rules::framework::found::digest;
@@ -217,14 +216,11 @@ fn read_swarm() -> Result<(String, Baseline), String> {
 /// deployed. Returns `None` if there is no commit or it cannot be read.
 fn read_last_commit(snapshot: &Snapshot, context: &BaselineContext) -> Option<OldState> {
     let root = root_of(&snapshot.working_dir, &Disk);
-    let mut change = Change::since(&root, "HEAD", context.settings.clone()).ok()?;
+    let mut earlier = EarlierProject::open(&root, "HEAD", context.settings.clone()).ok()?;
     let today = StackDeploy { name: Some(snapshot.name.clone()), ..snapshot.deploy.clone() };
-    let Some(old) = change.versions_of(&mut [today], true, &[]).ok()?.pop().flatten() else {
+    let Some(old) = earlier.versions_of(&mut [today], true).ok()?.pop().flatten() else {
         return Some(OldState::absent("HEAD"));
     };
-    let old = old
-        .before(&snapshot.deploy, &snapshot.name)
-        .map_paths(|it| disk::absolute(&it).map_or(it, |it| disk::clean(&it)));
-    let loaded = Loaded::read(old, &context.workspace.with_files(change.files())).ok()?;
+    let loaded = Loaded::read(old, &context.workspace.with_files(earlier.texts())).ok()?;
     Some(OldState::revision(loaded, "HEAD", Depth::Secrets))
 }

@@ -102,6 +102,7 @@ impl Snapshot {
     pub(super) fn changes_since(&self, baseline: &Baseline) -> Vec<Diagnostic> {
         let Baseline::Commit(old) = baseline else { return Vec::new() };
         let found = consequences(&self.with_unknown_variables(), None, old)
+            .findings
             .into_iter()
             .filter(|it| it.is_new);
         let mut found: Vec<_> = found.map(|it| it.diagnostic).collect();

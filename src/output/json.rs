@@ -1,5 +1,6 @@
 //! The JSON output of `check`. These types and their comments generate `schemas/check.schema.json`.
 
+use std::collections::BTreeSet;
 use std::io;
 
 use serde::Serialize;
@@ -11,12 +12,14 @@ use crate::output::Mark;
 use crate::output::fingerprint::fingerprints;
 #[cfg(test)]
 use crate::output::schema;
+use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Safety, Severity};
+use crate::rules::framework::identity::SavedSubject;
 use crate::rules::framework::rule::Stops;
 use swarm_plan_core::sentence::Sentence;
 use swarm_plan_core::source::{Sources, Span};
 
-use crate::output::{About, CheckView, place};
+use crate::output::{About, CheckView, Checked, place};
 use crate::repository::project::Evidence;
 use crate::secrecy::escape::write_json;
 
@@ -93,6 +96,9 @@ struct JsonFinding<'a> {
     /// Identifies a conflict between stacks. It is the same on each side of the conflict.
     #[serde(skip_serializing_if = "Option::is_none")]
     conflict: Option<&'a str>,
+    /// What the finding is about. A baseline accepts it as long as these stay the same.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    subjects: Option<Vec<SavedSubject>>,
 }
 
 /// A part of a file. The end is not included.
@@ -173,7 +179,9 @@ pub(super) fn write(
     let mut summary = Summary {
         kept,
         repaired,
-        still_refused: extras.and_then(|it| it.novelty).map(|it| it.refusals.len()),
+        still_refused: extras
+            .and_then(|it| it.novelty)
+            .map(|it| it.failures.iter().filter(|it| it.is_refusal).count()),
         stacks: report.stacks.len(),
         ..Summary::default()
     };
@@ -183,7 +191,7 @@ pub(super) fn write(
         summary.silenced += stack.silenced.len();
         let names = prints.diagnostics.into_iter().zip(prints.keys);
         for (diagnostic, names) in stack.diagnostics.iter().zip(names) {
-            findings.push(finding(stack.sources, diagnostic, names, marks.next()));
+            findings.push(finding(stack, diagnostic, names, marks.next()));
             *match diagnostic.severity {
                 Severity::Error => &mut summary.errors,
                 Severity::Warning => &mut summary.warnings,
@@ -207,11 +215,18 @@ pub(super) fn write(
 }
 
 fn finding<'a>(
-    sources: &'a Sources,
+    stack: &Checked<'a>,
     diagnostic: &'a Diagnostic,
     (fingerprint, key): (String, String),
     mark: Option<&'a Mark>,
 ) -> JsonFinding<'a> {
+    let (sources, is_masked) = (stack.sources, stack.is_hidden(diagnostic.span));
+    // No baseline accepts a refusal, and text that Docker cannot read may have secrets that were not found.
+    let identified = mark.filter(|_| !rules::is_refusal(diagnostic.rule, diagnostic.severity));
+    let subjects = identified.and_then(|mark| {
+        let distinct: BTreeSet<_> = mark.identities.iter().collect();
+        distinct.into_iter().map(|it| it.saved(is_masked)).collect()
+    });
     let related = diagnostic.related.iter().map(|label| Related {
         message: label.text(),
         path: path(sources, label.span),
@@ -248,6 +263,7 @@ fn finding<'a>(
         }),
         stacks: mark.map(|it| &it.stacks[..]),
         conflict: mark.and_then(|it| it.conflict.as_deref()),
+        subjects,
     }
 }
 

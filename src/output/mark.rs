@@ -2,10 +2,11 @@
 
 use std::cmp::Reverse;
 
-use crate::output::{CheckExtras, CheckView, Checked, fingerprint};
+use crate::output::{CheckExtras, CheckView, Checked, few, fingerprint};
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::{Finding, Listing};
+use crate::rules::framework::identity::Identity;
 use crate::rules::framework::rule::{Harm, Stops};
 
 /// The facts that go with one finding of a report.
@@ -17,6 +18,7 @@ pub(crate) struct Mark {
     pub is_new: bool,
     /// The fingerprint of its conflict between stacks, which is the same on each side.
     pub conflict: Option<String>,
+    pub identities: Vec<Identity>,
     /// The names of the stacks that have it.
     pub stacks: Vec<String>,
     /// The list of these names, if other stacks use its file without having it.
@@ -29,17 +31,23 @@ impl Mark {
         format!("This applies to {stacks}.")
     }
 
-    /// Returns the facts about a finding that these stacks have.
-    pub(crate) fn of(finding: &Finding, stacks: Vec<String>) -> Self {
-        let conflict = finding.conflict().map(|it| fingerprint::of_conflict(finding.rule, it));
-        Self {
+    /// Returns a listed finding as reports show it, and the facts about it.
+    pub(crate) fn split(mut finding: Finding) -> (Diagnostic, Self) {
+        let Listing { labels, is_partial, is_new } = finding.listing.take().unwrap_or_default();
+        let only_in = is_partial.then(|| few(&labels));
+        if let Some(stacks) = &only_in {
+            finding.note(Self::note(stacks));
+        }
+        let mark = Self {
             harm: finding.harm(),
             stops: finding.stops,
-            is_new: finding.is_new,
-            conflict,
-            stacks,
-            only_in: None,
-        }
+            is_new,
+            conflict: finding.conflict().map(|it| fingerprint::of_conflict(finding.rule, it)),
+            identities: std::mem::take(&mut finding.identities),
+            stacks: labels,
+            only_in,
+        };
+        (finding.diagnostic, mark)
     }
 }
 

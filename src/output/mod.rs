@@ -74,7 +74,7 @@ pub(crate) use human::is_quoted;
 pub(crate) use mark::Mark;
 pub(crate) use mask::hidden_in_settings;
 pub use mask::masked;
-pub(crate) use novelty::{Novelty, Refusal};
+pub(crate) use novelty::{Novelty, OldFailure};
 pub(crate) use plan::{MaintenanceReport, Managers, NodeRefusal, PlanExtras, node_refusals};
 pub use plan::{PlanFormat, PlanSection, PlanView, write_nodes};
 pub use ports::{Clients, Firewall, Peers, PortsFormat, PortsView};

@@ -81,6 +81,7 @@ fn rank(kind: Kind) -> u8 {
     match kind {
         Kind::UntrackedFiles
         | Kind::RemovedFiles
+        | Kind::LostInputs
         | Kind::SkippedFiles
         | Kind::RefusedStacks
         | Kind::PartialStack
@@ -132,6 +133,7 @@ impl Line<'_> {
             Kind::ConfigCalls => format!("calls in {names}"),
             Kind::UnreadParts => names.to_owned(),
             Kind::ChangedFiles => noun("changed file"),
+            Kind::LostInputs => noun("lost input"),
             Kind::UntrackedFiles => noun("untracked file"),
             Kind::RemovedFiles => format!("the deploy of the {}", noun("removed file")),
             Kind::NewerEngine => {

@@ -12,22 +12,37 @@ use crate::rules::framework::diagnostic::Severity;
 pub(crate) struct Novelty {
     /// The levels of the errors and warnings that were there before.
     pub kept: Vec<Severity>,
-    /// For each stack that Docker refused before and still does, the first reason.
-    pub refusals: Vec<Refusal>,
+    /// The stacks whose deploy fails without a new finding.
+    pub failures: Vec<OldFailure>,
     /// The number of errors and warnings that are gone.
     pub repaired: usize,
 }
 
-/// An error that makes Docker refuse a stack.
+/// The reason why the deploy of a stack fails.
 #[derive(Clone, Debug)]
-pub(crate) struct Refusal {
+pub(crate) struct OldFailure {
     pub stack: String,
-    /// The file and the line.
-    pub place: String,
-    pub rule: &'static str,
+    /// Whether Docker refuses the deploy.
+    pub is_refusal: bool,
+    /// The place and the rule of the first error; `None` if only the simulation shows the failure.
+    pub finding: Option<String>,
 }
 
 impl Novelty {
+    /// Describes the worst of the failures.
+    fn failure(&self) -> Option<String> {
+        let worst = self.failures.iter().min_by_key(|it| (!it.is_refusal, it.finding.is_none()))?;
+        let alike = self.failures.iter().filter(|it| it.is_refusal == worst.is_refusal);
+        let stacks = few(&alike.map(|it| &it.stack).collect::<Vec<_>>());
+        Some(match &worst.finding {
+            Some(finding) if worst.is_refusal => {
+                format!("Docker still refuses {stacks}: {finding}")
+            }
+            Some(finding) => format!("the deploy of {stacks} still fails: {finding}"),
+            None => format!("the deploy of {stacks} would fail (swarm-plan diff HEAD)"),
+        })
+    }
+
     /// Returns the sign and the last sentence of a report that lists only the added findings.
     pub(super) fn verdict(
         &self,
@@ -47,17 +62,12 @@ impl Novelty {
         let stacks = labels.iter().zip(report.stacks).filter(|it| is_named(it.1));
         let mut names: Vec<_> = stacks.map(|it| *it.0).collect();
         names.dedup();
-        let refused: Vec<_> = self.refusals.iter().map(|it| it.stack.as_str()).collect();
-        let refusal = self
-            .refusals
-            .first()
-            .map(|it| format!("Docker still refuses {}: {} {}", few(&refused), it.place, it.rule));
-        let mut parts = match (added().max(), refusal) {
-            (Some(_), refusal) => {
+        let mut parts = match (added().max(), self.failure()) {
+            (Some(_), failure) => {
                 let text = format!("the change adds {} to {}", listed(added()), few(&names));
-                [text].into_iter().chain(refusal).collect()
+                [text].into_iter().chain(failure).collect()
             }
-            (None, Some(refusal)) => vec![format!("nothing new, but {refusal}")],
+            (None, Some(failure)) => vec![format!("nothing new, but {failure}")],
             (None, None) if names.is_empty() => {
                 vec!["the change touches no stack that can be checked".to_owned()]
             }
@@ -68,7 +78,7 @@ impl Novelty {
         }
         let mild = levels().count() - added().count();
         parts.extend((mild > 0).then(|| format!("{mild} new info (--show info)")));
-        if self.kept.len() > self.refusals.len() {
+        if self.kept.len() > self.failures.len() {
             let verb = if self.kept.len() == 1 { "was" } else { "were" };
             parts.push(format!(
                 "{} {verb} there before (swarm-plan check)",
@@ -80,7 +90,7 @@ impl Novelty {
         );
         let sign = match added().max() {
             Some(Severity::Error) => Sign::Fails,
-            None if self.refusals.is_empty() && !gaps.has_incomplete_commit() => Sign::Works,
+            None if self.failures.is_empty() && !gaps.has_incomplete_commit() => Sign::Works,
             _ => Sign::Risk,
         };
         (sign, parts.join("; "))

@@ -1,4 +1,4 @@
-//! Runs the bad example of every rule through `check`, `plan` and `diff`, and compares their signs with what the
+//! Runs the bad example and the fixture of every rule through `check`, `plan` and `diff`, and compares their signs with what the
 //! findings stop.
 
 use std::fmt::Write;
@@ -6,7 +6,7 @@ use std::fmt::Write;
 use serde_json::Value;
 use swarm_plan::rules;
 
-use crate::support::{Case, Repository, Sweep, examples, repository};
+use crate::support::{Case, Repository, Sweep, examples, repository, rule_fixtures};
 
 /// Returns a repository whose last commit has the earlier version of the stack, if there is one.
 fn checkout(case: &Case) -> Repository {
@@ -43,10 +43,14 @@ fn sign(folder: &Repository, command: &str) -> Option<char> {
 fn signs_agree_with_what_each_rule_stops() {
     let (mut wrong, mut stopping) = (String::new(), 0);
     let sweep = Sweep::one_in(12);
-    for entry in sweep.of(rules::ALL) {
-        let id = entry.rule.id;
+    let of_pages = sweep.of(rules::ALL).map(|entry| {
         let example = examples(&entry.documentation()).into_iter().find(|it| !it.is_good).unwrap();
-        let folder = checkout(&example.case);
+        (entry.rule.id.to_owned(), example.case)
+    });
+    let of_fixtures =
+        sweep.of(rule_fixtures()).map(|it| (it.display().to_string(), Case::fixture(&it)));
+    for (id, case) in of_pages.chain(of_fixtures) {
+        let folder = checkout(&case);
         let Ok(report) = serde_json::from_str::<Value>(&folder.run("check --format json").out)
         else {
             continue;
@@ -55,7 +59,7 @@ fn signs_agree_with_what_each_rule_stops() {
         let has = |test: &dyn Fn(&Value) -> bool, level: &str| {
             findings.iter().any(|it| test(it) && it["severity"] == level)
         };
-        let stops = |it: &Value| it["rule"] == id && it["stops"] != "nothing";
+        let stops = |it: &Value| it["stops"] != "nothing";
         let allowed = match (has(&stops, "error"), has(&stops, "warning"), has(&|_| true, "error"))
         {
             (true, ..) => "✗",
@@ -66,8 +70,7 @@ fn signs_agree_with_what_each_rule_stops() {
         };
         stopping += usize::from(!allowed.contains('✓'));
         // What follows from an earlier version is not known to `check`.
-        let commands =
-            if example.case.old.is_some() { &["plan"][..] } else { &["plan", "diff HEAD"] };
+        let commands = if case.old.is_some() { &["plan"][..] } else { &["plan", "diff HEAD"] };
         for command in commands {
             if let Some(sign) = sign(&folder, command).filter(|it| !allowed.contains(*it)) {
                 writeln!(wrong, "{id}: `{command}` gives {sign}, not one of {allowed}").unwrap();

@@ -12,7 +12,7 @@ use crate::analysis::Analysis;
 use crate::analysis::fix::select::Candidate;
 use crate::analysis::fix::tree::{Difference, Kind, Step, differences};
 use crate::rules::framework::diagnostic::{Change, Effect};
-use crate::rules::framework::subject::Paths;
+use crate::rules::framework::paths::Paths;
 
 /// Compares the analyses from before and after applying `fixes`.
 ///
@@ -161,14 +161,15 @@ fn check_specs(
 
 /// Checks that the findings that the fixes should resolve have disappeared.
 fn check_resolved(before: &Analysis, after: &Analysis, fixes: &[Candidate]) -> Result<(), String> {
-    let mut paths = Paths::new(&before.stack.files);
+    let mut paths = Paths::without_texts(&before.stack.files);
     let resolved = fixes.iter().flat_map(|it| &it.findings).copied();
     let resolved = count_by_key(resolved, &mut paths);
     let count = |analysis: &Analysis, paths: &mut Paths| {
         let listed = analysis.diagnostics.iter().map(|it| (it.rule, it.span));
         count_by_key(listed.chain(analysis.unlisted.iter().map(|it| (it.rule, it.span))), paths)
     };
-    let (old, new) = (count(before, &mut paths), count(after, &mut Paths::new(&after.stack.files)));
+    let (old, new) =
+        (count(before, &mut paths), count(after, &mut Paths::without_texts(&after.stack.files)));
     let stays = |(key, least): (_, &usize)| {
         new.get(key).is_some_and(|left| left + least > old.get(key).copied().unwrap_or_default())
     };
@@ -182,7 +183,7 @@ fn count_by_key(
 ) -> BTreeMap<(&'static str, Option<u64>), usize> {
     let mut counts = BTreeMap::new();
     for (rule, span) in findings {
-        *counts.entry((rule, paths.of(span, None))).or_default() += 1;
+        *counts.entry((rule, paths.of(span))).or_default() += 1;
     }
     counts
 }

@@ -16,13 +16,18 @@ pub(in crate::cli) struct Arguments {
     /// that the repository deploys. After `-c`, the name of the stack
     #[arg(value_name = "PATH")]
     pub paths: Vec<PathBuf>,
-    /// Treat the paths as changed files, and check only the stacks that use them
+    /// Treat the paths as changed files, and check only the stacks that use them; without paths, ask Git
     #[arg(long, conflicts_with = "files")]
     pub changed: bool,
 
     /// Report only what the files add to the last commit, or to where the branch left this revision
-    #[arg(long, value_name = "REVISION", num_args = 0..=1, require_equals = true, default_missing_value = "")]
-    pub new: Option<String>,
+    #[arg(long, value_name = "REVISION", num_args = 0..=1, require_equals = true, value_parser = revision)]
+    #[expect(clippy::option_option, reason = "this is how clap takes an optional value")]
+    pub new: Option<Option<String>>,
+    /// Run `diff --changed` against this revision instead, with the same stacks and options. The GitHub action
+    /// has only the arguments of `check`
+    #[arg(long, value_name = "REVISION", hide = true)]
+    pub changes_since: Option<String>,
     #[command(flatten)]
     pub stack: Stack,
     #[command(flatten)]
@@ -69,6 +74,12 @@ pub(in crate::cli) enum Section {
     Stacks,
     /// Every finding in full
     All,
+}
+
+/// An empty revision comes from a variable that is not set, and would compare the files with themselves.
+fn revision(text: &str) -> Result<String, &'static str> {
+    let error = "name a revision, or write `--new` alone to compare with the last commit";
+    if text.trim().is_empty() { Err(error) } else { Ok(text.to_owned()) }
 }
 
 fn engine_version(text: &str) -> Result<Version, &'static str> {

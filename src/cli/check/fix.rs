@@ -15,14 +15,17 @@ use crate::analysis::fix::{self, Applied, Fixed};
 use crate::analysis::tally::Tally;
 use crate::cli::args::{Color, Global};
 use crate::cli::check::arguments::Arguments;
-use crate::cli::check::checked_stack::CheckedStack;
 use crate::cli::check::patch::{self, Patch, Version};
+use crate::cli::check::stack_selection::{is_wanted, report_of};
 use crate::cli::error::Error;
+use crate::deploy::change::Change;
+use crate::deploy::report::{Report, StackReport, Stacks};
 use crate::deployers::command::{Command, SwarmSelection};
+use crate::rules;
 
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::write;
-use crate::deploy::{self, Inputs, StackDeploy};
+use crate::deploy::{self, Inputs, StackDeploy, Workspace, neighbors};
 use crate::output;
 use crate::rules::framework::diagnostic::{Diagnostic, Safety, Severity};
 
@@ -42,8 +45,6 @@ pub(super) struct Fixer {
     max_safety: Safety,
     /// The lowest severity that the report shows. Findings below it are not fixed.
     least: Severity,
-    /// With `--new`, the findings that each stack had before the change. These are not fixed either.
-    earlier: Vec<Option<Tally>>,
     diff: bool,
     show_secrets: bool,
     quiet: bool,
@@ -72,7 +73,7 @@ impl Fixer {
         (args.fix || args.diff).then(|| Self {
             max_safety: if args.unsafe_fixes { Safety::Unsafe } else { Safety::Safe },
             least,
-            earlier: Vec::new(),
+
             diff: args.diff,
             show_secrets: args.stack.show_secrets,
             quiet: global.quiet,
@@ -88,11 +89,6 @@ impl Fixer {
         })
     }
 
-    /// Leaves the `earlier` findings of each stack as they are.
-    pub(super) fn keep(&mut self, earlier: Vec<Option<Tally>>) {
-        self.earlier = earlier;
-    }
-
     pub(super) fn stdout(&self) -> StdoutContent {
         match (self.diff, self.reads_stdin) {
             (true, _) => StdoutContent::Diff,
@@ -106,32 +102,67 @@ impl Fixer {
         self.diff && self.count > 0
     }
 
-    /// Fixes the stack at `index` of the run, and returns the findings that remain. Fails if a file
-    /// cannot be read or written.
-    pub(super) fn apply(
+    /// Fixes the stacks that are checked. With `--new`, only what the change adds is fixed, and untouched stacks are
+    /// compared from the level `least` on. Returns the findings that remain, and why stacks could not be fixed.
+    pub(super) fn apply_to_all(
         &mut self,
-        index: usize,
-        deploy: StackDeploy,
+        stacks: &mut Stacks,
+        mut change: Option<&mut Change>,
+        (args, least): (&Arguments, Severity),
         terminal: &mut Terminal,
-    ) -> Result<CheckedStack, Error> {
+    ) -> (Report, Vec<Error>) {
+        let mut before = Report::default();
+        if let Some(change) = change.as_deref_mut().filter(|_| args.new.is_some()) {
+            before = report_of(stacks, Some(change), args, true);
+            change.compare(stacks, &mut before, least);
+        } else {
+            neighbors::link(&mut stacks.chosen, &stacks.others, &stacks.workspace);
+        }
+        let mut seen = BTreeSet::new();
+        let files = stacks.chosen.iter().chain(&stacks.others).flat_map(|it| &it.files);
+        let shared: BTreeSet<_> =
+            files.filter(|it| !seen.insert(*it)).map(|it| it.display().to_string()).collect();
+        let (mut report, mut errors) = (Report::default(), Vec::new());
+        for (index, deploy) in
+            stacks.chosen.iter().enumerate().filter(|it| is_wanted(it.0, change.as_deref(), args))
+        {
+            let old =
+                before.stack(index).map(|it| Tally::of(it.findings.iter().filter(|it| !it.is_new)));
+            match self.apply((index, deploy.clone()), old.as_ref(), &shared, terminal) {
+                Ok(stack) => report.stacks.push(stack),
+                Err(error) => errors.push(error),
+            }
+        }
+        // Fixes have changed the files that were read.
+        stacks.workspace = Workspace::disk();
+        report.settle(&stacks.baselines);
+        (report, errors)
+    }
+
+    /// Fixes the stack with this index, except its `old` findings. Other stacks use the `shared` files too. Returns
+    /// the findings that remain, and fails if a file cannot be read or written.
+    fn apply(
+        &mut self,
+        (index, deploy): (usize, StackDeploy),
+        old: Option<&Tally>,
+        shared: &BTreeSet<String>,
+        terminal: &mut Terminal,
+    ) -> Result<StackReport, Error> {
         let paths = deploy.files.clone();
         let mut inputs = deploy.read()?;
         let files = inputs.files.clone();
         let before = self.patch.applied_to(std::mem::take(&mut inputs.sources), &files);
         let mut analyze = |sources: &mut Sources| {
             let mut analyzed = inputs.findings(sources);
-            if let Some(Some(earlier)) = self.earlier.get(index) {
-                let services = analyzed.stack.services.iter();
-                let services: BTreeSet<_> = services.map(|it| it.name.value.as_str()).collect();
-                let findings = &mut analyzed.report.findings;
-                earlier.mark_new(findings, |it| services.contains(it), sources);
-                findings.iter_mut().filter(|it| !it.is_new).for_each(|it| it.diagnostic.fix = None);
+            old.inspect(|it| it.mark_new(&mut analyzed.report.findings));
+            for it in &mut analyzed.report.findings {
+                let may_be_used = it.rule == rules::id::UNUSED_IGNORE
+                    && shared.contains(&sources.get(it.span.source).name);
+                if old.is_some() && !it.is_new || it.severity < self.least || may_be_used {
+                    it.fix = None;
+                }
             }
-            let mut analysis = Analysis::of(analyzed);
-            for finding in analysis.diagnostics.iter_mut().filter(|it| it.severity < self.least) {
-                finding.fix = None;
-            }
-            analysis
+            Analysis::of(analyzed)
         };
         let fixed = fix::fix(&before, &files, self.max_safety, &mut analyze);
         // Validate all paths before writing any, so that a refused path leaves the whole stack
@@ -180,7 +211,7 @@ impl Fixer {
             // This copy has the note that says why a fix was rejected.
             finding.diagnostic = noted;
         }
-        Ok(CheckedStack::new(&inputs, fixed.sources, &mut analyzed, clues))
+        Ok(StackReport::new(index, &inputs, fixed.sources, &mut analyzed, clues))
     }
 
     /// Writes the changed files. A file from standard input is printed, even if it is unchanged.

@@ -1,77 +1,50 @@
 //! `swarm-plan check [PATH…]`
 
 mod arguments;
-mod batch;
-
 mod checked_stack;
-
 mod fix;
 mod ineffective_overrides;
 mod left_out;
-mod patch;
-mod repeated_findings;
-mod repeated_options;
-
 mod novelty;
+mod patch;
+mod repeated_options;
 mod stack_selection;
-mod touched;
 
 pub(super) use arguments::{Arguments, Section};
 pub(super) use left_out::{is_minor as is_minor_file, not_checked as skipped_files};
 
 use std::path::Path;
-use std::sync::Arc;
 
 use swarm_plan_core::parallel;
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
 use crate::cli::args::Global;
-use crate::cli::baseline::{self, Baseline};
-use crate::cli::check::batch::BatchOptions;
 use crate::cli::check::checked_stack::CheckedStack;
 use crate::cli::check::fix::{Fixer, StdoutContent};
+use crate::cli::check::stack_selection::{Selected, report_of};
 use crate::cli::error::Error;
-use crate::cli::live;
 use crate::cli::outcome::Outcome;
 use crate::cli::statistics;
 use crate::cli::terminal::{self, Terminal};
-use crate::deploy::footprint::Loaded;
-use crate::deploy::lookups;
-use crate::deploy::{self, StackDeploy, Workspace, neighbors};
+use crate::deploy;
 use crate::output::Novelty;
 use crate::output::{CheckExtras, CheckFormat, CheckView, Checked, Show};
 use crate::output::{Mark, is_quoted};
-use crate::remote::progress::Bar;
 use crate::repository::disk::Disk;
 use crate::repository::project::root_of;
-use crate::rules;
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::diagnostic::Severity;
 
 pub(super) fn run(
     args: &Arguments,
     global: &Global,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
-    let mut selection = stack_selection::select(args, global)?;
-    let live = live::wanted(&args.live, global)?;
-    selection.deploys.iter_mut().for_each(|it| it.live.clone_from(&live));
-    lookups::enable(&mut selection.deploys, args.deploy.images, None, global.quiet);
-    let fail_on = args.fail_on.map(Severity::from).or(selection.fail_on).unwrap_or(Severity::Error);
+    let Selected { mut stacks, mut change, fail_on, failed, skipped } =
+        stack_selection::select(args, global)?;
+    let fail_on = args.fail_on.map(Severity::from).or(fail_on).unwrap_or(Severity::Error);
     let folder = deploy::directory_of(None)?;
-    let baselines = match &args.baseline {
-        Some(path) => vec![baseline::read(path, &folder)?],
-        None => baseline::of_settings(&selection.deploys, &folder)?,
-    };
-
-    let memory = selection.touched.as_ref().map(|it| Arc::clone(&it.memory)).unwrap_or_default();
-    let workspace = Workspace { memory, ..Workspace::of(selection.read_ahead) };
-    let mut loaded = neighbors::link(&mut selection.deploys, &selection.others, &workspace);
-    // The process exits soon, which frees the neighbors faster than dropping them.
-    std::mem::forget(selection.deploys.iter().map(|it| it.neighbors.clone()).collect::<Vec<_>>());
     let started = std::time::Instant::now();
-    let count = selection.deploys.len();
-    let bar = Bar::new("checking stacks", count, global.quiet || count < 2);
     // Someone who selects a rule wants to see its findings.
     let is_selected = |it| it == Section::Info && !args.rules.select.is_empty();
     let shows = |it| {
@@ -82,29 +55,25 @@ pub(super) fn run(
     let least = if shows(Section::All) { Severity::Hint } else { fail_on.min(Severity::Warning) };
     let least_listed = if shows(Section::Info) { Severity::Hint } else { least };
     let mut fixer = Fixer::from_args(args, global, least_listed);
-    if let Some((fixer, touched)) = fixer.as_mut().zip(selection.touched.as_ref())
-        && args.new.is_some()
-    {
-        fixer.keep(novelty::earlier_findings(touched, &selection.deploys));
+    let compared_from = fail_on.min(Severity::Warning);
+    let (mut found, mut errors) = match &mut fixer {
+        Some(fixer) => {
+            fixer.apply_to_all(&mut stacks, change.as_mut(), (args, compared_from), terminal)
+        }
+        None => (report_of(&mut stacks, change.as_ref(), args, global.quiet), Vec::new()),
+    };
+    let mut novelty = change
+        .as_mut()
+        .and_then(|it| novelty::mark(it, &mut stacks, &mut found, (args, compared_from)));
+    errors.extend(found.unreadable.into_iter().map(|it| Error::from(it.1)));
+    for error in &errors {
+        terminal::complain(&error.to_string());
     }
-    let changed = selection.touched.map(|it| (it, selection.deploys.clone()));
-    let deploys = selection.deploys.into_iter().zip(0..).map(|(it, at)| (it, loaded.remove(&at)));
-    let (mut checked, has_errors) =
-        check_all(deploys.collect(), &workspace, args, fixer.as_mut(), &bar, terminal);
-    drop(bar);
-    let mut skipped = left_out::not_checked(&selection.left_out);
-    skipped.extend(&selection.given_up);
-    let novelty = changed.and_then(|(touched, deploys)| {
-        skipped.extend(&touched.gaps);
-        // Fixes have changed the files that were read.
-        let today = if fixer.is_some() { Workspace::disk() } else { workspace };
-        novelty::mark(touched, &deploys, &mut checked, &today, args)
-    });
-    let mut novelty = novelty.filter(|_| args.new.is_some());
-    let failed = has_errors || selection.failed;
-    repeated_findings::list_once(&mut checked);
-
-    let refused: usize = baselines.iter().map(|it| apply_baseline(it, &mut checked, &folder)).sum();
+    let (failed, refused) = (failed || !errors.is_empty(), found.refused_in_baseline);
+    let mut checked: Vec<_> =
+        found.stacks.into_iter().map(|it| CheckedStack::new(it, &stacks.chosen)).collect();
+    // The process exits soon, which frees the stacks faster than dropping them.
+    std::mem::forget(stacks);
     if let Some(novelty) = &mut novelty {
         novelty::hide_kept(&mut checked, novelty);
     } else if refused > 0 && !global.quiet {
@@ -164,48 +133,6 @@ pub(super) fn run(
     }
 }
 
-/// Checks or fixes every stack, and prints the errors of those that cannot be read or written.
-/// Returns the results and whether there was such an error.
-fn check_all(
-    deploys: Vec<(StackDeploy, Option<Loaded>)>,
-    workspace: &Workspace,
-    args: &Arguments,
-    fixer: Option<&mut Fixer>,
-    bar: &Bar,
-    terminal: &mut Terminal,
-) -> (Vec<CheckedStack>, bool) {
-    let (mut checked, mut errors) = (Vec::new(), Vec::new());
-    if let Some(fixer) = fixer {
-        // A fix can change a file that a later stack was loaded from.
-        for (index, (deploy, _)) in deploys.into_iter().enumerate() {
-            match fixer.apply(index, deploy, terminal) {
-                Ok(stack) => checked.push(stack),
-                Err(error) => errors.push(error),
-            }
-        }
-    } else {
-        let options = BatchOptions {
-            is_only_stack: deploys.len() == 1,
-            show_secrets: args.stack.show_secrets,
-            may_gain_findings: args.changed || args.new.is_some(),
-        };
-        let results = parallel::in_parallel(parallel::groups(deploys), |deploys| {
-            let count = deploys.len();
-            let result = batch::check(deploys, workspace, options);
-            bar.step(count);
-            result
-        });
-        for (stacks, read_errors) in results {
-            checked.extend(stacks);
-            errors.extend(read_errors);
-        }
-    }
-    for error in &errors {
-        terminal::complain(&error.to_string());
-    }
-    (checked, !errors.is_empty())
-}
-
 /// Writes the report to standard output, or to standard error if a fixed file goes to standard
 /// output. `--diff` has no report.
 fn write(
@@ -220,14 +147,15 @@ fn write(
     let format = CheckFormat::from(args.format);
     let tools: Vec<_> = checked.iter().map(|it| (it.tool, it.evidence)).collect();
     let is_brief = format == CheckFormat::Human && global.quiet;
-    let gaps = checked.iter().map(|it| &it.not_checked).chain([skipped]).filter(|_| !is_brief);
+    let gaps =
+        checked.iter().map(|it| &it.report.not_checked).chain([skipped]).filter(|_| !is_brief);
     let mut gaps: NotChecked = gaps.collect();
     // A hook would repeat these at every commit.
     if format == CheckFormat::Human && args.changed || novelty.is_some() {
         gaps.remove_usual();
     }
     let marks = marks(checked);
-    let labels: Vec<_> = checked.iter().map(|it| it.label.as_str()).collect();
+    let labels: Vec<_> = checked.iter().map(|it| it.report.label.as_str()).collect();
     let extras =
         CheckExtras { tools: &tools, labels: &labels, not_checked: &gaps, marks: &marks, novelty };
     let write = |out: &mut dyn WriteColor| {
@@ -271,24 +199,4 @@ fn relative_to_root(folder: &Path) -> String {
     let root = root_of(folder, &Disk);
     let below = folder.strip_prefix(&root).map(|it| it.to_string_lossy().replace('\\', "/"));
     below.ok().filter(|it| !it.is_empty()).map(|it| it + "/").unwrap_or_default()
-}
-
-/// Moves the findings that are in the baseline to `unshown`, except errors that make Docker refuse
-/// the deploy. Returns the number of those exceptions.
-fn apply_baseline(baseline: &Baseline, checked: &mut [CheckedStack], folder: &Path) -> usize {
-    let stacks = redacted_views(checked, false);
-    let accepted =
-        baseline.accepted(CheckView { folder, ..CheckView::of(&stacks) }, &marks(checked));
-    let mut refused = 0;
-    for (stack, accepted) in checked.iter_mut().zip(accepted) {
-        let mut accepted = accepted.into_iter();
-        let is_known = |finding: &Diagnostic, _: &Mark| {
-            let is_known = accepted.next().unwrap_or_default();
-            let is_refused = is_known && rules::is_refusal(finding.rule, finding.severity);
-            refused += usize::from(is_refused);
-            is_known && !is_refused
-        };
-        stack.accepted += stack.hide(is_known);
-    }
-    refused
 }

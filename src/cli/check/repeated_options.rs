@@ -40,7 +40,7 @@ pub(super) fn collect(args: &Arguments, global: &Global) -> Again {
     options.extend(
         args.new
             .iter()
-            .map(|it| if it.is_empty() { "--new".to_owned() } else { format!("--new={it}") }),
+            .map(|it| it.as_ref().map_or("--new".to_owned(), |it| format!("--new={it}"))),
     );
     Again { options, paths: args.paths.iter().map(|it| path(it)).collect() }
 }

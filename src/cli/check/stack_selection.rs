@@ -3,23 +3,24 @@
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
 
 use rustc_hash::FxHashSet;
 
 use crate::analysis::not_checked::NotChecked;
 use crate::cli::args::{Global, Stack};
 use crate::cli::check::arguments::Arguments;
-use crate::cli::check::touched::{self, Touched};
-use crate::cli::check::{ineffective_overrides, left_out};
+use crate::cli::check::{ineffective_overrides, left_out, novelty};
 use crate::cli::choose;
 use crate::cli::error::Error;
 use crate::cli::error::shown;
 use crate::cli::project::{Projects, Reach};
-use crate::cli::{running_stacks, terminal};
-use crate::deploy::{self, StackDeploy};
+use crate::cli::{live, running_stacks, terminal};
+use crate::deploy::change::{Change, Relation};
+use crate::deploy::report::{Baseline, Options, Report, Stacks};
+use crate::deploy::{self, StackDeploy, Workspace, lookups};
 use crate::output::About;
-use crate::repository::disk::ReadAhead;
+use crate::remote::progress::Bar;
+use crate::repository::disk::Disk;
 use crate::repository::project::{DeployId, LeftOut};
 use crate::rules::framework::diagnostic::Severity;
 
@@ -27,24 +28,27 @@ use crate::rules::framework::diagnostic::Severity;
 type StackKey = (PathBuf, Option<DeployId>);
 
 /// The stacks to check, and facts collected while searching for them.
-#[derive(Default)]
-pub(super) struct StackSelection {
-    pub deploys: Vec<StackDeploy>,
-    /// The other stacks of their repositories.
-    pub others: Vec<StackDeploy>,
-    /// The files that were already read. The contents become stale if a fix changes a file.
-    pub read_ahead: Arc<ReadAhead>,
+pub(super) struct Selected {
+    pub stacks: Stacks,
+    /// With `--changed` or `--new`, the change to these stacks.
+    pub change: Option<Change>,
     /// The `fail-on` value of the settings. If the stacks have different settings, the lowest
     /// severity.
     pub fail_on: Option<Severity>,
     /// Whether the search met an unreadable path. The error has already been printed.
     pub failed: bool,
+    /// The files and the scripts that the search skipped, and the inputs that the change loses.
+    pub skipped: NotChecked,
+}
+
+/// The state of the search for stacks.
+#[derive(Default)]
+struct StackSelection {
+    deploys: Vec<StackDeploy>,
     /// The files that the search skipped, with paths relative to the current directory.
-    pub left_out: Vec<LeftOut>,
+    left_out: Vec<LeftOut>,
     /// The scripts and deploy commands that the search did not follow.
-    pub given_up: NotChecked,
-    /// With `--changed` or `--new`, how the change affects each of `deploys`.
-    pub touched: Option<Touched>,
+    given_up: NotChecked,
     /// The stacks that were already added, to avoid checking one twice.
     added: FxHashSet<StackKey>,
 }
@@ -52,20 +56,88 @@ pub(super) struct StackSelection {
 /// Finds the stacks that the arguments select, and applies the options to each of them.
 ///
 /// Fails if there is no stack (except with `--changed`), or if the settings or a rule id are invalid.
-pub(super) fn select(args: &Arguments, global: &Global) -> Result<StackSelection, Error> {
+pub(super) fn select(args: &Arguments, global: &Global) -> Result<Selected, Error> {
     let mut projects = Projects::new(global)?;
-    let mut selection = StackSelection::default();
     let options = choose::with_stack_name(&args.paths, &args.stack)?;
+    let StackSelection { deploys: mut chosen, mut left_out, given_up, .. } =
+        search(args, &options, global, &mut projects)?;
+    let failed = !projects.unreadable.is_empty();
+    let policies: Vec<_> = chosen.iter().flat_map(|it| it.levels.policy_ids()).collect();
+    args.rules.apply_with(&mut [], &policies)?;
+    let live = live::wanted(&args.live, global)?;
+    let apply = |deploy: &mut StackDeploy| {
+        // The names of the rules are valid.
+        let _ = args.rules.apply_with(std::slice::from_mut(deploy), &policies);
+        global.apply_to(deploy);
+        apply_options(deploy, args, &options);
+        deploy.live.clone_from(&live);
+    };
+    chosen.iter_mut().for_each(apply);
+    let mut stacks = Stacks {
+        others: projects.others(&chosen, args.stack.nodes.as_ref()),
+        baselines: Baseline::all(args.baseline.as_deref(), &chosen, &Disk)?,
+        workspace: Workspace::of(projects.texts.clone()),
+        chosen,
+    };
+    let change = (args.changed || args.new.is_some())
+        .then(|| novelty::open(&mut stacks, (args, global), &apply, &mut projects))
+        .transpose()?;
+    // A change can add the stacks of its base, or remove the last one.
+    let has_removed = change.as_ref().is_some_and(|it| it.removed().next().is_some());
+    if stacks.chosen.is_empty() && !args.changed && !has_removed {
+        return Err(Error::usage(left_out::no_stacks_message(&left_out)));
+    }
+    let mut skipped = given_up;
+    if let Some(change) = change.as_ref().filter(|it| args.changed || it.has_base()) {
+        let is_checked =
+            |path: &Path| stacks.chosen.iter().flat_map(|it| &it.files).any(|it| it == path);
+        left_out.retain(|it| {
+            let path = Path::new(&it.path);
+            !left_out::is_minor(it) && change.edits(path) && !is_checked(path)
+        });
+        skipped.clone_from(&change.gaps);
+    }
+    skipped.extend(&left_out::not_checked(&left_out));
+
+    let is_shown =
+        |at: usize| change.as_ref().is_none_or(|it| it.relations[at] > Relation::Bystander);
+    let indexes: Vec<_> = (0..stacks.chosen.len()).filter(|it| is_shown(*it)).collect();
+    let mut shown: Vec<_> =
+        indexes.iter().map(|it| std::mem::take(&mut stacks.chosen[*it])).collect();
+    if global.verbose {
+        left_out::report(&left_out);
+        describe(&shown);
+    }
+    if !global.quiet {
+        ineffective_overrides::warn_about_rules(&shown);
+    }
+    lookups::enable(&mut shown, args.deploy.images, None, global.quiet);
+    let level = |all: &[StackDeploy]| {
+        all.iter().filter_map(|it| it.settings.as_ref()?.settings.fail_on).min()
+    };
+    let fail_on = level(if shown.is_empty() { &stacks.chosen } else { &shown });
+    indexes.into_iter().zip(shown).for_each(|(at, it)| stacks.chosen[at] = it);
+    Ok(Selected { stacks, change, fail_on, failed, skipped })
+}
+
+/// Finds the stacks that the paths and the `options` name.
+fn search(
+    args: &Arguments,
+    options: &Stack,
+    global: &Global,
+    projects: &mut Projects,
+) -> Result<StackSelection, Error> {
+    let mut selection = StackSelection::default();
     let name = args.stack.name.as_deref();
     if !args.stack.files.is_empty() {
-        selection.deploys.push(choose::of_files(&options, &mut projects)?);
+        selection.deploys.push(choose::of_files(options, projects)?);
     } else if args.changed {
         let here = projects.here.clone();
         let root = projects.around(&here, Reach::Whole)?.root.clone();
-        selection.add_directory(&root, None, &mut projects)?;
+        selection.add_directory(&root, None, projects)?;
     } else if args.paths.is_empty() {
         let here = projects.here.clone();
-        selection.add_directory(&here, name, &mut projects)?;
+        selection.add_directory(&here, name, projects)?;
     }
     let paths = if args.changed || !args.stack.files.is_empty() { &[][..] } else { &args.paths };
     let is_one_folder = paths.iter().all(|it| it.parent() == paths[0].parent());
@@ -73,85 +145,77 @@ pub(super) fn select(args: &Arguments, global: &Global) -> Result<StackSelection
     let is_alone = is_one_folder && !paths.first().is_some_and(|it| projects.is_in_repository(it));
     let reach = if is_alone { Reach::Near } else { Reach::Several };
     projects.read_ahead(paths);
-    selection.read_ahead = Arc::clone(&projects.texts);
     selection.deploys.reserve(paths.len());
     selection.added.reserve(paths.len());
     for path in paths {
-        if selection.read_ahead.is_folder(path) {
+        if projects.texts.is_folder(path) {
             selection.add_directory(
                 &deploy::directory_of(Some(&path.join("-")))?,
                 name,
-                &mut projects,
+                projects,
             )?;
-        } else if !selection.add_named(path, &mut projects)? {
-            selection.add_file(path, reach, &mut projects)?;
+        } else if !selection.add_named(path, projects)? {
+            selection.add_file(path, reach, projects)?;
         }
     }
     for path in &projects.unreadable {
         terminal::complain(&format!("cannot read {path}"));
-        selection.failed = true;
     }
-    if selection.deploys.is_empty() && selection.failed {
+    if selection.deploys.is_empty() && !projects.unreadable.is_empty() {
         return Err(Error::Told);
     }
     let only_reads = !args.changed && args.paths.is_empty() && !args.fix && !args.diff;
     if selection.deploys.is_empty() && args.live.live && only_reads {
-        selection.deploys =
-            running_stacks::deploys(name, &args.live.engine, &mut projects, global)?;
+        selection.deploys = running_stacks::deploys(name, &args.live.engine, projects, global)?;
     }
-    if selection.deploys.is_empty() && !args.changed {
-        return Err(Error::usage(left_out::no_stacks_message(&selection.left_out)));
-    }
-    args.rules.apply(&mut selection.deploys)?;
-    for deploy in &mut selection.deploys {
-        apply_options(deploy, args, &options);
-    }
-    if args.changed || args.new.is_some() {
-        let touched = touched::narrow(
-            &mut selection.deploys,
-            &mut selection.left_out,
-            args,
-            global,
-            &mut projects,
-        )?;
-        if args.changed || touched.change.is_some() {
-            selection.given_up = NotChecked::default();
-        }
-        selection.touched = Some(touched);
-    }
-    if global.verbose {
-        left_out::report(&selection.left_out);
-    }
+
+    Ok(selection)
+}
+
+/// Whether the stack with this index is checked. Only `--new` looks at those that a change does not touch.
+pub(super) fn is_wanted(index: usize, change: Option<&Change>, args: &Arguments) -> bool {
+    let least = if args.new.is_some() { Relation::Bystander } else { Relation::Reconfigured };
+    change.is_none_or(|it| it.relations[index] >= least)
+}
+
+/// Returns the report of the stacks that are checked.
+pub(super) fn report_of(
+    stacks: &mut Stacks,
+    change: Option<&Change>,
+    args: &Arguments,
+    quiet: bool,
+) -> Report {
+    let count = (0..stacks.chosen.len()).filter(|it| is_wanted(*it, change, args)).count();
+    let bar = Bar::new("checking stacks", count, quiet || count < 2);
+    let options = Options {
+        show_secrets: args.stack.show_secrets,
+        is_compared: change.is_some(),
+        is_last: change.is_none(),
+        progress: Some(&bar),
+    };
+    stacks.report(|it| is_wanted(it, change, args), options)
+}
+
+/// Prints the stacks, with their inventories and settings.
+fn describe(deploys: &[StackDeploy]) {
     let (mut settings_files, mut inventories) = (BTreeSet::new(), BTreeSet::new());
-    for deploy in &selection.deploys {
-        if global.verbose {
-            terminal::complain(&left_out::describe_checked(&About {
-                name: deploy.label(),
-                ..deploy.about()
-            }));
-            if let Some(nodes) =
-                deploy.nodes.as_ref().filter(|it| inventories.insert((*it).clone()))
-            {
-                terminal::complain(&format!("inventory: {}", shown(nodes)));
-            }
+    for deploy in deploys {
+        terminal::complain(&left_out::describe_checked(&About {
+            name: deploy.label(),
+            ..deploy.about()
+        }));
+        if let Some(nodes) = deploy.nodes.as_ref().filter(|it| inventories.insert(*it)) {
+            terminal::complain(&format!("inventory: {}", shown(nodes)));
         }
-        let Some(settings) = &deploy.settings else { continue };
-        selection.fail_on = match (selection.fail_on, settings.settings.fail_on) {
-            (Some(one), Some(other)) => Some(one.min(other)),
-            (one, other) => one.or(other),
-        };
-        if global.verbose && settings_files.insert(settings.path.clone()) {
+        if let Some(settings) =
+            deploy.settings.as_ref().filter(|it| settings_files.insert(&it.path))
+        {
             terminal::complain(&format!(
                 "settings: {}",
                 shown(&deploy::relative(settings.path.clone()))
             ));
         }
     }
-    selection.others = projects.others(&selection.deploys, args.stack.nodes.as_ref());
-    if !global.quiet {
-        ineffective_overrides::warn_about_rules(&selection.deploys);
-    }
-    Ok(selection)
 }
 
 fn apply_options(deploy: &mut StackDeploy, args: &Arguments, options: &Stack) {

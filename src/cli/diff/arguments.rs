@@ -3,11 +3,13 @@
 use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
+use swarm_plan_core::value::release::Version;
 
 use crate::cli::args::{self, Global};
+use crate::cli::check;
 use crate::cli::rule_selection::RuleOptions;
 use crate::cli::swarm_args::Live;
-use crate::output::View;
+use crate::output::{Reviewed, View};
 
 #[derive(Debug, Args)]
 pub(in crate::cli) struct Arguments {
@@ -24,6 +26,9 @@ pub(in crate::cli) struct Arguments {
     /// With `--git`, leave out the stacks whose files have not changed, even if they have errors
     #[arg(long)]
     pub changed: bool,
+    /// With `--git`, fail only for what the change adds, and not for a stack that failed before
+    #[arg(long)]
+    pub new: bool,
     /// Compare with a swarm that `swarm-plan snapshot` saved to this file
     #[arg(long, value_name = "FILE", group = "old")]
     pub snapshot: Option<PathBuf>,
@@ -58,6 +63,41 @@ pub(in crate::cli) struct Arguments {
     /// The format of the changes
     #[arg(long, value_name = "FORMAT", default_value = "human")]
     pub format: args::PlanFormat,
+    /// The values of `check --engine` and `check --baseline`, if these arguments come from that command.
+    #[arg(skip)]
+    pub engine: Option<Version>,
+    #[arg(skip)]
+    pub baseline: Option<PathBuf>,
+}
+
+impl From<check::Arguments> for Arguments {
+    /// Returns the arguments for `check --changes-since`.
+    fn from(check: check::Arguments) -> Self {
+        Self {
+            sides: if check.changed { Vec::new() } else { check.paths },
+            stack: check.stack,
+            git: check.changes_since,
+            changed: true,
+            new: check.new.is_some(),
+            snapshot: None,
+            live: Live { live: false, ..check.live },
+            prune: check.prune,
+            deploy: check.deploy,
+            rules: check.rules,
+            exit_code: false,
+            fail_on: None,
+            output: None,
+            check: None,
+            assume: Vec::new(),
+            show: Vec::new(),
+            format: match check.format {
+                args::FindingsFormat::Markdown => args::PlanFormat::Markdown,
+                _ => args::PlanFormat::Human,
+            },
+            engine: check.engine,
+            baseline: check.baseline,
+        }
+    }
 }
 
 /// A part of the output that is shown on request.
@@ -77,6 +117,13 @@ impl Arguments {
         let shows =
             |it| global.verbose || self.show.iter().any(|at| [it, Section::All].contains(at));
         View { width, unchanged: shows(Section::Unchanged), placement: shows(Section::Placement) }
+    }
+
+    /// Whether a compared stack lets the command exit with code 0.
+    pub(super) fn accepts(&self, it: &Reviewed) -> bool {
+        let is_excused =
+            self.new && it.review.has_only_old_failures && it.review.adds_too_much.is_none();
+        (it.succeeds() || is_excused) && (!self.exit_code || it.diff.is_empty())
     }
 
     /// Whether the whole swarm is compared with the repository.

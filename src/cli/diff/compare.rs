@@ -1,32 +1,28 @@
 //! Reads both sides of one stack and compares them.
 
-use std::cell::OnceCell;
 use std::collections::BTreeSet;
 use std::path::PathBuf;
-use std::sync::Arc;
 
 use swarm_plan_core::cluster::running::Running;
 use swarm_plan_core::cluster::snapshot::Snapshot;
-use swarm_plan_core::stack::Stack;
 
 use crate::analysis::Depth;
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::{PlanRequest, prepare};
 use crate::cli::args::Global;
 use crate::cli::diff::arguments::Arguments;
-use crate::cli::diff::sides::{Old, Pair};
+use crate::cli::diff::pair::{Old, Pair};
 use crate::cli::error::Error;
 use crate::cli::plan as planning;
 use crate::cli::{refusal, terminal};
-use crate::deploy::change;
 use crate::deploy::compare::Refused;
 use crate::deploy::footprint::Loaded;
 use crate::deploy::old_state::OldState;
 use crate::deploy::{Inputs, StackDeploy, Workspace};
 use crate::output::views::compare::{self, Options, Unchanged};
 use crate::output::{Review, Reviewed};
-use crate::repository::disk::Disk;
-use crate::repository::disk::{Recorded, shown};
+use crate::repository::disk::shown;
+use crate::rules::framework::finding::Finding;
 
 /// The result of comparing one stack.
 pub(super) enum Compared<T> {
@@ -59,13 +55,10 @@ pub(super) fn compare<T>(
     global: &Global,
     show: &mut dyn FnMut(&Reviewed) -> Result<T, Error>,
 ) -> Result<Compared<T>, Error> {
-    let Pair { old, new: Some(new), loaded, is_affected } = pair else { return Ok(Compared::Same) };
-    let (inputs, files, parsed) = if let Some(loaded) = loaded {
-        (loaded.inputs, loaded.files, Some((loaded.sources, loaded.stack)))
-    } else {
-        let files = Arc::new(Recorded::of(Arc::new(Disk)));
-        (new.read_from(&Workspace::disk().with_files(files.clone()))?, files, None)
+    let Pair { old, new: Some(new), workspace, effect, .. } = pair else {
+        return Ok(Compared::Same);
     };
+    let inputs = new.read_from(&workspace)?;
     if !refusal::check_inventory(&inputs) {
         return Err(Error::Told);
     }
@@ -86,26 +79,28 @@ pub(super) fn compare<T>(
         let review = Review { not_checked: NotChecked::default(), ..reviewed.review.clone() };
         show(&Reviewed { review: &review, ..*reviewed }).map(Compared::Shown)
     };
-    let answer = OnceCell::new();
-    if let Old::Revision { deploy: Some(earlier), files: old_files, name } = &old
+    if let (Old::Revision { name, .. }, Some(effect)) = (&old, &effect)
         && (if_same != IfSame::Compare || args.changed)
-        && !is_affected
+        && !effect.is_touched
     {
-        let ask = |stack: &Stack| {
-            *answer
-                .get_or_init(|| change::is_untouched(&inputs, stack, &files, (earlier, old_files)))
-        };
         let is_shown = if_same != IfSame::Count;
+        let is_harmless = || {
+            inputs.context().running().is_none() && !effect.findings.iter().any(Finding::is_concern)
+        };
+        if !is_shown && (args.changed || is_harmless()) {
+            return Ok(Compared::Same);
+        }
+        let parsed = Some(workspace.memory.load(&inputs));
         let options = Options { simulation: simulation.filter(|_| is_shown), ..options };
-        let has_line = |it: &Reviewed| !(args.changed || it.review.concerns.is_empty());
+        let has_line = |it: &Reviewed| !it.review.concerns.is_empty();
         let shown =
             |it: &Reviewed| if is_shown || has_line(it) { show(it) } else { Ok(Compared::Same) };
-        let is_brief = !is_shown && (args.changed || !global.verbose && args.show.is_empty());
+        let is_brief = !is_shown && !global.verbose && args.show.is_empty();
         let how = Unchanged { old_name: name, parsed, with_calls: is_shown, is_brief };
-        match compare::unchanged(&inputs, how, ask, options, shown) {
+        match compare::unchanged(&inputs, how, options, shown) {
             Some(compared) => return compared,
-            None if args.changed && answer.get() == Some(&true) => return Ok(Compared::Same),
-            None if is_brief && answer.get() == Some(&true) => {
+            None if args.changed => return Ok(Compared::Same),
+            None if is_brief => {
                 let mut sources = inputs.sources.clone();
                 let prepared = prepare(&mut sources, inputs.context());
                 if let Err(refused) = Refused::unless(prepared, &sources) {
@@ -120,14 +115,8 @@ pub(super) fn compare<T>(
     if let Some(message) = inputs.cluster.as_ref().and_then(|_| excess()) {
         return Err(Error::usage(message));
     }
-    let old = old_state(old, &inputs, args, global)?;
-    let show = |reviewed: &Reviewed| {
-        if answer.get() != Some(&true) {
-            return show(reviewed);
-        }
-        let review = Review { is_untouched: true, ..reviewed.review.clone() };
-        show(&Reviewed { review: &review, ..*reviewed })
-    };
+    let mut old = old_state(old, &inputs, args, global)?;
+    old.effect = effect;
     compare::compare(&inputs, &old, options, show).unwrap_or_else(|refused| {
         if args.has_overview() {
             return Ok(Compared::Refused(refusal::finding(

@@ -13,7 +13,7 @@ use crate::analysis::prepare;
 use crate::cli::args::Global;
 use crate::cli::diff::arguments::Arguments;
 use crate::cli::diff::compare::{Compared, IfSame, compare};
-use crate::cli::diff::sides::{Old, Pair};
+use crate::cli::diff::pair::{Old, Pair};
 use crate::cli::error::Error;
 use crate::cli::troubles::{missing, troubles};
 use crate::deploy::drift::{self, Differences};
@@ -123,8 +123,7 @@ fn compared(
     args: &Arguments,
     global: &Global,
 ) -> Result<Drifted, Error> {
-    let pair =
-        Pair { loaded: None, is_affected: false, old: old.clone(), new: Some(deploy.clone()) };
+    let pair = Pair::new(old.clone(), Some(deploy.clone()));
     let mut show = |outcome: &Reviewed| Ok(differences(outcome, extras));
     let Compared::Shown(now) = compare(pair, IfSame::Compare, args, global, &mut show)? else {
         extras.sign = DeploySign::REFUSED;

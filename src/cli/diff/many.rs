@@ -11,8 +11,8 @@ use crate::cli::args::Global;
 use crate::cli::diff::arguments::Arguments;
 use crate::cli::diff::compare::{Compared, IfSame, compare};
 use crate::cli::diff::drift::{drift, undeclared};
+use crate::cli::diff::pair::{Old, Pair};
 use crate::cli::diff::saved;
-use crate::cli::diff::sides::{Old, Pair};
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::terminal::Terminal;
@@ -59,8 +59,8 @@ pub(super) fn run(
         let is_new = matches!(pair.old, Old::Revision { deploy: None, .. });
         if let (Old::Revision { deploy: Some(deploy), files, .. }, None) = (&pair.old, &pair.new) {
             let services = services(deploy, files)?;
-            let is_named = deploy.name.is_some() && !deploy.unknown.name;
-            let gone = if is_named {
+
+            let gone = if pair.is_name_free {
                 StackChange::gone_from(
                     &deploy.swarm().cloned().unwrap_or_default(),
                     about,
@@ -79,7 +79,7 @@ pub(super) fn run(
             }
             let it = &Reviewed { review: &review, ..*it };
             let out = if colors { Buffer::ansi() } else { Buffer::no_color() };
-            clean &= it.succeeds() && (!args.exit_code || it.diff.is_empty());
+            clean &= args.accepts(it);
             let about = about.clone();
             if is_saved {
                 let (how, out) = ((PlanFormat::Json, View::default()), Buffer::no_color());
@@ -87,15 +87,16 @@ pub(super) fn run(
             }
             Ok(StackChange::reviewed(about, is_new, it, (format, view), out)?)
         };
+        let is_excused = pair.is_refusal_excused(args);
         let stack = match compare(pair, if_same, args, global, &mut show)? {
             Compared::Shown(stack) => stack,
             Compared::Same => StackChange::same(about),
             Compared::StillRefused(error) => {
-                clean = false;
+                clean &= is_excused;
                 StackChange::refused_for(about, &error, true)
             }
             Compared::Refused(error) => {
-                clean = false;
+                clean &= is_excused;
                 if error.is_empty() {
                     StackChange::refused(about)
                 } else {

@@ -4,6 +4,8 @@ mod arguments;
 mod compare;
 mod drift;
 mod many;
+mod pair;
+mod revision;
 mod saved;
 mod sides;
 
@@ -40,7 +42,7 @@ pub(super) fn run(
         if is_saved && !saved::check_and_save(args, &saved::of_one(comparison)?)? {
             return Ok(Outcome::Findings);
         }
-        let succeeds = comparison.succeeds() && (!args.exit_code || comparison.diff.is_empty());
+        let succeeds = args.accepts(comparison);
         if !(global.quiet && succeeds && format == PlanFormat::Human) {
             let is_human = format == PlanFormat::Human;
             let out = if is_human { terminal.text() } else { terminal.out() };
@@ -51,9 +53,10 @@ pub(super) fn run(
         }
         Ok(if succeeds { Outcome::Clean } else { Outcome::Findings })
     };
+    let is_excused = pair.is_refusal_excused(args);
     Ok(match compare(pair, IfSame::Compare, args, global, &mut show)? {
         Compared::Shown(outcome) => outcome,
-        Compared::Same => Outcome::Clean,
-        Compared::Refused(_) | Compared::StillRefused(_) => Outcome::Findings,
+        Compared::Refused(_) | Compared::StillRefused(_) if !is_excused => Outcome::Findings,
+        _ => Outcome::Clean,
     })
 }

@@ -8,46 +8,19 @@ use swarm_plan_core::cluster::snapshot::Snapshot;
 
 use crate::analysis::not_checked::NotChecked;
 use crate::cli::args::Global;
-use crate::cli::check;
 use crate::cli::diff::arguments::Arguments;
+use crate::cli::diff::pair::{Old, Pair};
+use crate::cli::diff::revision;
 use crate::cli::error::Error;
-use crate::cli::project::{Projects, Reach};
+use crate::cli::project::Projects;
 use crate::cli::{choose, live};
-use crate::deploy::change::Change;
-use crate::deploy::footprint::Loaded;
 use crate::deploy::lookups;
-use crate::deploy::{self, LiveSwarm, StackDeploy, Texts, Workspace, neighbors};
+use crate::deploy::report::{Baseline, Stacks};
+use crate::deploy::{self, LiveSwarm, StackDeploy, Workspace, neighbors};
 use crate::repository::disk::Disk;
 use crate::repository::disk::history;
 use crate::repository::disk::shown;
 use crate::repository::project::root_of;
-
-/// One stack, before and after.
-pub(super) struct Pair {
-    pub old: Old,
-    /// `None` if the stack is gone.
-    pub new: Option<StackDeploy>,
-    /// The new side, if it has been loaded for its neighbors.
-    pub loaded: Option<Box<Loaded>>,
-    /// Whether the change to another stack adds a finding to it.
-    pub is_affected: bool,
-}
-
-/// The source of the old side.
-#[derive(Clone)]
-pub(super) enum Old {
-    /// A stack file on the disk.
-    File(PathBuf),
-    /// The revision `name`; `deploy` is `None` if it does not have the stack.
-    Revision {
-        deploy: Option<Box<StackDeploy>>,
-        files: Texts,
-        name: String,
-    },
-    /// A saved swarm and its file.
-    Snapshot(Arc<Snapshot>, PathBuf),
-    Live(Arc<Snapshot>),
-}
 
 /// The stacks to compare.
 pub(super) struct Sides {
@@ -89,8 +62,9 @@ pub(super) fn take_revision(args: &mut Arguments, projects: &mut Projects) -> Re
             }
         }
     }
-    if args.changed && args.git.is_none() {
-        return Err(Error::usage("`--changed` needs `--git REVISION`"));
+    if (args.changed || args.new) && args.git.is_none() {
+        let option = if args.changed { "--changed" } else { "--new" };
+        return Err(Error::usage(format!("`{option}` needs `--git REVISION`")));
     }
     Ok(())
 }
@@ -109,33 +83,23 @@ pub(super) fn sides(
     };
     for deploy in &mut deploys {
         deploy.requested_flags = args.deploy.flags(args.prune);
+        deploy.levels.engine = args.engine;
     }
     args.rules.apply(&mut deploys)?;
     lookups::enable(&mut deploys, args.deploy.images, None, global.quiet);
     if let Some(path) = old_file {
-        let pair = Pair {
-            old: Old::File(path.to_owned()),
-            new: deploys.pop(),
-            loaded: None,
-            is_affected: false,
-        };
+        let pair = Pair::new(Old::File(path.to_owned()), deploys.pop());
         return Ok(Sides { pairs: vec![pair], one: true, gaps: NotChecked::default() });
     }
     let others = projects.others(&deploys, args.stack.nodes.as_ref());
     let workspace = Workspace::of(projects.texts.clone());
     let is_named = !(words.is_empty() && args.stack.files.is_empty() && args.stack.name.is_none());
     if let Some(revision) = &args.git {
-        let loaded = neighbors::link(&mut deploys, &others, &workspace);
-        let (mut pairs, gaps) = at_revision(revision, deploys, is_named, args, projects)?;
-        for (at, mut loaded) in loaded {
-            // A stack can have got its name from the revision.
-            if let Some(new) =
-                pairs[at].new.as_ref().filter(|it| it.name == loaded.inputs.deploy.name)
-            {
-                loaded.inputs.deploy.departed.clone_from(&new.departed);
-                pairs[at].loaded = Some(Box::new(loaded));
-            }
-        }
+        // `check` reports a baseline that cannot be read.
+        let baselines =
+            Baseline::all(args.baseline.as_deref(), &deploys, &Disk).unwrap_or_default();
+        let today = Stacks { chosen: deploys, others, baselines, workspace };
+        let (pairs, gaps) = revision::pairs(revision, today, is_named, (args, global), projects)?;
         if pairs.is_empty() {
             return Err(choose::none(&args.stack));
         }
@@ -152,7 +116,7 @@ pub(super) fn sides(
     neighbors::link(&mut deploys, &others, &workspace);
     let is_overview = args.is_whole() && args.is_for_people();
     let one = deploys.len() == 1 && !is_overview;
-    let pair = |new| Pair { old: old.clone(), new: Some(new), loaded: None, is_affected: false };
+    let pair = |new| Pair::new(old.clone(), Some(new));
     Ok(Sides { pairs: deploys.into_iter().map(pair).collect(), one, gaps: NotChecked::default() })
 }
 
@@ -166,6 +130,7 @@ fn split_words(args: &Arguments) -> Result<(Option<&Path>, &[PathBuf]), Error> {
     match (args.sides.as_slice(), args.stack.files.is_empty()) {
         ([old], false) if !has_old && old.is_file() => Ok((Some(old), &[])),
         (words @ ([] | [_]), _) => Ok((None, words)),
+        (words, true) if args.git.is_some() && args.changed => Ok((None, words)),
         ([old, new @ ..], true) if !has_old => Ok((Some(old), new)),
         _ => Err(Error::usage(
             "pass 2 stack files, or 1 with `--git REVISION`, `--snapshot FILE` or `--live`",
@@ -202,46 +167,4 @@ fn swarm(deploys: &mut [StackDeploy], args: &Arguments, global: &Global) -> Resu
         deploy.live = Some(Arc::clone(&swarm));
     }
     Ok(Old::Live(Arc::new(snapshot)))
-}
-
-/// Pairs each deploy with its version at a revision. Unless the user names the stacks, the stacks
-/// that were removed since are added, and so are the gaps of the whole change.
-fn at_revision(
-    name: &str,
-    mut deploys: Vec<StackDeploy>,
-    is_named: bool,
-    args: &Arguments,
-    projects: &mut Projects,
-) -> Result<(Vec<Pair>, NotChecked), Error> {
-    let directory = match deploys.first().filter(|_| is_named) {
-        Some(first) => first.directory()?,
-        None => projects.here.clone(),
-    };
-    let root = projects.around(&directory, Reach::Near)?.root.clone();
-    let mut change = Change::since(&root, name, projects.named_settings.clone())?;
-    let olds = change.versions_of(&mut deploys, is_named, &args.stack.env_files)?;
-    let version = |(old, new): (Option<StackDeploy>, StackDeploy)| {
-        (old.map(|it| it.before(&new, &new.stack_name())), Some(new))
-    };
-    let mut versions: Vec<_> = olds.into_iter().zip(deploys).map(version).collect();
-    let mut gaps = NotChecked::default();
-    if !is_named {
-        versions.extend(change.removed(&directory)?.into_iter().map(|old| (Some(old), None)));
-        let mut skipped = projects.left_out(&directory)?;
-        skipped.retain(|it| !check::is_minor_file(it) && change.has(Path::new(&it.path)));
-        gaps = check::skipped_files(&skipped);
-        gaps.extend(&change.removed_files(projects.around(&directory, Reach::Whole)?));
-    }
-    let mut affected = change.bystanders(&versions, &Workspace::of(projects.texts.clone()));
-    let pair = |(at, (old, new)): (usize, (Option<StackDeploy>, _))| {
-        let is_affected = affected.contains_key(&at);
-        let deploy = affected.remove(&at).or(old).map(Box::new);
-        Pair {
-            old: Old::Revision { deploy, files: change.files(), name: name.to_owned() },
-            new,
-            loaded: None,
-            is_affected,
-        }
-    };
-    Ok((versions.into_iter().enumerate().map(pair).collect(), gaps))
 }

@@ -232,7 +232,7 @@ impl StackChange {
         Self::without_details(about, State::Gone, verdict, left)
     }
 
-    /// Like [`Self::gone`], for a stack whose name is only a guess. Another stack may have that name.
+    /// Like [`Self::gone`], for a stack whose name another deploy may have.
     pub(crate) fn gone_without_name(about: About, left: Vec<String>) -> Self {
         let verdict = "no file deploys it; if it was deployed, it keeps running".to_owned();
         Self::without_details(about, State::Gone, verdict, left)
@@ -538,13 +538,14 @@ impl Overview<'_> {
         let fails = number(|it| it.state <= State::Fails);
         let working = number(|it| it.state != State::Unchanged) - fails;
         let is_doubtful = changed.iter().any(|it| it.sign == Sign::Risk);
-        let sign = if is_doubtful { Sign::Risk } else { Sign::Works };
+        let lost = self.not_checked().lost_clause();
+        let sign = if is_doubtful || !lost.is_empty() { Sign::Risk } else { Sign::Works };
         match (fails, working) {
             (0, 0) if is_doubtful => {
                 (sign, format!("no changes in {all}, but {} attention", needs(changed.len())))
             }
-            (0, 0) => (sign, format!("no changes in {all}")),
-            (0, _) => (sign, format!("changes in {working} of {all}")),
+            (0, 0) => (sign, format!("no changes in {all}{lost}")),
+            (0, _) => (sign, format!("changes in {working} of {all}{lost}")),
             _ => {
                 let parts = [
                     (refused, "cannot be deployed"),

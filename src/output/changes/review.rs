@@ -35,6 +35,8 @@ pub(crate) struct Review {
     pub is_old_refused: bool,
     /// Whether the old side has the same files, so that the change is not the cause of any problem.
     pub is_untouched: bool,
+    /// Whether all that keeps the deploy from succeeding did so before the change.
+    pub has_only_old_failures: bool,
     /// Whether other stacks may use one of the stack files.
     pub shares_files: bool,
     /// The level of `--fail-on`, if the change adds a finding of at least that level.
@@ -111,6 +113,7 @@ impl Reviewed<'_> {
         };
         words::verdict(self.diff, self.plan)
             + &unfollowed
+            + self.review.not_checked.lost_clause()
             + &clause(true, "the change adds")
             + &clause(false, "the stack already had")
             + &self

@@ -1,14 +1,13 @@
 //! The view of `diff` and of the editor's lenses: the outcome of a deploy that follows an earlier state.
 
-use swarm_plan_core::plan::diff::{Change, Outcome, Remark};
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
 
+use crate::analysis::PlanRequest;
 use crate::analysis::Scope;
-use crate::analysis::not_checked::Kind;
-use crate::analysis::{Judgment, PlanRequest};
 use crate::deploy::compare::{Refused, judge_after, judge_unchanged, not_checked};
 use crate::deploy::old_state::{OldStack, OldState};
+use crate::deploy::review::has_only_old_failures;
 use crate::deploy::{Inputs, digests, make_names_relative};
 use crate::output::views::{concerns, connections};
 use crate::output::{Checked, Comparison, Review, Reviewed};
@@ -54,6 +53,7 @@ pub(crate) fn compare<T>(
         let comparison = Comparison { diff, plan, sources: &named, hidden: secrets };
         let old_variables = old.stack.as_ref().and_then(OldStack::environment);
         let gaps = not_checked(inputs, old, &prepared.stack, sources, diff, plan.is_some());
+        let is_untouched = old.effect.as_ref().is_some_and(|it| !it.is_touched);
         let review = Review {
             swarm: inputs.deploy.swarm().cloned().unwrap_or_default(),
             label: Some(inputs.deploy.label()),
@@ -71,10 +71,8 @@ pub(crate) fn compare<T>(
             ),
             image_reasons: digests::reasons(prepared, &old.running),
             is_old_refused: old.stack.as_ref().is_some_and(|it| it.is_refused),
-            is_untouched: old.stack.as_ref().is_some_and(|it| has_same_texts(&it.sources, sources))
-                && !gaps.iter().any(|it| it.0 == Kind::ChangedFiles)
-                && diff.changes().all(|it| is_repeated(it, outcome))
-                && outcome.concerns().iter().all(|it| !it.finding.is_new),
+            is_untouched,
+            has_only_old_failures: is_untouched || has_only_old_failures(outcome),
             adds_too_much: options.fail_on.filter(|level| {
                 outcome.report.findings.iter().any(|it| it.is_new && it.severity >= *level)
             }),
@@ -86,7 +84,7 @@ pub(crate) fn compare<T>(
     })
 }
 
-/// The options for showing a stack whose files may be unchanged.
+/// The options for showing a stack that a change does not touch.
 pub(crate) struct Unchanged<'a> {
     /// The name of the old state.
     pub old_name: &'a str,
@@ -98,59 +96,41 @@ pub(crate) struct Unchanged<'a> {
     pub is_brief: bool,
 }
 
-/// Whether two versions of a stack have read the same texts, from the same stack file.
-fn has_same_texts(old: &Sources, new: &Sources) -> bool {
-    let first = |sources: &Sources| sources.all().next().map(|it| it.1.name.clone());
-    first(old) == first(new) && old.all().map(|it| &it.1.text).eq(new.all().map(|it| &it.1.text))
-}
-
-/// Whether a deploy of the old files would do the same to an object.
-fn is_repeated(change: &Change, outcome: &Judgment) -> bool {
-    change.fields.is_empty()
-        && match change.outcome {
-            Outcome::None => true,
-            Outcome::Fails => outcome.concerns().iter().all(|it| !it.finding.is_new),
-            _ => change.remarks.contains(&Remark::RunsAgain),
-        }
-}
-
 /// Shows a stack as unchanged without reading its earlier version, which the caller knows to be the
-/// same. `is_same` is asked after the stack has read its files.
+/// same.
 ///
-/// Returns `None` if it is not the same, or has a problem that only [`compare`] can describe.
+/// Returns `None` if it has a problem that only [`compare`] can describe.
 pub(crate) fn unchanged<T>(
     inputs: &Inputs,
     Unchanged { old_name, parsed, with_calls, is_brief }: Unchanged,
-    is_same: impl FnOnce(&Stack) -> bool,
     options: Options,
     show: impl FnOnce(&Reviewed) -> T,
 ) -> Option<T> {
-    judge_unchanged(
-        inputs,
-        old_name,
-        parsed,
-        is_same,
-        options.simulation,
-        |prepared, outcome, sources| {
-            let has_concern = !outcome.concerns().is_empty();
-            if has_concern && !is_brief {
-                return None;
-            }
-            let is_masked = !options.show_secrets && (has_concern || with_calls);
-            let hidden = is_masked.then(|| inputs.secrets(sources, &prepared.stack));
-            // No value is shown, so there is nothing to mask.
-            let (diff, plan) = (outcome.diff.as_ref()?, outcome.plan.as_ref());
-            let comparison = Comparison { diff, plan, sources, hidden: Some(&[]) };
-            let concerns = concerns::describe(outcome, sources, hidden.as_ref(), inputs);
-            let label = Some(inputs.deploy.label());
-            let swarm = inputs.deploy.swarm().cloned().unwrap_or_default();
-            let mut review =
-                Review { label, concerns, swarm, is_untouched: true, ..Review::default() };
-            if with_calls {
-                review.connections =
-                    connections::describe(prepared, sources, hidden.as_ref(), inputs, &[]);
-            }
-            Some(show(&Reviewed { comparison, review: &review }))
-        },
-    )
+    judge_unchanged(inputs, old_name, parsed, options.simulation, |prepared, outcome, sources| {
+        let has_concern = !outcome.concerns().is_empty();
+        if has_concern && !is_brief {
+            return None;
+        }
+        let is_masked = !options.show_secrets && (has_concern || with_calls);
+        let hidden = is_masked.then(|| inputs.secrets(sources, &prepared.stack));
+        // No value is shown, so there is nothing to mask.
+        let (diff, plan) = (outcome.diff.as_ref()?, outcome.plan.as_ref());
+        let comparison = Comparison { diff, plan, sources, hidden: Some(&[]) };
+        let concerns = concerns::describe(outcome, sources, hidden.as_ref(), inputs);
+        let label = Some(inputs.deploy.label());
+        let swarm = inputs.deploy.swarm().cloned().unwrap_or_default();
+        let mut review = Review {
+            label,
+            concerns,
+            swarm,
+            is_untouched: true,
+            has_only_old_failures: true,
+            ..Review::default()
+        };
+        if with_calls {
+            review.connections =
+                connections::describe(prepared, sources, hidden.as_ref(), inputs, &[]);
+        }
+        Some(show(&Reviewed { comparison, review: &review }))
+    })
 }

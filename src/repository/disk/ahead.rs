@@ -40,6 +40,11 @@ impl ReadAhead {
         self.read.lock().unwrap_or_else(PoisonError::into_inner).contains(path.as_os_str())
     }
 
+    /// Returns the absolute paths of the files that were read, in no order.
+    pub(crate) fn paths(&self) -> Vec<PathBuf> {
+        self.read.lock().unwrap_or_else(PoisonError::into_inner).iter().map(PathBuf::from).collect()
+    }
+
     fn kept(&self) -> MutexGuard<'_, FxHashMap<OsString, Vec<u8>>> {
         self.kept.lock().unwrap_or_else(PoisonError::into_inner)
     }

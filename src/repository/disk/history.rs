@@ -6,7 +6,8 @@ use std::process::Stdio;
 
 use swarm_plan_core::value::shell;
 
-use crate::repository::disk::git::{answer, command};
+use crate::repository::disk::git::{answer, command, folder};
+use crate::repository::disk::read_regular;
 
 /// The differences between a commit and the index. Paths start at the root of the repository.
 #[derive(Debug, Default)]
@@ -59,12 +60,24 @@ pub(crate) fn commit_of(root: &Path, name: &str) -> Option<String> {
     )
 }
 
-/// Returns the last commit that `HEAD` shares with a revision.
+/// Returns the parents of the next commit: `HEAD`, and the commits that are being merged into it.
+pub(crate) fn parents(root: &Path) -> Vec<String> {
+    let listed = folder(root).and_then(|it| read_regular(&it.join("MERGE_HEAD")).ok());
+    let listed = String::from_utf8(listed.unwrap_or_default()).unwrap_or_default();
+    // Git runs the hook `pre-merge-commit` before it writes that file.
+    let exported = std::env::vars_os()
+        .filter_map(|it| Some(it.0.to_str()?.strip_prefix("GITHEAD_")?.to_owned()));
+    let merged = listed.lines().map(str::to_owned).chain(exported);
+    let merged: BTreeSet<_> = merged.filter_map(|it| commit_of(root, &it)).collect();
+    ["HEAD".to_owned()].into_iter().chain(merged).collect()
+}
+
+/// Returns the last commits that the next commit shares with a revision. There is at least one.
 ///
 /// # Errors
 ///
 /// If there is none. The message has the cause and the command that helps.
-pub(crate) fn merge_base(root: &Path, name: &str) -> Result<String, String> {
+pub(crate) fn merge_bases(root: &Path, name: &str) -> Result<Vec<String>, String> {
     let commit = commit_of(root, name).ok_or_else(|| why_unknown(root, name))?;
     // A shallow clone hides the parents of `HEAD` from `git merge-base`, even if it has fetched them.
     let is_parent = || {
@@ -73,8 +86,14 @@ pub(crate) fn merge_base(root: &Path, name: &str) -> Result<String, String> {
             .take_while(|it| !it.is_empty())
             .any(|it| it.strip_prefix("parent ") == Some(&commit))
     };
-    let shared = answer(root, &["merge-base", &commit, "HEAD"]);
-    shared.or_else(|| is_parent().then(|| commit.clone())).ok_or_else(|| {
+    let parents = parents(root);
+    if name == "HEAD" {
+        return Ok(parents);
+    }
+    let mut args = vec!["merge-base", "--all", &commit];
+    args.extend(parents.iter().map(String::as_str));
+    let shared = answer(root, &args).map(|it| it.lines().map(str::to_owned).collect());
+    shared.or_else(|| is_parent().then(|| vec![commit.clone()])).ok_or_else(|| {
         let start = format!("`{name}` and `HEAD` have no commit in common");
         if is_shallow(root) { format!("{start} in this shallow clone; {UNSHALLOW}") } else { start }
     })

@@ -33,12 +33,19 @@ pub(super) fn walker(directory: &Path) -> WalkBuilder {
 
 /// Returns whether the repository around a file ignores it. The nearest matching `.gitignore` decides.
 pub(super) fn is_ignored(path: &Path) -> bool {
+    is_ignored_by(path, &|list| read_regular(list).ok())
+}
+
+/// Like [`is_ignored`], with the `content` of each list of patterns, if it exists.
+pub(super) fn is_ignored_by(path: &Path, content: &dyn Fn(&Path) -> Option<Vec<u8>>) -> bool {
     let Some(root) = path.parent().and_then(git::root_of) else { return false };
     let directories = path.ancestors().skip(1).take_while(|it| it.starts_with(root));
     let lists = directories.map(|it| (it, it.join(".gitignore")));
     let mut verdicts =
         lists.chain(exclude_file(root).map(|it| (root, it))).map(|(directory, list)| {
-            verdict(&read(directory, &list).matched_path_or_any_parents(path, false))
+            verdict(
+                &compile(directory, &list, content(&list)).matched_path_or_any_parents(path, false),
+            )
         });
     verdicts.find_map(|it| it).unwrap_or(false)
 }
@@ -58,11 +65,15 @@ pub(super) fn retain_ignored(directory: &Path, paths: &mut Vec<String>) {
 
 /// Reads a list of patterns that are relative to `directory`. Like Git, skips what it cannot read.
 fn read(directory: &Path, list: &Path) -> Arc<Gitignore> {
+    compile(directory, list, read_regular(list).ok())
+}
+
+fn compile(directory: &Path, list: &Path, content: Option<Vec<u8>>) -> Arc<Gitignore> {
     /// The last content of each list, and its patterns. Compiling them takes far longer than reading the file.
     type Compiled = BTreeMap<(PathBuf, PathBuf), (Vec<u8>, Arc<Gitignore>)>;
     static COMPILED: Mutex<Compiled> = Mutex::new(BTreeMap::new());
 
-    let Ok(bytes) = read_regular(list) else { return Arc::new(Gitignore::empty()) };
+    let Some(bytes) = content else { return Arc::new(Gitignore::empty()) };
     let mut compiled = COMPILED.lock().unwrap_or_else(PoisonError::into_inner);
     let key = (directory.to_owned(), list.to_owned());
     if let Some((_, patterns)) = compiled.get(&key).filter(|it| it.0 == bytes) {

@@ -29,7 +29,7 @@ pub(crate) use ahead::ReadAhead;
 pub(crate) use git::is_in_index;
 pub use head::Head;
 pub(crate) use path::{absolute, below, is_tidy};
-pub(crate) use recorded::Recorded;
+pub(crate) use recorded::{Question, Record, Recorded};
 pub use remembered::Remembered;
 pub use swarm_plan_core::source::clean;
 

@@ -1,69 +1,137 @@
-//! Records which files are read, to tell later whether a revision or an editor has the same.
+//! Records what is asked of a tree of files, to tell later whether a result holds for another tree.
 
-use std::collections::BTreeMap;
+use std::ffi::OsString;
 use std::io;
+use std::ops::Deref;
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
+use rustc_hash::FxHashMap;
 use swarm_plan_core::source::Files;
 
-/// A source of files, with what it answered for each absolute path.
-pub(crate) struct Recorded {
-    files: Arc<dyn Files + Send + Sync>,
-    answers: Mutex<BTreeMap<PathBuf, Answer>>,
+/// A call of a method of [`Files`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(crate) enum Question {
+    Content,
+    /// The content of a file that is no input, but can explain a finding. The answer is not kept.
+    Hint,
+    Size,
+    /// The names of the files in a directory.
+    Names,
+    IsTracked,
+    IsIgnored,
 }
 
-/// Each holds `None` if the file could not be read.
+/// Holds `None` if the file cannot be read.
+#[derive(Clone, Debug, PartialEq)]
 enum Answer {
-    Content(Option<Vec<u8>>),
+    Content(Option<Arc<Vec<u8>>>),
     Size(Option<u64>),
+    Names(Vec<String>),
+    Flag(bool),
+    NotKept,
 }
 
-impl Recorded {
-    pub(crate) fn of(files: Arc<dyn Files + Send + Sync>) -> Self {
-        Self { files, answers: Mutex::default() }
-    }
-
-    /// Returns the paths of the files that were asked for, also of those that are missing.
-    pub(crate) fn paths(&self) -> Vec<PathBuf> {
-        self.answers.lock().unwrap_or_else(PoisonError::into_inner).keys().cloned().collect()
-    }
-
-    /// Whether each file that was asked for has the same content in `other`, or is missing in both.
-    pub(crate) fn are_same_in(&self, other: &dyn Files) -> bool {
-        let answers = self.answers.lock().unwrap_or_else(PoisonError::into_inner);
-        answers.iter().all(|(path, answer)| match answer {
-            Answer::Content(content) => *content == other.read(path).ok(),
-            Answer::Size(size) => {
-                let content = other.read(path).ok();
-                content == self.files.read(path).ok()
-                    && content.is_none_or(|it| Some(it.len() as u64) == *size)
-            }
-        })
+impl Question {
+    fn ask(self, files: &(impl Files + ?Sized), path: &Path) -> Answer {
+        match self {
+            Self::Content => Answer::Content(files.read(path).ok().map(Arc::new)),
+            Self::Hint => Answer::NotKept,
+            Self::Size => Answer::Size(files.size(path).ok()),
+            Self::Names => Answer::Names(files.file_names(path)),
+            Self::IsTracked => Answer::Flag(files.is_tracked(path)),
+            Self::IsIgnored => Answer::Flag(files.is_ignored(path)),
+        }
     }
 }
 
-impl Files for Recorded {
-    fn file_names(&self, directory: &Path) -> Vec<String> {
-        self.files.file_names(directory)
+/// The questions about absolute paths that some work has asked, with their answers.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Record(FxHashMap<(Question, OsString), Answer>);
+
+impl Record {
+    /// Returns the questions in no order, also those about missing files.
+    pub(crate) fn questions(&self) -> impl Iterator<Item = (Question, &Path)> {
+        self.0.keys().map(|(question, path)| (*question, Path::new(path)))
     }
 
+    /// Whether `files` give the same answers.
+    pub(crate) fn holds_in(&self, files: &dyn Files) -> bool {
+        self.0.iter().all(|((question, path), it)| question.ask(files, Path::new(path)) == *it)
+    }
+
+    /// Forgets the answers that `files` do not give.
+    pub(crate) fn keep_those_of(&mut self, files: &dyn Files) {
+        self.0.retain(|(question, path), it| question.ask(files, Path::new(path)) == *it);
+    }
+
+    /// Whether it has an answer to each question of `other`.
+    pub(crate) fn covers(&self, other: &Self) -> bool {
+        other.0.keys().all(|it| self.0.contains_key(it))
+    }
+}
+
+/// A tree of files that keeps a [`Record`], and answers a repeated question from it.
+pub(crate) struct Recorded<F> {
+    files: F,
+    /// All answers, and those since the last call of [`Self::take_record`].
+    records: Mutex<(Record, Record)>,
+}
+
+impl<F: Deref<Target: Files>> Recorded<F> {
+    /// Takes the answers that `files` are `known` to give.
+    pub(crate) fn new(files: F, known: Record) -> Self {
+        Self { files, records: Mutex::new((known, Record::default())) }
+    }
+
+    /// Returns what was asked since the last call.
+    pub(crate) fn take_record(&self) -> Record {
+        std::mem::take(&mut self.records().1)
+    }
+
+    /// Returns all answers so far.
+    pub(crate) fn into_known(self) -> Record {
+        std::mem::take(&mut self.records().0)
+    }
+
+    fn records(&self) -> MutexGuard<'_, (Record, Record)> {
+        self.records.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn ask(&self, question: Question, path: &Path) -> Answer {
+        let (known, recent) = &mut *self.records();
+        let key = (question, path.as_os_str().to_owned());
+        let answer = known.0.entry(key.clone()).or_insert_with(|| question.ask(&*self.files, path));
+        recent.0.entry(key).or_insert_with(|| answer.clone()).clone()
+    }
+}
+
+// An error cannot be copied, so the files are asked for it again.
+impl<F: Deref<Target: Files>> Files for Recorded<F> {
     fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
-        let content = self.files.read(path);
-        let mut answers = self.answers.lock().unwrap_or_else(PoisonError::into_inner);
-        answers.insert(path.to_owned(), Answer::Content(content.as_ref().ok().cloned()));
-        content
+        match self.ask(Question::Content, path) {
+            Answer::Content(Some(content)) => Ok(content.to_vec()),
+            _ => self.files.read(path),
+        }
     }
 
     fn read_hint(&self, path: &Path) -> io::Result<Vec<u8>> {
+        self.ask(Question::Hint, path);
         self.files.read_hint(path)
     }
 
     fn size(&self, path: &Path) -> io::Result<u64> {
-        let size = self.files.size(path);
-        let mut answers = self.answers.lock().unwrap_or_else(PoisonError::into_inner);
-        answers.entry(path.to_owned()).or_insert(Answer::Size(size.as_ref().ok().copied()));
-        size
+        match self.ask(Question::Size, path) {
+            Answer::Size(Some(size)) => Ok(size),
+            _ => self.files.size(path),
+        }
+    }
+
+    fn file_names(&self, directory: &Path) -> Vec<String> {
+        match self.ask(Question::Names, directory) {
+            Answer::Names(names) => names,
+            _ => Vec::new(),
+        }
     }
 
     fn committed(&self, path: &Path) -> Vec<PathBuf> {
@@ -75,10 +143,10 @@ impl Files for Recorded {
     }
 
     fn is_tracked(&self, path: &Path) -> bool {
-        self.files.is_tracked(path)
+        self.ask(Question::IsTracked, path) == Answer::Flag(true)
     }
 
     fn is_ignored(&self, path: &Path) -> bool {
-        self.files.is_ignored(path)
+        self.ask(Question::IsIgnored, path) == Answer::Flag(true)
     }
 }

@@ -1,6 +1,6 @@
 //! Reads the files of a repository at a revision as a checkout has them, by running Git.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::io::{self, BufRead, BufReader, ErrorKind, Read, Write};
 use std::path::{Path, PathBuf};
@@ -14,7 +14,7 @@ use swarm_plan_core::source::Files;
 
 use crate::repository::disk::git::{self, command as git};
 use crate::repository::disk::history::Staged;
-use crate::repository::disk::{Disk, clean, is_yaml};
+use crate::repository::disk::{Disk, clean, ignores, is_yaml, read_regular};
 
 /// The most symbolic links that one path can lead through, as on Linux.
 const MAX_LINKS: usize = 40;
@@ -38,6 +38,8 @@ pub struct Revision {
     attributes: OnceLock<Option<Mutex<Git>>>,
     /// The differences to the index, listed on first use.
     staged: OnceLock<Staged>,
+    /// The absolute paths of the untracked files that count as they are today, like ignored ones.
+    unversioned: BTreeSet<PathBuf>,
 }
 
 #[derive(Debug)]
@@ -147,12 +149,19 @@ impl Revision {
             blobs: Git::start(root, &["cat-file", "--batch"])?,
             attributes: OnceLock::new(),
             staged: OnceLock::new(),
+            unversioned: BTreeSet::new(),
         };
         let git = revision.blobs.get_mut().unwrap_or_else(PoisonError::into_inner);
         // Git exits at once if it refuses the repository.
         let Ok(commit) = git.object(&format!("{name}^{{commit}}")) else { return Ok(None) };
         revision.commit = commit.hash;
         Ok(Some(revision))
+    }
+
+    /// Takes the files at these absolute paths from the disk if the commit lacks them.
+    pub(crate) fn with_unversioned(mut self, paths: BTreeSet<PathBuf>) -> Self {
+        self.unversioned = paths;
+        self
     }
 
     /// Returns the sorted paths of all files, relative to the root and with `/` as the separator.
@@ -244,7 +253,9 @@ impl Revision {
                         None => Origin::Disk(path),
                     });
                 }
-                None if Disk.size(&path).is_ok() && Disk.is_ignored(&path) => {
+                None if Disk.size(&path).is_ok()
+                    && (self.unversioned.contains(&path) || Disk.is_ignored(&path)) =>
+                {
                     return Ok(Origin::Disk(path));
                 }
                 Some((_, Entry::File(_))) | None => break,
@@ -376,7 +387,13 @@ impl Files for Revision {
     fn file_names(&self, directory: &Path) -> Vec<String> {
         let files =
             self.committed(directory).into_iter().filter(|it| it.parent() == Some(directory));
-        files.filter_map(|it| Some(it.file_name()?.to_str()?.to_owned())).collect()
+        let mut names: BTreeSet<_> =
+            files.filter_map(|it| Some(it.file_name()?.to_str()?.to_owned())).collect();
+        // A checkout also has links, and the files that Git ignores.
+        let is_there =
+            |it: &String| !matches!(self.origin(&directory.join(it)), Ok(Origin::Missing));
+        names.extend(Disk.file_names(directory).into_iter().filter(is_there));
+        names.into_iter().collect()
     }
 
     fn committed(&self, path: &Path) -> Vec<PathBuf> {
@@ -432,7 +449,12 @@ impl Files for Revision {
             Ok(Origin::Commit(path)) => self.conversion(&path).is_ok_and(|it| it.is_filtered),
             Ok(Origin::Disk(_)) => true,
             Ok(Origin::Submodule(submodule, path)) => submodule.is_ignored(&path),
-            Ok(Origin::Missing) | Err(_) => Disk.is_ignored(path),
+            Ok(Origin::Missing) | Err(_) => {
+                ignores::is_ignored_by(path, &|list| match self.origin(list) {
+                    Ok(Origin::Commit(name)) => self.check_out(&name, true).ok(),
+                    _ => read_regular(list).ok(),
+                })
+            }
         }
     }
 }

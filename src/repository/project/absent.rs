@@ -1,5 +1,6 @@
 //! The files that deploy commands name, and that the repository does not have.
 
+use crate::repository::project::Evidence;
 use crate::repository::project::script_facts::{ScriptFacts, Wanted};
 use crate::repository::project::shell::Source;
 use crate::repository::project::world::World;
@@ -12,11 +13,18 @@ pub(crate) struct AbsentFile {
     pub script: String,
     /// The one-based line of the deploy.
     pub line: usize,
+    /// Whether a script runs the command, and none generates the file.
+    pub is_needed: bool,
     /// The path from each directory in which the command may run.
     paths: Vec<String>,
 }
 
 impl AbsentFile {
+    /// The most likely path.
+    pub(crate) fn path(&self) -> &str {
+        self.paths.first().map_or("", |it| it)
+    }
+
     /// Whether the command means this file, or its copy in a checkout on a server.
     pub(crate) fn is(&self, file: &str) -> bool {
         let is_copy = |it: &str| it.starts_with(['/', '~']) && it.ends_with(&format!("/{file}"));
@@ -49,9 +57,13 @@ pub(super) fn find(world: &World, facts: &ScriptFacts) -> Vec<AbsentFile> {
             .filter(|it| it.by == deploy.path && is_deployed(path::name(&it.file.path)));
         let all = own.chain(made.flat_map(|it| &it.from.sources).map(paths)).flatten();
         let missing = all.filter(|paths| !paths.iter().any(|it| world.has_file(it)));
+        let is_made = |file: &String| {
+            facts.made.iter().any(|it| path::name(&it.file.path) == path::name(file))
+        };
         absent.extend(missing.map(|paths| AbsentFile {
             script: deploy.path.clone(),
             line: deploy.line,
+            is_needed: deploy.evidence == Evidence::Deployed && !paths.iter().any(is_made),
             paths,
         }));
     }

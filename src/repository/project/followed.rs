@@ -9,8 +9,8 @@ use std::sync::Mutex;
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
+use crate::repository::disk::{Record, Recorded};
 use crate::repository::project::Tree;
-use crate::repository::project::answers::{Answers, Questions, RecordingFiles};
 use crate::repository::project::script::budget::Budget;
 use crate::repository::project::script::{self, Script};
 use crate::repository::project::script_facts::ScriptFacts;
@@ -25,7 +25,7 @@ struct Search {
     files: Vec<String>,
     stack_files: BTreeMap<String, StackFile>,
     callable: BTreeMap<String, String>,
-    answers: Answers,
+    answers: Record,
     scripts: Vec<Rc<Followed>>,
     /// The facts of all `scripts` together.
     facts: Rc<ScriptFacts>,
@@ -38,7 +38,7 @@ struct Followed {
     share: usize,
     /// The units that it has spent.
     spent: usize,
-    questions: Questions,
+    questions: Record,
     lookups: FxHashSet<Lookup>,
     facts: ScriptFacts,
 }
@@ -60,7 +60,7 @@ impl Search {
                 .map(without_files)
                 .eq(world.stack_files.iter().map(without_files))
         {
-            self.answers = Answers::default();
+            self.answers = Record::default();
             return FxHashMap::default();
         }
         self.answers.keep_those_of(world.tree.texts);
@@ -68,8 +68,9 @@ impl Search {
         let agrees = |it: &Lookup| {
             has_same_files && !matches!(it, Lookup::Script(_)) || old.agrees_with(world, it)
         };
-        let holds =
-            |it: &&Rc<Followed>| self.answers.cover(&it.questions) && it.lookups.iter().all(agrees);
+        let holds = |it: &&Rc<Followed>| {
+            self.answers.covers(&it.questions) && it.lookups.iter().all(agrees)
+        };
         self.scripts
             .iter()
             .filter(holds)
@@ -101,7 +102,7 @@ pub(super) fn follow(world: &World, scripts: &[&Script]) -> Rc<ScriptFacts> {
     let mut last = LAST.take();
     let unaffected =
         last.unaffected(&World::new(world.tree, outlines(world), world.scripts.clone()));
-    let recording = RecordingFiles::new(world.tree.texts, last.answers);
+    let recording = Recorded::new(world.tree.texts, last.answers);
     let tree = Tree::new(world.tree.root.clone(), world.tree.files.clone(), &recording);
     let mut own = World::new(&tree, outlines(world), world.scripts.clone());
 
@@ -121,7 +122,7 @@ pub(super) fn follow(world: &World, scripts: &[&Script]) -> Rc<ScriptFacts> {
                 script: script.clone(),
                 share,
                 spent: facts.budget.spent_in_total() - spent,
-                questions: recording.take_questions(),
+                questions: recording.take_record(),
                 lookups: own.lookups.take().and_then(|it| it.into_inner().ok()).unwrap_or_default(),
                 facts: facts.without_repetitions(),
             })
@@ -138,7 +139,7 @@ pub(super) fn follow(world: &World, scripts: &[&Script]) -> Rc<ScriptFacts> {
     };
     let World { stack_files, scripts: callable, .. } = own;
     let Tree { root, files, .. } = tree;
-    let answers = recording.into_answers();
+    let answers = recording.into_known();
     LAST.set(Search {
         root,
         files,

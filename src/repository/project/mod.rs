@@ -15,7 +15,6 @@
 //! [`Project`] combines the result with the settings.
 
 mod absent;
-mod answers;
 mod builds;
 mod deployment;
 mod earlier;

@@ -213,6 +213,11 @@ impl Project {
         self.nodes.signs(stack, facts)
     }
 
+    /// Whether `other` has the same stacks, deployed in the same way.
+    pub(crate) fn has_deploys_of(&self, other: &Self) -> bool {
+        (&self.stacks, &self.facts, &self.nodes) == (&other.stacks, &other.facts, &other.nodes)
+    }
+
     /// Returns the identity of the stack at this index.
     pub(crate) fn id(&self, index: usize) -> &DeployId {
         &self.facts[index].id

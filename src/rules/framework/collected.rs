@@ -91,6 +91,10 @@ pub(crate) fn listed(findings: Vec<Finding>, with_one_cause: &[&str]) -> Vec<Fin
         let is_first = |it: &&Finding| (it.rule, it.span) == (diagnostic.rule, diagnostic.span);
         let mut summary = unlisted.iter().find(is_first)?.clone();
         (summary.diagnostic, summary.unlisted) = (diagnostic, None);
+        let is_counted =
+            |it: &&Finding| (it.rule, it.span.source) == (summary.rule, summary.span.source);
+        summary.identities =
+            unlisted.iter().filter(is_counted).flat_map(|it| &it.identities).copied().collect();
         Some(summary)
     }));
     merged(listed)
@@ -105,6 +109,7 @@ pub(crate) fn merged(mut findings: Vec<Finding>) -> Vec<Finding> {
         }
         share_fix(first, other);
         first.subjects.append(&mut other.subjects);
+        first.identities.append(&mut other.identities);
         for label in std::mem::take(&mut other.related) {
             if !first.related.contains(&label) && first.related.len() < MAX_RELATED {
                 first.related.push(label);
@@ -144,6 +149,7 @@ pub(crate) fn joined(findings: Vec<Finding>, rules: &[&str]) -> Vec<Finding> {
                 let first = &mut joined[*entry.get()];
                 first.related.push(Label::new(finding.span, ALSO_HERE));
                 first.subjects.append(&mut finding.subjects);
+                first.identities.append(&mut finding.identities);
             }
         }
     }

@@ -7,16 +7,19 @@ use swarm_plan_core::source::Sources;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::copies::Copies;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::identity::Identity;
 use crate::rules::framework::rule::{Harm, Stops};
 use crate::rules::framework::subject::Subject;
 
-/// A finding of a rule. Its rule and its subject identify it, and no code depends on its wording.
+/// A finding of a rule. Its rule and its identities tell it from others, and no code depends on its wording.
 #[derive(Clone, Debug)]
 pub(crate) struct Finding {
     pub diagnostic: Diagnostic,
     /// What it is about. Unless its rule says so, this is empty until the subject is derived from the span. A
     /// finding that stands for several places, such as the uses of an anchor, has the subject of each.
     pub subjects: Vec<Subject>,
+    /// Its identity at each of these subjects.
+    pub identities: Vec<Identity>,
     /// A hash of the values behind its text. Stacks that give a shared line different values have different findings.
     pub values: u64,
     /// What must be true for it to hold.
@@ -36,6 +39,23 @@ pub(crate) struct Finding {
     pub level_if_added: Option<Severity>,
     /// Whether the state before a change lacks it.
     pub is_new: bool,
+    /// Whether a baseline accepts it.
+    pub is_accepted: bool,
+    /// Whether a change has put its secret in the place of one that a baseline accepts.
+    pub is_other_secret: bool,
+    /// How a report lists it; `None` if a copy in another stack stands for it.
+    pub listing: Option<Listing>,
+}
+
+/// The facts about a listed finding and its copies.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Listing {
+    /// The labels of the stacks that have it.
+    pub labels: Vec<String>,
+    /// Whether other stacks use its file without having it.
+    pub is_partial: bool,
+    /// Whether it is new in one of these stacks.
+    pub is_new: bool,
 }
 
 /// How a rule has come to a finding.
@@ -46,6 +66,8 @@ pub(crate) enum Origin {
     State,
     /// It follows from the difference to what runs.
     Change,
+    /// It follows from a restart, but any other restart would bring it too.
+    Restart,
     /// Another stack has the same conflict at a better place, such as the call that goes wrong.
     OtherSide,
 }
@@ -56,6 +78,7 @@ impl Finding {
         Self {
             diagnostic,
             subjects: Vec::new(),
+            identities: Vec::new(),
             values: 0,
             assumptions: Vec::new(),
             stated_stops: None,
@@ -66,7 +89,33 @@ impl Finding {
             is_certain: false,
             level_if_added: None,
             is_new: false,
+            is_accepted: false,
+            is_other_secret: false,
+            listing: None,
         }
+    }
+
+    /// Says whether a change adds it, which can raise its level.
+    pub(crate) fn set_new(&mut self, is_new: bool) {
+        self.is_new = is_new;
+        if is_new {
+            self.diagnostic.severity = self.highest_level();
+        }
+    }
+
+    /// Returns the level that it has if a change adds it.
+    pub(crate) fn highest_level(&self) -> Severity {
+        self.level_if_added.map_or(self.severity, |it| it.max(self.severity))
+    }
+
+    /// Whether a report lists it: it is no copy, and no baseline accepts it.
+    pub(crate) fn is_listed(&self) -> bool {
+        self.listing.is_some() && (!self.is_accepted || self.is_other_secret)
+    }
+
+    /// Whether another analysis of the same files has it as `other`.
+    pub(crate) fn is_at_place_of(&self, other: &Self) -> bool {
+        (self.rule, self.span) == (other.rule, other.span)
     }
 
     /// Returns how bad it is, for the order of a report.

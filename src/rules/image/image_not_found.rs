@@ -56,7 +56,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
+pub(crate) const TRAITS: Traits = Traits { needs_registry: true, ..Traits::STOPS_TASKS };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let is_missing = stack.images.facts(service).is_some_and(|it| it.access == Access::Missing);

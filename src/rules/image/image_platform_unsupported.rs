@@ -67,7 +67,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
+pub(crate) const TRAITS: Traits = Traits { needs_registry: true, ..Traits::STOPS_TASKS };
 
 /// The nodes that satisfy the constraints of a service, but cannot run its image.
 struct Mismatch<'a> {

@@ -52,7 +52,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
+pub(crate) const TRAITS: Traits = Traits { needs_registry: true, ..Traits::STOPS_NOTHING };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let targets: Vec<u32> =

@@ -53,7 +53,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
+pub(crate) const TRAITS: Traits = Traits { needs_registry: true, ..Traits::STOPS_TASKS };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(command) = HealthCommand::for_service(service, stack) else { return };

@@ -47,7 +47,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::EXPOSES;
+pub(crate) const TRAITS: Traits = Traits { needs_registry: true, ..Traits::EXPOSES };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let (user, place) = match (service.user(), stack.images.config(service)) {

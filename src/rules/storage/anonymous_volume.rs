@@ -57,7 +57,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::BREAKS;
+pub(crate) const TRAITS: Traits = Traits { needs_registry: true, ..Traits::BREAKS };
 
 /// Directories with packages that come with the image.
 const PACKAGES: &[&str] =

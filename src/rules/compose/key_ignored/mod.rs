@@ -67,7 +67,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { is_stricter_for_changes: true, ..Traits::STOPS_NOTHING };
+pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 /// Returns whether a value is empty, zero or false, so that ignoring it changes nothing.
 fn is_default(value: &Node) -> bool {

@@ -85,6 +85,12 @@ impl<'f> Draft<'f, '_> {
         self
     }
 
+    /// If `condition` holds, says that every restart brings the finding, so that this change does not add it.
+    pub(crate) fn of_every_restart_if(mut self, condition: bool) -> Self {
+        self.facts.origin = condition.then_some(Origin::Restart);
+        self
+    }
+
     /// Says that another stack reports the same conflict at a better place.
     pub(crate) fn on_other_side(mut self) -> Self {
         self.facts.origin = Some(Origin::OtherSide);

@@ -27,8 +27,8 @@ pub(crate) struct Traits {
     pub(crate) needs_visitors: bool,
     /// Whether the findings depend on how much room the other stacks of the swarm take.
     pub(crate) depends_on_capacity: bool,
-    /// Whether a finding is milder in a stack that its author has seen run than in the change that adds it.
-    pub(crate) is_stricter_for_changes: bool,
+    /// Whether some findings need what only the registry knows about an image.
+    pub(crate) needs_registry: bool,
 }
 
 impl Traits {
@@ -44,7 +44,7 @@ impl Traits {
         needs_all_files: false,
         needs_visitors: false,
         depends_on_capacity: false,
-        is_stricter_for_changes: false,
+        needs_registry: false,
     };
     /// The traits of a rule whose findings leave a port, a page, a secret or a node open.
     pub(crate) const EXPOSES: Self = Self { harm: Harm::Exposure, ..Self::STOPS_NOTHING };

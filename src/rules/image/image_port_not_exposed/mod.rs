@@ -75,7 +75,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::BREAKS;
+pub(crate) const TRAITS: Traits = Traits { needs_registry: true, ..Traits::BREAKS };
 
 /// Returns the labels with the TCP ports to which Traefik sends requests, and those ports.
 fn routed_ports(service: &Named<Service>) -> Vec<(&Text, u32)> {

@@ -72,7 +72,10 @@ fn check(
         return;
     }
     let written = service.volumes.iter().find(|it| text(it.target.as_ref()) == volume.target);
-    let finding = found.given(can_move).report(
+    let could_move = deployment.diff.is_some_and(|it| !it.running.is_whole)
+        && old.name == new.name
+        && old.task_template.placement == new.task_template.placement;
+    let finding = found.given(can_move).of_every_restart_if(could_move).report(
         written.map_or(service.name.place, |it| it.place),
         format!(
             "this {} can move {} to another node, where its volume {} is empty",

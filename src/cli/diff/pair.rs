@@ -1,0 +1,60 @@
+//! The two sides of one stack.
+
+use std::path::PathBuf;
+use std::sync::Arc;
+
+use swarm_plan_core::cluster::snapshot::Snapshot;
+
+use crate::cli::diff::arguments::Arguments;
+use crate::deploy::change::Effect;
+use crate::deploy::{StackDeploy, Texts, Workspace};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Finding;
+use crate::rules::framework::rule::Stops;
+
+/// One stack, before and after.
+pub(super) struct Pair {
+    pub old: Old,
+    /// `None` if the stack is gone.
+    pub new: Option<StackDeploy>,
+    /// The files of the new side.
+    pub workspace: Workspace,
+    /// What the reports say about the change, if the old side is a revision.
+    pub effect: Option<Effect>,
+    /// Whether the stack is gone, and no deploy can have its name.
+    pub is_name_free: bool,
+}
+
+impl Pair {
+    /// Returns a pair of which no report is known.
+    pub(super) fn new(old: Old, new: Option<StackDeploy>) -> Self {
+        Self { old, new, workspace: Workspace::disk(), effect: None, is_name_free: false }
+    }
+
+    /// Whether the command passes if Docker refuses the new side, because the change adds nothing that fails.
+    pub(super) fn is_refusal_excused(&self, args: &Arguments) -> bool {
+        let fails = |it: &Finding| {
+            it.fails_deploy() || args.fail_on.is_some_and(|level| it.severity >= level.into())
+        };
+        let stops = |it: &Finding| it.stops == Stops::Deploy && it.severity >= Severity::Warning;
+        let is_added = |it: &Finding| it.is_new && (fails(it) || stops(it));
+        args.new && self.effect.as_ref().is_some_and(|it| !it.findings.iter().any(is_added))
+    }
+}
+
+/// The source of the old side.
+#[derive(Clone)]
+pub(super) enum Old {
+    /// A stack file on the disk.
+    File(PathBuf),
+    /// The revision `name`; `deploy` is `None` if it does not have the stack.
+    Revision {
+        deploy: Option<Box<StackDeploy>>,
+        files: Texts,
+        name: String,
+    },
+    /// A saved swarm and its file.
+    Snapshot(Arc<Snapshot>, PathBuf),
+    Live(Arc<Snapshot>),
+}
+

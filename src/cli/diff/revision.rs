@@ -1,0 +1,102 @@
+//! Pairs the stacks of `diff --git` with their versions at the revision.
+
+use std::path::Path;
+use std::sync::Arc;
+
+use crate::analysis::not_checked::NotChecked;
+use crate::cli::args::Global;
+use crate::cli::diff::arguments::Arguments;
+use crate::cli::diff::pair::{Old, Pair};
+use crate::cli::error::Error;
+use crate::cli::project::{Projects, Reach};
+use crate::cli::{check, choose};
+use crate::deploy::StackDeploy;
+use crate::deploy::change::{Change, Effect, Relation, Request};
+use crate::deploy::report::{Options, Stacks};
+use crate::repository::disk::{Disk, history};
+use crate::repository::project::root_of;
+use crate::rules::framework::diagnostic::Severity;
+
+/// Pairs each of `today`'s stacks with its version at the revision `name`. Unless the user names the stacks, those
+/// that were removed since are added, and so are the gaps of the whole change.
+///
+/// # Errors
+///
+/// If the revision or its settings cannot be read.
+pub(super) fn pairs(
+    name: &str,
+    mut today: Stacks,
+    is_named: bool,
+    (args, global): (&Arguments, &Global),
+    projects: &mut Projects,
+) -> Result<(Vec<Pair>, NotChecked), Error> {
+    let directory = match today.chosen.first().filter(|_| is_named) {
+        Some(first) => first.directory()?,
+        None => projects.here.clone(),
+    };
+    let options = choose::with_stack_name(&args.sides, &args.stack)?;
+    let policies: Vec<_> = today.chosen.iter().flat_map(|it| it.levels.policy_ids()).collect();
+    let request = Request {
+        bases: if name == "HEAD" {
+            history::parents(&root_of(&directory, &Disk))
+        } else {
+            vec![name.to_owned()]
+        },
+        given: None,
+        is_commit: false,
+        counts_scripts: false,
+        directory: (!is_named).then(|| directory.clone()),
+        settings: projects.named_settings.clone(),
+        nodes: args.stack.nodes.clone(),
+        baseline: args.baseline.clone(),
+        searched: Arc::clone(&projects.texts),
+        apply_options: &|deploy| {
+            // The names of the rules were checked for today's stacks.
+            let _ = args.rules.apply_with(std::slice::from_mut(deploy), &policies);
+            global.apply_to(deploy);
+            choose::with_options(deploy, &options);
+            deploy.requested_flags = args.deploy.flags(args.prune);
+            deploy.levels.engine = args.engine;
+        },
+    };
+    let mut change = Change::open(&request, &mut today, projects.around(&directory, Reach::Near)?)?;
+    // Each stack is shown from its own comparison, which masks its secrets.
+    let mut report = today.report(|_| true, Options { is_compared: true, ..Options::default() });
+    let least = args.fail_on.map_or(Severity::Warning, |it| Severity::Warning.min(it.into()));
+    let mut difference = change.compare(&mut today, &mut report, least);
+
+    let files = change.files().unwrap_or_else(|| Arc::new(Disk));
+    let old = |deploy: Option<StackDeploy>| Old::Revision {
+        deploy: deploy.map(Box::new),
+        files: Arc::clone(&files),
+        name: name.to_owned(),
+    };
+    let mut reports = report.stacks.into_iter().peekable();
+    let mut pairs = Vec::new();
+    for (at, new) in today.chosen.into_iter().enumerate() {
+        let effect = reports.next_if(|it| it.index == at).map(|stack| Effect {
+            is_touched: change.relations[at] >= Relation::Touched
+                || stack.findings.iter().any(|it| it.is_new && it.severity >= least),
+            findings: stack.findings,
+            lost: difference.lost.remove(&at).unwrap_or_default(),
+        });
+        let workspace = today.workspace.clone();
+        pairs.push(Pair {
+            workspace,
+            effect,
+            ..Pair::new(old(change.before(at, &new)), Some(new))
+        });
+    }
+    pairs.extend(change.removed().map(|(it, may_keep_name)| Pair {
+        is_name_free: !may_keep_name,
+        ..Pair::new(old(Some(it.clone())), None)
+    }));
+    let mut gaps = NotChecked::default();
+    if !is_named {
+        let mut skipped = projects.left_out(&directory)?;
+        skipped.retain(|it| !check::is_minor_file(it) && change.edits(Path::new(&it.path)));
+        gaps = check::skipped_files(&skipped);
+        gaps.extend(&change.gaps);
+    }
+    Ok((pairs, gaps))
+}

@@ -1,0 +1,112 @@
+//! The findings that a change itself brings, if its base is what runs.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use swarm_plan_core::parallel::in_parallel;
+use swarm_plan_core::source::Sources;
+use swarm_plan_core::stack::Stack;
+
+use crate::analysis::outcome::{DeploySign, sign};
+use crate::analysis::{Depth, PlanRequest, Rules, Scope};
+use crate::deploy::change::base::Base;
+use crate::deploy::change::{Change, Relation};
+use crate::deploy::compare::judge_after;
+use crate::deploy::footprint::Loaded;
+use crate::deploy::old_state::OldState;
+use crate::deploy::report::{Report, StackReport, Stacks};
+use crate::deploy::{Inputs, StackDeploy, Workspace};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::{Finding, Origin};
+
+/// The most touched stacks whose deploys are each simulated among all other stacks. If there are more, each is
+/// simulated alone, and only the report says whether they fit together.
+const MAX_SIMULATED_TOGETHER: usize = 16;
+
+/// What a deploy runs into if an earlier version is what runs.
+#[derive(Default)]
+pub(crate) struct Consequences {
+    /// They rest on that assumption, so they are at most warnings, unless the settings raise them.
+    pub findings: Vec<Finding>,
+    /// Whether the deploy stops, or a task cannot run.
+    pub fails: bool,
+}
+
+/// Judges a deploy of `inputs` after `old`. `parsed` is the stack if it has been loaded.
+pub(crate) fn consequences(
+    inputs: &Inputs,
+    parsed: Option<(Sources, Stack)>,
+    old: &OldState,
+) -> Consequences {
+    // A running or saved swarm is better evidence, and the usual rules have used it.
+    if inputs.context().running().is_some() {
+        return Consequences::default();
+    }
+    let request = PlanRequest { is_brief: true, ..PlanRequest::default() };
+    let simulation = Some(request).filter(|_| !inputs.in_editor);
+    let scope = Scope { rules: Rules::AssumedChange, simulation };
+    let judged = judge_after(inputs, parsed, old, scope, None, |_, outcome, _| {
+        let found = outcome.report.findings.iter();
+        let of_change =
+            found.filter(|it| it.origin == Origin::Change && it.severity >= Severity::Warning);
+        let of_nodes = outcome.concerns().into_iter().map(|it| it.finding);
+        let of_nodes = of_nodes.filter(|it| it.origin == Origin::State && inputs.cluster.is_some());
+        Consequences {
+            findings: of_change.chain(of_nodes).cloned().collect(),
+            fails: sign(outcome.diff.as_ref(), outcome.plan.as_ref(), []) == DeploySign::Fails,
+        }
+    });
+    judged.unwrap_or(Consequences { findings: Vec::new(), fails: true })
+}
+
+impl Change {
+    /// Adds the consequences to each touched stack of `report`. In a merge, they must follow from every base.
+    /// Returns the indexes of the stacks whose deploy would fail.
+    pub(crate) fn add_consequences(&self, today: &Stacks, report: &mut Report) -> BTreeSet<usize> {
+        let stacks = report.stacks.iter_mut();
+        let touched: Vec<_> =
+            stacks.filter(|it| self.relations[it.index] >= Relation::Touched).collect();
+        let is_alone = touched.len() > MAX_SIMULATED_TOGETHER;
+        let failing = in_parallel(touched, |stack: &mut StackReport| {
+            let mut new = today.chosen[stack.index].clone();
+            new.in_swarm.take_if(|_| is_alone);
+            let index = stack.index;
+            let mut all =
+                self.bases.iter().map(|it| it.consequences(index, &new, &today.workspace));
+            let Consequences { mut findings, fails } = all.next()??;
+            for other in all.flatten() {
+                findings.retain(|own| other.findings.iter().any(|it| it.is_at_place_of(own)));
+            }
+            let is_old = |own: &Finding| {
+                self.relations[index] == Relation::Named
+                    || stack.findings.iter().any(|it| !it.is_new && it.is_at_place_of(own))
+            };
+            findings.retain(|it| it.origin == Origin::Change || !is_old(it));
+            stack.add(findings);
+            fails.then_some(index)
+        });
+        report.settle(&today.baselines);
+        failing.into_iter().flatten().collect()
+    }
+}
+
+impl Base {
+    /// Returns the consequences for today's stack `new` with this index, or `None` if a version cannot be read.
+    fn consequences(
+        &self,
+        index: usize,
+        new: &StackDeploy,
+        today: &Workspace,
+    ) -> Option<Consequences> {
+        let inventories = Arc::clone(&today.inventories);
+        let on_same_nodes = Workspace { inventories, ..self.stacks.workspace.clone() };
+        let old = match self.before(index, new) {
+            Some(old) => {
+                OldState::revision(Loaded::read(old, &on_same_nodes).ok()?, "HEAD", Depth::Specs)
+            }
+            None => OldState::absent("HEAD"),
+        };
+        let Loaded { inputs, sources, stack } = Loaded::read(new.clone(), today).ok()?;
+        Some(consequences(&inputs, Some((sources, stack)), &old))
+    }
+}

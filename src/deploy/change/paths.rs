@@ -1,0 +1,169 @@
+//! The paths that a change has, and whether a stack reads one of them.
+
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+use std::sync::{Arc, Mutex, PoisonError};
+
+use rustc_hash::FxHashMap;
+use swarm_plan_core::source::Files;
+use swarm_plan_core::stack::Stack;
+
+use crate::deploy::change::{Relation, Request};
+use crate::deploy::report::{Reads, Stacks};
+use crate::deploy::unfollowed::mounted;
+use crate::deploy::{Inputs, StackDeploy, Workspace, full_path};
+use crate::repository::disk::revision::Revision;
+use crate::repository::disk::{Disk, Question, ReadAhead, is_in_index};
+use crate::repository::project::Origin;
+
+/// The paths that differ from a base, or those that the user gives in their place.
+pub(super) struct ChangedPaths {
+    /// The absolute path of the repository.
+    pub root: PathBuf,
+    pub base: Option<Arc<Revision>>,
+    pub is_commit: bool,
+    /// The files through which today's stacks were found.
+    pub searched: Arc<ReadAhead>,
+    given: Option<BTreeSet<PathBuf>>,
+    counts_scripts: bool,
+    is_merge: bool,
+    /// The files that were compared with the base. Many stacks ask for the same.
+    compared: Mutex<FxHashMap<PathBuf, bool>>,
+}
+
+/// Returns the untracked files that describe today's swarm, and that the change does not add.
+pub(super) fn unversioned(request: &Request, today: &Stacks) -> BTreeSet<PathBuf> {
+    let found = today.chosen.iter().filter(|_| request.is_commit);
+    let named = [&request.settings, &request.nodes, &request.baseline].into_iter().flatten();
+    let all = found.flat_map(StackDeploy::configuration_files).chain(named.cloned());
+    let mut all: BTreeSet<_> = all.map(|it| full_path(&it)).collect();
+    all.retain(|it| {
+        !request.given.as_ref().is_some_and(|all| all.contains(it)) && !is_in_index(it)
+    });
+    all
+}
+
+impl ChangedPaths {
+    pub(super) fn new(request: &Request, root: &Path, base: Option<Arc<Revision>>) -> Self {
+        let mut given = request.given.clone();
+        let is_merge = request.bases.len() > 1;
+        if let Some((given, base)) = given.as_mut().zip(base.as_ref()) {
+            // In a merge, pre-commit passes only the files that both sides have edited.
+            let unpassed = if is_merge { &base.staged().changed } else { &base.staged().unpassed };
+            given.extend(unpassed.iter().map(|it| root.join(it)));
+        }
+        Self {
+            root: root.to_owned(),
+            is_commit: request.is_commit,
+            searched: Arc::clone(&request.searched),
+            counts_scripts: request.counts_scripts || base.is_none(),
+            base,
+            given,
+            is_merge,
+            compared: Mutex::default(),
+        }
+    }
+
+    /// Whether a file or the target of its link counts as changed.
+    pub(super) fn has(&self, path: &Path) -> bool {
+        let Some(given) = &self.given else { return self.differs(path) };
+        // A given directory is a submodule, or stands for its files.
+        let is_given = |path: &Path| path.ancestors().any(|it| given.contains(it));
+        is_given(&full_path(path)) || path.canonicalize().is_ok_and(|it| is_given(&it))
+    }
+
+    /// Whether the work tree or the index has another file than the base.
+    pub(super) fn differs(&self, path: &Path) -> bool {
+        let Some(base) = &self.base else { return true };
+        let mut compared = self.compared.lock().unwrap_or_else(PoisonError::into_inner);
+        *compared.entry(full_path(path)).or_insert_with_key(|path| {
+            let Ok(inside) = path.strip_prefix(&self.root) else { return false };
+            base.differs(path)
+                || base.staged().changed.contains(&inside.to_string_lossy().replace('\\', "/"))
+        })
+    }
+
+    /// Whether a given path is in a directory.
+    fn is_given_below(&self, directory: &Path) -> bool {
+        let Some(given) = &self.given else { return false };
+        let mut names = [full_path(directory)].into_iter().chain(directory.canonicalize());
+        self.has(directory)
+            || names
+                .any(|own| given.range(own.clone()..).next().is_some_and(|it| it.starts_with(own)))
+    }
+
+    /// Whether a search for stacks can find others in the base than today.
+    pub(super) fn may_alter_search(&self) -> bool {
+        let Some(base) = &self.base else { return false };
+        let alters =
+            |it: &PathBuf| self.searched.has_read(it) || !it.is_file() || !base.is_tracked(it);
+        self.given.as_ref().is_none_or(|given| given.iter().any(alters))
+    }
+
+    /// Whether a stack is no part of the commit: nothing deploys it, and Git does not know its files.
+    pub(super) fn leave_out(&self, deploy: &StackDeploy) -> bool {
+        let is_outside =
+            |it: &PathBuf| !(is_in_index(&full_path(it)) || self.given.is_some() && self.has(it));
+        self.is_commit && deploy.script().is_none() && deploy.files.iter().all(is_outside)
+    }
+
+    /// Returns the relation that follows from the paths that a stack reads.
+    pub(super) fn relation(&self, deploy: &StackDeploy, workspace: &Workspace) -> Relation {
+        let mut files = deploy.files.iter().filter(|it| self.has(it)).peekable();
+        let is_script = match &deploy.from {
+            Some(Origin::Deployed { path, .. }) if self.counts_scripts => {
+                self.has(&deploy.root.join(path))
+            }
+            _ => false,
+        };
+        let relation = if files.peek().is_some() || is_script || !deploy.is_repeatable() {
+            let is_named = !self.is_merge && files.any(|it| !self.differs(it));
+            if is_named { Relation::Named } else { Relation::Touched }
+        } else {
+            let is_reconfigured = deploy.configuration_files().any(|it| self.has(&it));
+            let own = self.of_reads(&Reads::of(deploy, workspace));
+            if is_reconfigured { own.max(Relation::Reconfigured) } else { own }
+        };
+        match self.base {
+            Some(_) => relation,
+            None if relation > Relation::Bystander => Relation::Named,
+            None => Relation::Apart,
+        }
+    }
+
+    fn of_reads(&self, reads: &Reads) -> Relation {
+        let relations = reads.record.questions().map(|(question, path)| match question {
+            Question::Hint => self.has(path).then_some(Relation::Bystander),
+            Question::IsIgnored => {
+                let mut above =
+                    path.ancestors().skip(1).take_while(|it| it.starts_with(&self.root));
+                above.any(|it| self.has(&it.join(".gitignore"))).then_some(Relation::Bystander)
+            }
+            Question::Names => {
+                let old = self.base.iter().flat_map(|it| it.file_names(path));
+                let mut names = Disk.file_names(path).into_iter().chain(old);
+                names.any(|it| self.has(&path.join(it))).then_some(Relation::Touched)
+            }
+            Question::Content | Question::Size | Question::IsTracked => {
+                self.has(path).then_some(Relation::Touched)
+            }
+        });
+        match (relations.flatten().max(), &reads.stack) {
+            (Some(Relation::Touched), _) => Relation::Touched,
+            (_, Some((inputs, stack))) if self.has_unread_input(inputs, stack) => Relation::Touched,
+            (relation, _) => relation.unwrap_or(Relation::Apart),
+        }
+    }
+
+    /// Whether a file has changed that only the deploy or a container reads.
+    fn has_unread_input(&self, inputs: &Inputs, stack: &Stack) -> bool {
+        let is_given = self.given.is_some();
+        let mut mounts = mounted(stack, &|_| false).into_iter();
+        mounts.any(|it| it.starts_with(&self.root) && self.is_given_below(it))
+            || self.base.as_deref().is_some_and(|base| {
+                let changed = inputs.unfollowed_changes(stack, base, &|_| is_given);
+                changed.iter().any(|it| !is_given || self.has(Path::new(it)))
+                    || !inputs.large_mounts(stack, base, &|_| is_given).is_empty()
+            })
+    }
+}

@@ -1,0 +1,173 @@
+//! A baseline: a saved JSON report whose findings are accepted, so that only new ones count.
+
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+
+use serde::Deserialize;
+use swarm_plan_core::source::{Files, read_json};
+
+use crate::analysis::tally::{Entry, Tally};
+use crate::deploy::report::StackReport;
+use crate::deploy::{Error, StackDeploy, directory_of, full_path, relative};
+use crate::repository::disk::decode::decode;
+use crate::repository::disk::shown;
+use crate::rules;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::identity::SavedSubject;
+use crate::rules::framework::subject::step;
+
+/// The fields of a saved report that a baseline needs.
+#[derive(Deserialize)]
+struct SavedReport {
+    schema: String,
+    findings: Vec<SavedFinding>,
+}
+
+/// A finding of a saved report. Earlier releases lack the optional fields.
+#[derive(Debug, Default, Deserialize)]
+pub(crate) struct SavedFinding {
+    pub rule: String,
+    /// Absolute, once the report has been read.
+    pub path: String,
+    pub service: Option<String>,
+    pub severity: Option<String>,
+    pub range: Range,
+    pub fingerprint: String,
+    /// The YAML path of the finding.
+    pub key: Option<String>,
+    /// The fingerprint of its conflict between stacks, if it is about one.
+    pub conflict: Option<String>,
+    pub subjects: Option<Vec<SavedSubject>>,
+}
+
+/// The place of a finding.
+#[derive(Debug, Default, Deserialize)]
+pub(crate) struct Range {
+    pub start: Position,
+}
+
+/// A line and a column, both starting at 1.
+#[derive(Debug, Default, Deserialize)]
+pub(crate) struct Position {
+    pub line: usize,
+    pub column: usize,
+}
+
+/// The findings of a saved report.
+#[derive(Debug)]
+pub(crate) struct Baseline {
+    /// The absolute directory in which the report was made.
+    folder: PathBuf,
+    with_subjects: Vec<SavedFinding>,
+    without_subjects: Vec<SavedFinding>,
+    /// The paths of its findings that the tree no longer has.
+    gone: BTreeSet<String>,
+}
+
+impl Baseline {
+    /// Reads the baseline that the user has `named`, or else those that the settings of these deploys name.
+    ///
+    /// An empty file in the settings accepts nothing, so that `check --format json > FILE` writes all findings into it.
+    ///
+    /// # Errors
+    ///
+    /// If a file cannot be read, or is no report.
+    pub(crate) fn all(
+        named: Option<&Path>,
+        deploys: &[StackDeploy],
+        files: &dyn Files,
+    ) -> Result<Vec<Self>, Error> {
+        if let Some(path) = named {
+            return Ok(vec![Self::read(path, &directory_of(None)?, files)?]);
+        }
+        let listed = deploys
+            .iter()
+            .filter_map(|it| Some((it.baseline.as_ref()?, &it.settings.as_ref()?.folder)));
+        let mut listed: BTreeSet<_> = listed.collect();
+        listed.retain(|(path, _)| !files.size(path).is_ok_and(|it| it == 0));
+        listed
+            .into_iter()
+            .map(|(path, folder)| Self::read(&relative(path.clone()), folder, files))
+            .collect()
+    }
+
+    /// Reads a saved report. Its paths are resolved against `folder`.
+    fn read(path: &Path, folder: &Path, files: &dyn Files) -> Result<Self, Error> {
+        let bytes = files
+            .read(&full_path(path))
+            .map_err(|source| Error::Read { path: path.to_owned(), source })?;
+        let text =
+            decode(bytes).map_err(|source| Error::Decode { path: path.to_owned(), source })?;
+        let no_report = |why: String| {
+            let advice = "save one with `swarm-plan check --format json > FILE`";
+            Error::Invalid(format!("the baseline {} is not a report: {why}; {advice}", shown(path)))
+        };
+        let mut saved: SavedReport = read_json(&text).map_err(|it| no_report(it.to_string()))?;
+        if saved.schema != "swarm-plan/check/1" {
+            return Err(no_report(format!("its schema is `{}`", saved.schema)));
+        }
+        for finding in &mut saved.findings {
+            finding.path = absolute(folder.join(&finding.path));
+        }
+        let mut gone: BTreeSet<_> = saved.findings.iter().map(|it| it.path.clone()).collect();
+        gone.retain(|it| files.size(Path::new(it)).is_err());
+        let (with_subjects, without_subjects) =
+            saved.findings.into_iter().partition(|it| it.subjects.is_some());
+        Ok(Self { folder: folder.to_owned(), with_subjects, without_subjects, gone })
+    }
+
+    /// Marks the findings that it has as accepted, except errors that make Docker refuse the deploy. Returns the
+    /// number of those exceptions.
+    pub(super) fn accept(&self, stacks: &mut [StackReport]) -> usize {
+        let findings = stacks.iter().flat_map(|stack| {
+            let listed = stack.findings.iter().filter(|it| it.listing.is_some());
+            listed.map(|it| (home(&absolute(stack.file_of(it.span)), it.conflict().is_some()), it))
+        });
+        let mut are_new = self.tally(stacks).matches(findings).are_new;
+        if !self.without_subjects.is_empty() {
+            let accepted =
+                crate::compat::baseline::accepted(&self.without_subjects, stacks, &self.folder);
+            are_new
+                .iter_mut()
+                .zip(accepted)
+                .for_each(|(is_new, is_accepted)| *is_new &= !is_accepted);
+        }
+        let listed =
+            stacks.iter_mut().flat_map(|it| &mut it.findings).filter(|it| it.listing.is_some());
+        let mut refused = 0;
+        for (finding, _) in listed.zip(are_new).filter(|it| !it.1) {
+            finding.is_accepted = !rules::is_refusal(finding.rule, finding.severity);
+            refused += usize::from(!finding.is_accepted);
+        }
+        refused
+    }
+
+    /// Returns the findings that have subjects. One can have moved if its file is gone, or belongs to `stacks`.
+    fn tally(&self, stacks: &[StackReport]) -> Tally<'_> {
+        let checked: BTreeSet<_> =
+            stacks.iter().flat_map(|it| it.sources.all()).map(|it| absolute(&it.1.name)).collect();
+        let entries = self.with_subjects.iter().flat_map(|saved| {
+            let level =
+                Severity::ALL.into_iter().find(|it| Some(it.word()) == saved.severity.as_deref());
+            let can_leave = checked.contains(&saved.path) || self.gone.contains(&saved.path);
+            let identities = saved.subjects.iter().flatten().filter_map(SavedSubject::identity);
+            identities.map(move |identity| Entry {
+                rule: rules::current(&saved.rule),
+                home: home(&saved.path, saved.conflict.is_some()),
+                identity,
+                severity: level.unwrap_or(Severity::Error),
+                can_leave,
+            })
+        });
+        entries.collect()
+    }
+}
+
+fn absolute(path: impl AsRef<Path>) -> String {
+    full_path(path.as_ref()).display().to_string()
+}
+
+/// Returns the number for the file of a finding. A conflict is the same in the files of all its sides.
+fn home(path: &str, is_conflict: bool) -> u64 {
+    if is_conflict { 0 } else { step(0, path) }
+}

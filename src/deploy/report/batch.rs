@@ -1,0 +1,110 @@
+//! Loads and analyzes a group of stacks on one thread.
+//!
+//! Analyzing small stacks together is faster, because each phase stays in the instruction cache.
+//! Parsed files take many times the memory of their source, so large stacks are analyzed separately.
+
+use std::sync::Mutex;
+
+use swarm_plan_core::hidden::Clues;
+use swarm_plan_core::source::Sources;
+use swarm_plan_core::stack::Stack;
+
+use crate::analysis::{self, Analyzed, Context};
+use crate::deploy::Inputs;
+use crate::deploy::footprint::{Loaded, MAX_KEPT_BYTES};
+use crate::deploy::report::{Options, Report, StackReport, Stacks};
+
+/// The size in bytes from which source files count as large.
+const LARGE_SOURCE_BYTES: usize = 1 << 20;
+
+/// A stack whose files have been read.
+struct LoadedStack {
+    index: usize,
+    /// Moved out of `inputs`, because the analysis adds to the sources while it borrows `inputs`.
+    sources: Sources,
+    inputs: Inputs,
+    /// The stack, if it was parsed for its neighbors.
+    parsed: Mutex<Option<Stack>>,
+    /// Whether it was in memory together with all other stacks, so that freeing it lowers no peak.
+    is_peak: bool,
+}
+
+impl LoadedStack {
+    fn source_bytes(&self) -> usize {
+        self.sources.all().map(|(_, source)| source.text.len()).sum()
+    }
+}
+
+/// Checks some chosen stacks in order. Each is given by its index, with its loaded form if there is one. An error in
+/// one stack does not affect the others.
+pub(super) fn check(
+    jobs: Vec<(usize, Option<Loaded>)>,
+    stacks: &Stacks,
+    options: Options,
+) -> Report {
+    let (mut report, mut all, count) = (Report::default(), Vec::new(), jobs.len());
+    for (index, loaded) in jobs {
+        let read = || stacks.chosen[index].clone().read_from(&stacks.workspace);
+        let (inputs, parsed) = match loaded {
+            Some(it) => (Ok(it.inputs), Some((it.sources, it.stack))),
+            None => (read(), None),
+        };
+        match inputs {
+            Ok(mut inputs) => {
+                let is_peak = parsed.is_some() || stacks.chosen.len() == 1;
+                let is_kept = options.is_compared && inputs.size() < MAX_KEPT_BYTES;
+                let parsed =
+                    parsed.or_else(|| is_kept.then(|| stacks.workspace.memory.load(&inputs)));
+                let (sources, stack) = parsed.unzip();
+                let sources = sources.unwrap_or_else(|| std::mem::take(&mut inputs.sources));
+                all.push(LoadedStack {
+                    index,
+                    sources,
+                    inputs,
+                    parsed: Mutex::new(stack),
+                    is_peak,
+                });
+            }
+            Err(error) => report.unreadable.push((index, error)),
+        }
+    }
+    for batch in all.chunk_by_mut(can_share_batch) {
+        let analyses = analyze(batch);
+        report
+            .stacks
+            .extend(batch.iter_mut().zip(analyses).map(|(it, found)| finish(it, found, options)));
+    }
+    options.progress.inspect(|it| it.step(count));
+    report
+}
+
+/// Whether two consecutive stacks are small enough to be held in memory in parsed form together.
+fn can_share_batch(first: &LoadedStack, second: &LoadedStack) -> bool {
+    first.source_bytes() + second.source_bytes() < LARGE_SOURCE_BYTES
+}
+
+/// Returns one analysis for each stack of the batch, in the same order.
+fn analyze(batch: &mut [LoadedStack]) -> Vec<Analyzed> {
+    let deploys = batch.iter_mut().map(|LoadedStack { sources, inputs, parsed, .. }| {
+        (sources, Context { loaded: Some(parsed), ..inputs.context() })
+    });
+    analysis::findings_of(deploys.collect())
+}
+
+/// Moves the stack's sources and findings into its result, and releases the parsed files.
+fn finish(stack: &mut LoadedStack, mut analysis: Analyzed, options: Options) -> StackReport {
+    // The report does not quote a stack without findings, so there is nothing to mask.
+    let is_clean = analysis.report.findings.is_empty() && analysis.report.silenced.is_empty();
+    let clues = if options.show_secrets || is_clean && !options.is_compared {
+        Clues::default()
+    } else {
+        Clues::of(&analysis.stack, &stack.inputs.environment)
+    };
+    let sources = std::mem::take(&mut stack.sources);
+    let checked = StackReport::new(stack.index, &stack.inputs, sources, &mut analysis, clues);
+    if stack.is_peak && options.is_last {
+        // Exiting frees a tree faster than dropping it node by node.
+        std::mem::forget(analysis.stack);
+    }
+    checked
+}

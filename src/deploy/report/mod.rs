@@ -1,0 +1,102 @@
+//! The report of a tree of files: the final findings of its stacks.
+//!
+//! The tree is the disk, a commit, or the disk with the buffers of an editor. `check` shows its report, and
+//! [`Change`](super::change::Change) compares those of two trees.
+
+mod baseline;
+mod batch;
+mod copies;
+mod reads;
+mod stack;
+
+pub(crate) use baseline::{Baseline, SavedFinding};
+pub(crate) use reads::Reads;
+pub(crate) use stack::StackReport;
+
+use swarm_plan_core::parallel;
+
+use crate::deploy::{Error, StackDeploy, Workspace, neighbors};
+use crate::remote::progress::Bar;
+
+/// The stacks that were found in a tree, each with the settings and the inventory of that tree.
+pub(crate) struct Stacks {
+    /// The stacks that the command is about.
+    pub chosen: Vec<StackDeploy>,
+    /// The other stacks of their repositories.
+    pub others: Vec<StackDeploy>,
+    pub baselines: Vec<Baseline>,
+    /// The files of the tree.
+    pub workspace: Workspace,
+}
+
+/// How a report is going to be used.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Options<'a> {
+    pub show_secrets: bool,
+    /// Whether it is compared with the report of another tree.
+    pub is_compared: bool,
+    /// Whether the process exits soon after, so that memory need not be freed.
+    pub is_last: bool,
+    /// Counts the stacks that are done.
+    pub progress: Option<&'a Bar>,
+}
+
+/// The findings of a tree.
+#[derive(Default)]
+pub(crate) struct Report {
+    /// In the order of the chosen stacks.
+    pub stacks: Vec<StackReport>,
+    /// The indexes of the chosen stacks that cannot be read, each with the reason.
+    pub unreadable: Vec<(usize, Error)>,
+    /// The number of findings that a baseline has but cannot accept, because Docker refuses the deploy.
+    pub refused_in_baseline: usize,
+}
+
+impl Stacks {
+    /// Gives the chosen stacks their neighbors, and returns the report of those whose index `is_wanted`.
+    pub(crate) fn report(&mut self, is_wanted: impl Fn(usize) -> bool, options: Options) -> Report {
+        let wanted: Vec<usize> = (0..self.chosen.len()).filter(|it| is_wanted(*it)).collect();
+        let mut report = Report::default();
+        if wanted.is_empty() {
+            return report;
+        }
+        let mut loaded = neighbors::link(&mut self.chosen, &self.others, &self.workspace);
+        let jobs = wanted.into_iter().map(|at| (at, loaded.remove(&at))).collect();
+        for part in
+            parallel::in_parallel(parallel::groups(jobs), |it| batch::check(it, self, options))
+        {
+            report.stacks.extend(part.stacks);
+            report.unreadable.extend(part.unreadable);
+        }
+        report.settle(&self.baselines);
+        report
+    }
+}
+
+impl Report {
+    /// Decides how each finding is listed: copies become one, and the baselines accept theirs. It can be called
+    /// again after findings were added.
+    pub(crate) fn settle(&mut self, baselines: &[Baseline]) {
+        let copies = copies::list_once(&mut self.stacks);
+        self.stacks
+            .iter_mut()
+            .flat_map(|it| &mut it.findings)
+            .for_each(|it| it.is_accepted = false);
+        self.refused_in_baseline = baselines.iter().map(|it| it.accept(&mut self.stacks)).sum();
+        for ((stack, at), (other, original)) in copies {
+            self.stacks[stack].findings[at].is_accepted =
+                self.stacks[other].findings[original].is_accepted;
+        }
+    }
+
+    /// Keeps the stacks for which `keep` returns true. It can also remove findings.
+    pub(crate) fn retain(&mut self, keep: impl FnMut(&mut StackReport) -> bool) {
+        self.stacks.retain_mut(keep);
+        copies::list_once(&mut self.stacks);
+    }
+
+    /// Returns the report of the chosen stack with this index, if it has one.
+    pub(crate) fn stack(&self, index: usize) -> Option<&StackReport> {
+        Some(&self.stacks[self.stacks.binary_search_by_key(&index, |it| it.index).ok()?])
+    }
+}

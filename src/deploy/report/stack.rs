@@ -1,0 +1,124 @@
+//! The result of checking one stack, reduced to the data that reports and comparisons need.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::PathBuf;
+use std::sync::OnceLock;
+
+use swarm_plan_core::hidden::{Clues, Hidden};
+use swarm_plan_core::source::{Sources, Span};
+
+use crate::analysis::Analyzed;
+use crate::analysis::not_checked::{Gap, Kind, NotChecked};
+use crate::deploy::{Inputs, make_names_relative};
+use crate::rules::framework::assumption::Assumption;
+use crate::rules::framework::finding::Finding;
+use crate::rules::framework::found::place;
+use crate::rules::framework::suppression::Silenced;
+
+/// The findings of a stack, and the files that they refer to.
+#[derive(Clone, Debug)]
+pub(crate) struct StackReport {
+    /// Its index among the chosen stacks.
+    pub index: usize,
+    pub label: String,
+    pub sources: Sources,
+    /// Sorted by file and position.
+    pub findings: Vec<Finding>,
+    /// The findings that comments in the files suppress.
+    pub silenced: Vec<Silenced>,
+    pub not_checked: NotChecked,
+    /// The keys of its services; `None` if a mistake may hide some.
+    pub services: Option<BTreeSet<String>>,
+    /// The absolute paths of the files without which it cannot be deployed.
+    pub files: BTreeSet<PathBuf>,
+    /// The variables that it uses, each with whether the deploy is known to set it.
+    pub variables: BTreeMap<String, bool>,
+    /// The data needed to locate the secrets in `sources`.
+    clues: Clues,
+    /// The secrets to mask, located on first use.
+    hidden: OnceLock<Hidden>,
+}
+
+impl StackReport {
+    /// Moves the findings out of `analysis`. The caller keeps its stack and service specs, which the
+    /// report does not need.
+    pub(crate) fn new(
+        index: usize,
+        inputs: &Inputs,
+        mut sources: Sources,
+        analysis: &mut Analyzed,
+        clues: Clues,
+    ) -> Self {
+        let knows_nodes = inputs.cluster.as_ref().is_some_and(|it| !it.nodes.is_empty());
+        let mut not_checked = inputs.not_checked(&analysis.stack, &sources, knows_nodes);
+        make_names_relative(&mut sources);
+        let lowered = analysis.report.findings.iter().filter_map(|finding| {
+            let assumed = finding.assumptions.iter().find_map(|it| match it {
+                Assumption::MoreNodes(assumed) => Some(*assumed),
+                _ => None,
+            })?;
+            let source = sources.get(finding.span.source);
+            let name = format!(
+                "{} at {}:{}",
+                finding.rule,
+                source.name,
+                source.line_of(finding.span.start()) + 1
+            );
+            Some(Gap { is_minor: true, name, reason: Some(assumed.to_owned()) })
+        });
+        not_checked.add(Kind::AssumedNodes, lowered);
+        let mut findings = std::mem::take(&mut analysis.report.findings);
+        // An exported stack has no file in which the user could look up a line.
+        for finding in findings.iter_mut().filter(|_| inputs.deploy.exported.is_some()) {
+            if let Some(service) = finding.service.clone() {
+                finding.note(format!("This is the running service `{}_{service}`.", inputs.name));
+            }
+        }
+        let stack = &analysis.stack;
+        let is_set = |name: &String| {
+            inputs.environment.get(name).is_some() || inputs.deploy.given.names.contains(name)
+        };
+        Self {
+            index,
+            label: inputs.deploy.label(),
+            sources,
+            findings,
+            silenced: std::mem::take(&mut analysis.report.silenced),
+            not_checked,
+            services: (!stack.is_broken())
+                .then(|| stack.services.iter().map(|it| it.name.value.clone()).collect()),
+            files: inputs.needed_files(stack),
+            variables: stack
+                .variables
+                .iter()
+                .map(|it| (it.name.clone(), is_set(&it.name)))
+                .collect(),
+            clues,
+            hidden: OnceLock::new(),
+        }
+    }
+
+    /// Adds the findings of another analysis of the same files as new, except those that the stack has.
+    pub(crate) fn add(&mut self, mut findings: Vec<Finding>) {
+        findings.retain(|new| {
+            !self.findings.iter().any(|it| it.is_at_place_of(new) && it.severity >= new.severity)
+        });
+        self.findings.retain(|old| !findings.iter().any(|it| it.is_at_place_of(old)));
+        // The other analysis has added the same env files to its sources, in the same order.
+        for finding in &mut findings {
+            finding.is_new = true;
+        }
+        self.findings.extend(findings);
+        self.findings.sort_by(|a, b| place(a).cmp(&place(b)));
+    }
+
+    /// Returns the name of the file that has a span.
+    pub(crate) fn file_of(&self, span: Span) -> &str {
+        &self.sources.get(span.source).name
+    }
+
+    /// Returns the secrets to mask. The first call locates them, which is expensive.
+    pub(crate) fn hidden(&self) -> &Hidden {
+        self.hidden.get_or_init(|| self.clues.hidden(&self.sources))
+    }
+}

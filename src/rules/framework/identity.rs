@@ -1,0 +1,97 @@
+//! What makes a finding the same in two states: its subject, and the value that makes it this fault.
+
+use serde::{Deserialize, Serialize};
+
+use crate::rules::framework::subject::{Subject, step};
+
+/// The hashes that identify a finding of a rule at one of its subjects. They are the same on every machine.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Identity {
+    pub subject: u64,
+    /// The password, the host path or the like. If it is `None`, any value is the same fault.
+    pub value: Option<u64>,
+    /// All that stays the same if it moves to another service or stack; `None` if that is not known.
+    pub content: Option<u64>,
+    pub privacy: Privacy,
+}
+
+/// Which hashes of an identity may have been computed from a secret, so that no output may have them.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Privacy {
+    #[default]
+    None,
+    Value,
+    All,
+}
+
+/// One thing that a finding is about, as hashes. None of them is computed from a secret.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct SavedSubject {
+    /// Identifies the key of a service, the name or the conflict.
+    id: String,
+    /// Identifies the value that makes it this fault, such as the path of a mount.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    value: Option<String>,
+    /// Identifies it after a move to another service or file.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    content: Option<String>,
+}
+
+/// What is written at the place of a finding.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Marked {
+    /// See [`Identity::value`].
+    pub value: Option<u64>,
+    /// A hash of the value or else of the text, or 0 for a key.
+    pub text: u64,
+    pub privacy: Privacy,
+    /// Whether the value is a secret, which is the same leak wherever it is written.
+    pub is_secret: bool,
+}
+
+impl Identity {
+    /// Returns the identity of a finding about `subject`.
+    pub(crate) fn of(subject: &Subject, marked: Marked) -> Self {
+        // A name can be a part of a password that Docker takes for a variable.
+        let of_name = if marked.is_secret { Privacy::All } else { Privacy::None };
+        let (subject, value, content, privacy) = match subject {
+            Subject::Key { service, path } => {
+                let place = if marked.is_secret { 0 } else { *path };
+                let subject = step(*path, service.as_deref().unwrap_or_default());
+                (subject, marked.value, place.rotate_left(1) ^ marked.text, marked.privacy)
+            }
+            Subject::Named(name) => (*name, None, *name, of_name),
+            Subject::Shared { claim, stacks } => {
+                let claim = step(0, claim);
+                (stacks.iter().fold(claim, |hash, it| step(hash, it)), None, claim, of_name)
+            }
+        };
+        Self { subject, value, content: Some(content), privacy }
+    }
+
+    /// Returns what a report may say of it, or `None` if that is nothing. The report masks its text if it
+    /// `is_masked`.
+    pub(crate) fn saved(&self, is_masked: bool) -> Option<SavedSubject> {
+        let hex = |it: u64| format!("{it:016x}");
+        let public = |it: Option<u64>| it.filter(|_| self.privacy == Privacy::None && !is_masked);
+        (self.privacy != Privacy::All).then(|| SavedSubject {
+            id: hex(self.subject),
+            value: public(self.value).map(hex),
+            content: public(self.content).map(hex),
+        })
+    }
+}
+
+impl SavedSubject {
+    /// Returns the identity that was saved, or `None` if its `id` is no hash.
+    pub(crate) fn identity(&self) -> Option<Identity> {
+        let hash = |it: &String| u64::from_str_radix(it, 16).ok();
+        Some(Identity {
+            subject: hash(&self.id)?,
+            value: self.value.as_ref().and_then(hash),
+            content: self.content.as_ref().and_then(hash),
+            privacy: Privacy::None,
+        })
+    }
+}

@@ -1,0 +1,287 @@
+//! Finds the key that a span of a stack belongs to, and the value there.
+
+use std::borrow::Cow;
+
+use rustc_hash::FxHashMap;
+use swarm_plan_core::source::{SourceId, Sources, Span};
+use swarm_plan_core::stack::{File, Stack};
+use swarm_plan_core::yaml::{Node, Value};
+
+use crate::rules::framework::identity::{Marked, Privacy};
+use crate::rules::framework::subject::step;
+
+/// Finds the paths of spans in the files of one stack.
+pub(crate) struct Paths<'a> {
+    files: &'a [File],
+    texts: Texts<'a>,
+    /// The services of each file that has been searched for one.
+    services: FxHashMap<SourceId, FxHashMap<&'a str, (Span, &'a Node)>>,
+    /// The outline of a whole file, or of one service in it.
+    outlines: FxHashMap<(SourceId, Option<&'a str>), Outline<'a>>,
+}
+
+/// The files of a stack, and the sorted spans of the secrets in them.
+struct Texts<'a> {
+    sources: Option<&'a Sources>,
+    secrets: Vec<Span>,
+}
+
+impl<'a> Texts<'a> {
+    fn at(&self, span: Span) -> &'a str {
+        self.sources.and_then(|it| it.get(span.source).text.get(span.range())).unwrap_or_default()
+    }
+
+    /// Returns the first secret that overlaps a span.
+    fn secret_in(&self, span: Span) -> Option<Span> {
+        let is_before = |it: &Span| (it.source, it.end()) <= (span.source, span.start());
+        let first = self.secrets.get(self.secrets.partition_point(is_before)).copied();
+        first.filter(|it| it.source == span.source && it.start() < span.end())
+    }
+
+    /// Continues a path by a `name` that is written within `span`, unless it may be a secret.
+    fn step(&self, path: u64, name: &str, span: Span) -> u64 {
+        let end =
+            || self.at(span).find(name).map_or(span.end(), |it| span.start() + it + name.len());
+        let is_secret = self.secret_in(span).is_some_and(|it| it.start() < end());
+        if is_secret { path } else { step(path, name) }
+    }
+}
+
+impl<'a> Paths<'a> {
+    /// Takes a stack that was loaded from these sources.
+    pub(crate) fn new(stack: &'a Stack, sources: &'a Sources) -> Self {
+        let mut secrets: Vec<_> = stack.exposures.iter().map(|it| it.span).collect();
+        secrets.sort_unstable();
+        Self {
+            texts: Texts { sources: Some(sources), secrets },
+            ..Self::without_texts(&stack.files)
+        }
+    }
+
+    /// Takes files of which only [`Self::of`] is asked.
+    pub(crate) fn without_texts(files: &'a [File]) -> Self {
+        let texts = Texts { sources: None, secrets: Vec::new() };
+        Self { files, texts, services: FxHashMap::default(), outlines: FxHashMap::default() }
+    }
+
+    /// Returns the hash of the path of a span, or `None` if it is in no stack file.
+    pub(crate) fn of(&mut self, span: Span) -> Option<u64> {
+        let file = self.files.iter().find(|it| it.source == span.source)?;
+        Some(self.part(file, span, None).map_or(0, |it| it.path))
+    }
+
+    /// Returns the hash of the path of a span, and what the span marks. Outside the stack files, as in an env file
+    /// or the inventory, the name at the start of the line takes the place of the path.
+    pub(crate) fn locate(&mut self, span: Span, service: Option<&str>) -> (u64, Marked) {
+        let written = self.texts.at(span).trim_matches(['"', '\'']);
+        let (path, marked) = if let Some(file) =
+            self.files.iter().find(|it| it.source == span.source)
+        {
+            self.part(file, span, service)
+                .map_or_else(Default::default, |it| (it.path, it.marked(span, &self.texts)))
+        } else {
+            let source = self.texts.sources.map(|it| it.get(span.source));
+            let line = source.map_or(span.range(), |it| it.line_range(it.line_of(span.start())));
+            let line = Span::new(span.source, line.start, line.end);
+            let name = self.texts.at(line).split(['=', ':']).next().unwrap_or_default();
+            let path = self.texts.step(step(0, "environment"), name.trim(), line);
+            (path, Marked { text: step(0, written), privacy: Privacy::Value, ..Marked::default() })
+        };
+        if !self.texts.secret_in(span).is_some_and(|it| it.contains(span)) {
+            return (path, marked);
+        }
+        // A key of several lines can be indented in another way.
+        let text = written.split_whitespace().fold(0, step);
+        (path, Marked { value: Some(text), text, privacy: Privacy::Value, is_secret: true })
+    }
+
+    /// Returns the part of a stack file around a span. Within `service`, its path starts at the service and leads
+    /// through aliases, so that it stays the same if a value moves to an anchor.
+    fn part(&mut self, file: &'a File, span: Span, service: Option<&str>) -> Option<Part<'a>> {
+        let (root, texts) = (&file.document.root, &self.texts);
+        let services = self.services.entry(span.source).or_insert_with(|| {
+            let entries = file.tree().get("services").and_then(Node::as_map).into_iter();
+            let entries = entries.flat_map(|it| &it.entries);
+            entries.map(|it| (it.key.text.as_str(), (it.key.span, &it.node))).collect()
+        });
+        if let Some((name, (key, node))) = service.and_then(|it| services.get_key_value(it)) {
+            let outline = self.outlines.entry((span.source, Some(name)));
+            let part = outline.or_insert_with(|| Outline::of(node, Some(*key), texts)).part(span);
+            if part.is_some() {
+                return part;
+            }
+        }
+        let outline = self.outlines.entry((span.source, None));
+        outline.or_insert_with(|| Outline::of(root, None, texts)).part(span)
+    }
+}
+
+/// The keys and values below a node, sorted by their start, the outer ones first.
+struct Outline<'a>(Vec<Part<'a>>);
+
+#[derive(Clone, Copy)]
+struct Part<'a> {
+    span: Span,
+    path: u64,
+    /// `None` for a key.
+    node: Option<&'a Node>,
+    kind: Kind,
+    /// The index of the smallest part that contains it.
+    outer: Option<u32>,
+}
+
+/// The kinds of values that are named and compared in a way of their own.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Kind {
+    Image,
+    Mount,
+    Port,
+    /// A secret or a config of a service.
+    Reference,
+    Constraint,
+    Command,
+    Other,
+}
+
+impl Kind {
+    /// Returns the kind of the value of a key, or of its items.
+    fn of(key: &str) -> Self {
+        match key {
+            "image" => Self::Image,
+            "volumes" => Self::Mount,
+            "ports" => Self::Port,
+            "secrets" | "configs" => Self::Reference,
+            "constraints" => Self::Constraint,
+            "command" | "entrypoint" | "test" => Self::Command,
+            _ => Self::Other,
+        }
+    }
+}
+
+impl<'a> Outline<'a> {
+    /// Takes a service with its `key`, or the root of a file.
+    fn of(root: &'a Node, key: Option<Span>, texts: &Texts) -> Self {
+        let of_key = |span, path| Part { span, path, node: None, kind: Kind::Other, outer: None };
+        let mut parts: Vec<Part> = key.map(|it| of_key(it, 0)).into_iter().collect();
+        let mut open = vec![(root, Kind::Other, 0)];
+        let of_value = |(node, kind, path): (&'a Node, Kind, u64)| Part {
+            node: Some(node),
+            kind,
+            ..of_key(node.span(), path)
+        };
+        while let Some((node, kind, path)) = open.pop() {
+            parts.push(of_value((node, kind, path)));
+            match &node.value {
+                // The outline of the file has each anchor once, where it is written.
+                _ if key.is_none() && node.place.via.is_some() => {}
+                Value::Map(map) => {
+                    for entry in &map.entries {
+                        let path = texts.step(path, &entry.key.text, entry.key.span);
+                        parts.push(of_key(entry.key.span, path));
+                        open.push((&entry.node, Kind::of(&entry.key.text), path));
+                    }
+                }
+                Value::List(items) => {
+                    let items = items.iter().map(|item| {
+                        let name = item_name(item, kind, texts);
+                        (item, kind, name.map_or(path, |it| texts.step(path, &it, item.span())))
+                    });
+                    // The long form of such an item has the subject of the short one.
+                    if matches!(kind, Kind::Mount | Kind::Port | Kind::Reference) {
+                        parts.extend(items.map(of_value));
+                    } else {
+                        open.extend(items);
+                    }
+                }
+                _ => {}
+            }
+        }
+        parts.sort_by_key(|it| (it.span.start(), std::cmp::Reverse(it.span.end())));
+        for at in 1..parts.len() {
+            parts[at].outer = around(&parts, at - 1, parts[at].span).map(|it| it as u32);
+        }
+        Self(parts)
+    }
+
+    fn part(&self, span: Span) -> Option<Part<'a>> {
+        let last = self.0.partition_point(|it| it.span.start() <= span.start()).checked_sub(1)?;
+        around(&self.0, last, span).map(|at| self.0[at])
+    }
+}
+
+/// Returns the index of the part `from`, or of the nearest around it, that reaches the end of `span`.
+fn around(parts: &[Part], from: usize, span: Span) -> Option<usize> {
+    std::iter::successors(Some(from), |at| parts[*at].outer.map(|it| it as usize))
+        .find(|at| span.end() <= parts[*at].span.end())
+}
+
+impl Part<'_> {
+    /// Returns what a span within this part marks.
+    fn marked(&self, span: Span, texts: &Texts) -> Marked {
+        let Some(node) = self.node else { return Marked::default() };
+        let written = texts.at(span).trim_matches(['"', '\'']);
+        let text = node.as_text().filter(|_| span == self.span).unwrap_or(written);
+        let value = self.value(node, text).map(|it| step(0, &it));
+        let is_private = texts.secret_in(self.span).is_some() || texts.at(self.span).contains('$');
+        Marked {
+            value,
+            text: value.unwrap_or_else(|| text.split_whitespace().fold(0, step)),
+            privacy: if is_private { Privacy::Value } else { Privacy::None },
+            is_secret: false,
+        }
+    }
+
+    /// Returns the value that makes a finding at `marked`, a part of `node`, this fault and no other. Tags, amounts
+    /// and whole commands change while their fault stays, so they are no such values.
+    fn value<'t>(&self, node: &'t Node, marked: &'t str) -> Option<Cow<'t, str>> {
+        let value = match (self.kind, node.as_text()) {
+            (Kind::Image, Some(image)) => image.rsplit('/').next()?.split([':', '@']).next()?,
+            (Kind::Mount, Some(mount)) => mount.split_once(':')?.0.trim_end_matches('/'),
+            (Kind::Mount, None) => node.get("source")?.as_text()?.trim_end_matches('/'),
+            (Kind::Port, Some(port)) => port.rsplit(':').nth(1)?,
+            (Kind::Port, None) => return scalar(node.get("published")?),
+            (Kind::Constraint, Some(text)) => return Some(text.replace(' ', "").into()),
+            (Kind::Command | Kind::Other, Some(whole)) => {
+                let (name, _) = whole.split_once('=').unwrap_or_default();
+                let value = marked.rsplit('=').next()?;
+                let is_word = !value.contains(char::is_whitespace) && value != name;
+                let is_amount = value.starts_with(|it: char| it.is_ascii_digit());
+                (is_word && !is_amount).then_some(value)?
+            }
+            _ => return None,
+        };
+        Some(value.into())
+    }
+}
+
+/// Returns a text or a whole number as text.
+fn scalar(node: &Node) -> Option<Cow<'_, str>> {
+    match &node.value {
+        Value::Int(number) => Some(number.to_string().into()),
+        _ => node.as_text().map(Cow::Borrowed),
+    }
+}
+
+/// Returns the name of an item of a list. It is the key that the item would have in a mapping, so that both ways to
+/// write it agree. The words of a command have no names.
+fn item_name<'a>(item: &'a Node, kind: Kind, texts: &Texts<'a>) -> Option<Cow<'a, str>> {
+    // The value of a variable can be secret, and differs between machines.
+    let written = |node: &'a Node| {
+        let source = || texts.at(node.span()).trim_matches(['"', '\'']);
+        if node.place.is_interpolated() { Some(source()) } else { node.as_text() }
+    };
+    let is_path = |it: &&str| it.starts_with('/');
+    let name = match (kind, written(item)) {
+        (Kind::Command, _) => None,
+        (Kind::Port, Some(port)) => port.rsplit(':').next()?.split('/').next(),
+        (Kind::Port, None) => {
+            let target = item.get("target").unwrap_or(item);
+            return written(target).map(Cow::Borrowed).or_else(|| scalar(target));
+        }
+        (Kind::Mount, Some(mount)) => mount.split(':').skip(1).find(is_path).or(Some(mount)),
+        (_, Some(text)) => text.split(['=', '!']).next().map(str::trim),
+        (Kind::Mount, None) => written(item.get("target")?),
+        (_, None) => written(item.get("source")?),
+    };
+    name.map(Cow::Borrowed)
+}
