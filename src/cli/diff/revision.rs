@@ -76,6 +76,7 @@ pub(super) fn pairs(
     for (at, new) in today.chosen.into_iter().enumerate() {
         let effect = reports.next_if(|it| it.index == at).map(|stack| Effect {
             is_touched: change.relations[at] >= Relation::Touched
+                || difference.lost.get(&at).is_some_and(NotChecked::has_incomplete_commit)
                 || stack.findings.iter().any(|it| it.is_new && it.severity >= least),
             findings: stack.findings,
             lost: difference.lost.remove(&at).unwrap_or_default(),

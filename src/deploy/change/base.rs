@@ -130,7 +130,9 @@ impl Base {
             || self.before(index, new).is_some_and(|it| it.has_same_inputs(new));
         if !is_same || old.script().is_some() && new.script().is_none() {
             Relation::Touched
-        } else if !old.configuration_files().eq(new.configuration_files()) {
+        } else if old.script() != new.script()
+            || !old.configuration_files().eq(new.configuration_files())
+        {
             Relation::Reconfigured
         } else if old.unknown == new.unknown {
             Relation::Apart

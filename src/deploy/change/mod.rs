@@ -56,7 +56,7 @@ pub(crate) enum Relation {
     Apart,
     /// It reads the same, but the rest of the repository has changed.
     Bystander,
-    /// It deploys the same, but with other settings, policies or nodes.
+    /// It deploys the same, but with other settings, policies or nodes, or from another script.
     Reconfigured,
     /// It is new, it is deployed in another way, or a path that it reads has changed.
     Touched,
