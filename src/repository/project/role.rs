@@ -185,7 +185,7 @@ fn reserves_gpu(text: &str) -> bool {
 }
 
 /// What a repository shows about the nodes of each of its environments.
-#[derive(Debug, Default)]
+#[derive(Debug, Default, PartialEq)]
 pub(super) struct NodesByEnvironment {
     /// The environments of each file that shows a second node.
     with_second_node: BTreeSet<EnvironmentSet>,
