@@ -10,6 +10,7 @@
 mod commands;
 mod converter;
 mod env_files;
+mod image_volumes;
 mod inputs;
 mod keys;
 mod mounts;
@@ -163,6 +164,7 @@ impl Converter<'_, '_> {
             self.enter(&["services", &entry.key.text]);
             // A service that was renamed is still known by the place of its name.
             let place = entry.key.span;
+            let built = self.dockerfile(&entry.node);
             self.image(entry)?;
             let service = &mut entry.node;
             self.limits(service);
@@ -181,6 +183,7 @@ impl Converter<'_, '_> {
             let aliases = links.iter().filter(|it| it.0 == place).map(|it| it.1.clone());
             self.attachments(service, aliases.collect(), root)?;
             self.mounts(service, root)?;
+            self.image_volumes(service, built);
         }
         self.networks(root);
         self.objects(root, &services)?;

@@ -134,6 +134,13 @@ impl Converter<'_, '_> {
         }
     }
 
+    /// Returns the present path in the container of an item of `volumes`.
+    pub(super) fn mount_target(&self, item: &Node) -> String {
+        let target = self.expand(&self.read_mount(item).target);
+        // A variable can hold several fields.
+        target.rsplit(':').find(|it| it.starts_with('/')).unwrap_or(&target).to_owned()
+    }
+
     fn read_mount(&self, item: &Node) -> Mount {
         let Some(text) = item.as_text() else {
             let written = |key| item.get(key).and_then(tree::scalar_text).unwrap_or_default();
