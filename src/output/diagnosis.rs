@@ -10,7 +10,7 @@ use swarm_plan_core::watch::{Cause, Details, EndedServer, HealthFailure, Progres
 use crate::deployers::command::{Command, SwarmSelection};
 use crate::output::explain::matches;
 use crate::output::plan::{NodeRefusal, Page, time};
-use crate::output::text::column;
+use crate::output::text::{column, listed};
 use crate::output::watch::without_secrets;
 use crate::output::watch_release::Release;
 
@@ -76,24 +76,57 @@ pub(super) struct Diagnosis<'a> {
     remedy: String,
 }
 
-/// Explains the errors of the services, each distinct one once.
+impl<'a> Diagnosis<'a> {
+    /// Adds a service with the same cause. Its texts can name another image or path.
+    fn add(&mut self, service: &'a str, means: &str, remedy: &str) {
+        if !self.services.contains(&service) {
+            self.services.push(service);
+        }
+        for (known, new) in [(&mut self.means, means), (&mut self.remedy, remedy)] {
+            for sentence in new.split_inclusive(". ").map(str::trim_end) {
+                if !known.contains(sentence) {
+                    known.extend([" ", sentence]);
+                }
+            }
+        }
+    }
+}
+
+/// Explains the errors of the services, each cause once.
 pub(super) fn diagnoses<'a>(failed: &[&'a Progress], evidence: &Evidence) -> Vec<Diagnosis<'a>> {
     let mut all: Vec<Diagnosis> = Vec::new();
     let mut explained = BTreeMap::new();
+    let known = || failed.iter().filter_map(|it| evidence.details.get_key_value(&it.service));
     for progress in failed {
         let Some(cause) = &progress.cause else { continue };
         let details = evidence.details.get(&progress.service);
         let texts = match details.map_or((None, None), |it| (it.ended, it.health)) {
-            (Some(reason), _) => vec![ended(&evidence.swarm, reason, &progress.service)],
-            (None, Some(health)) => vec![unhealthy(health)],
+            (Some(reason), _) => {
+                let same = known().filter(|it| it.1.ended == Some(reason));
+                vec![ended(&evidence.swarm, reason, same.map(|it| it.0))]
+            }
+            (None, Some(health)) => {
+                let same = known().filter_map(|it| it.1.health);
+                let same = same.filter(|it| it.was_healthy == health.was_healthy);
+                let longest = same.reduce(|one, other| HealthFailure {
+                    lifetime: one.lifetime.max(other.lifetime),
+                    start_period: one.start_period.max(other.start_period),
+                    is_exact: false,
+                    ..one
+                });
+                vec![unhealthy(longest.unwrap_or(health))]
+            }
             (None, None) => explained
                 .entry(&cause.error)
                 .or_insert_with(|| known_texts(&evidence.swarm, cause))
                 .clone(),
         };
         for [means, why, remedy] in texts {
-            match all.iter_mut().find(|it| it.means == means && it.remedy == remedy) {
-                Some(same) => same.services.push(&progress.service),
+            match all
+                .iter_mut()
+                .find(|it| it.why == why || it.means == means && it.remedy == remedy)
+            {
+                Some(same) => same.add(&progress.service, &means, &remedy),
                 None => {
                     all.push(Diagnosis { services: vec![&progress.service], means, why, remedy });
                 }
@@ -122,15 +155,20 @@ fn known_texts(swarm: &SwarmSelection, cause: &Cause) -> Vec<[String; 3]> {
 }
 
 /// Returns the meaning, the cause and the remedy of a server that has exited with 0.
-fn ended(swarm: &SwarmSelection, reason: EndedServer, service: &str) -> [String; 3] {
+fn ended<'a>(
+    swarm: &SwarmSelection,
+    reason: EndedServer,
+    services: impl Iterator<Item = &'a String>,
+) -> [String; 3] {
+    let commands: Vec<String> =
+        services.map(|it| format!("`{}`", Command::restart_service(swarm, it))).collect();
     let (why, first) = match reason {
         EndedServer::Unhealthy => (
-            "It has probably failed its health check, after which Swarm stops a task. A restart of \
-             Docker has the same effect.",
+            "It has probably failed its health check, after which Swarm stops a task.",
             "Make sure that the health check can pass. ",
         ),
         EndedServer::Stopped => (
-            "It was stopped, as after a failed health check or a restart of Docker, or its program \
+            "It was stopped, as after a failed health check or by `docker stop`, or its program \
              has ended.",
             "",
         ),
@@ -140,8 +178,8 @@ fn ended(swarm: &SwarmSelection, reason: EndedServer, service: &str) -> [String;
             .to_owned(),
         why.to_owned(),
         format!(
-            "{first}Set `deploy.restart_policy.condition` to `any`. Until then, `{}` starts the tasks again.",
-            Command::restart_service(swarm, service)
+            "{first}Set `deploy.restart_policy.condition` to `any`. Until then, start the tasks again with {}.",
+            listed(&commands)
         ),
     ]
 }
@@ -188,9 +226,16 @@ pub(crate) fn abbreviated(line: &str, progress: &Progress) -> String {
 
 /// Writes the explanations, and then the logs.
 pub(super) fn write(failed: &[&Progress], evidence: &Evidence, page: &mut Page) -> io::Result<()> {
+    let mut groups: Vec<(Vec<&String>, &Vec<NodeRefusal>)> = Vec::new();
     for (service, refusals) in &evidence.refusals {
+        match groups.iter_mut().find(|it| it.1 == refusals) {
+            Some(same) => same.0.push(service),
+            None => groups.push((vec![service], refusals)),
+        }
+    }
+    for (services, refusals) in groups {
         page.blank()?;
-        page.line(0, &format!("No node takes the pending task of {service}:"))?;
+        page.line(0, &format!("No node takes the pending task of {}:", listed(&services)))?;
         let rows =
             refusals.iter().take(MAX_REFUSALS).map(|it| (column(&it.nodes), it.text.clone()));
         page.items(2, &rows.collect::<Vec<_>>(), 30)?;

@@ -184,7 +184,7 @@ struct EndEvent<'a> {
     /// Why the nodes refuse the pending tasks, by service.
     #[cfg_attr(test, schemars(transform = schema::may_be_absent))]
     refusals: &'a BTreeMap<String, Vec<NodeRefusal>>,
-    /// Remarks on a deploy whose services all run, such as a task that moved away from its volume.
+    /// Remarks that do not decide the result, such as a task that moved away from its volume.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     notes: Vec<String>,
 }
@@ -213,9 +213,12 @@ impl WatchView {
 
     /// Like `words`, and adds which tasks still run and what a stalled service is waiting for.
     pub(crate) fn describe(&self, progress: &Progress, details: Option<&Details>) -> String {
-        let mut parts = vec![self.state(progress)];
+        let mut parts = vec![self.state(progress, details)];
         if let Some(details) = details {
-            parts.extend(still_running(progress, details.old_tasks));
+            parts.extend(still_running(progress, details));
+            let earlier =
+                details.earlier_failure.as_ref().filter(|_| progress.state == State::Starting);
+            parts.extend(earlier.map(|it| format!("before this deploy, {}", self.cause(it))));
             parts.extend(details.stall.as_ref().map(|it| self.stall(it)));
         }
         parts.join("; ")
@@ -243,17 +246,23 @@ impl WatchView {
         self.nodes.get(id).map(|it| format!(" on {it}")).unwrap_or_default()
     }
 
-    fn state(&self, it: &Progress) -> String {
+    fn state(&self, it: &Progress, details: Option<&Details>) -> String {
+        let run = doing(it, details);
+        let is_manual = it.cause.is_none() && details.is_some_and(Details::is_manual_rollback);
         let tasks = format!("{}/{} tasks", it.done, it.tasks);
         let cause = it.cause.as_ref().map(|it| self.cause(it));
         let because = cause.as_ref().map(|it| format!(": {it}")).unwrap_or_default();
         let task = it.cause.as_ref().map_or("a task", |it| it.task.as_str());
         let error = it.cause.as_ref().map(|it| without_secrets(&it.error)).unwrap_or_default();
         match it.state {
-            State::Starting | State::Converged => format!("{tasks} run"),
+            State::Starting | State::Converged => format!("{tasks} {run}"),
             State::Updating => format!("{tasks} replaced"),
-            State::Restarting => format!("{tasks} run{because}"),
-            State::Watched => format!("{tasks} run, checking for failures"),
+            State::Restarting => format!("{tasks} {run}{because}"),
+            State::Watched => format!("{tasks} {run}, checking for failures"),
+            State::RollingBack if is_manual => "a rollback by hand is under way".to_owned(),
+            State::RolledBack if is_manual => {
+                "rolled back to the previous version by hand".to_owned()
+            }
             State::RollingBack => format!("Swarm rolls the update back{because}"),
             State::Paused => format!("the update is paused{because}"),
             State::RolledBack => format!("rolled back to the previous version{because}"),
@@ -429,24 +438,29 @@ impl WatchView {
     ) -> io::Result<()> {
         let page = &mut Page { out, width };
         let (name, took) = (&self.name, time(now / 1000 * 1000));
+        let has_ended = evidence.details.values().any(|it| it.completed > 0);
+        let all_run = if has_ended { "each service runs or has ended" } else { "all services run" };
+        let verdict = |page: &mut Page, sign: Sign, text: &str| {
+            page.verdict(sign, text)?;
+            notes.iter().try_for_each(|it| page.line(2, &it.text(&self.nodes)))
+        };
         let good = |page: &mut Page, text: &str| {
-            page.verdict(WatchNote::sign(notes), text)?;
-            notes.iter().try_for_each(|it| page.line(2, &it.text(&self.nodes)))?;
+            verdict(page, WatchNote::sign(notes), text)?;
             page.items(2, &self.rows(&[], evidence), usize::MAX)
         };
         match end {
             WatchEnd::AsDeclared { with_networks } => {
-                let text = format!("{name}: all services run as the files say, after {took}");
+                let text = format!("{name}: {all_run} as the files say, after {took}");
                 good(page, &text)?;
                 if *with_networks { Ok(()) } else { page.line(0, NO_NETWORKS) }
             }
             WatchEnd::Converged => {
-                good(page, &format!("{name}: all services run, after {took}"))?;
+                good(page, &format!("{name}: {all_run}, after {took}"))?;
                 page.line(0, "No stack file was compared; name it with `-c FILE`.")
             }
             WatchEnd::Differs(them) => {
-                let text = format!("{name}: all services run, but not as the files say");
-                page.verdict(Sign::Fails, &text)?;
+                let text = format!("{name}: {all_run}, but not as the files say");
+                verdict(page, Sign::Fails, &text)?;
                 page.items(2, &self.rows(&[], evidence), usize::MAX)?;
                 page.blank()?;
                 let line = |(name, keys): (&String, &Vec<String>)| {
@@ -476,7 +490,7 @@ impl WatchView {
                     (_, 1) => "does not run as deployed".to_owned(),
                     _ => "do not run as deployed".to_owned(),
                 };
-                page.verdict(Sign::Fails, &format!("{name}: {which} {verb}"))?;
+                verdict(page, Sign::Fails, &format!("{name}: {which} {verb}"))?;
                 page.blank()?;
                 page.items(0, &self.rows(&unconverged, evidence), usize::MAX)?;
                 diagnosis::write(&unconverged, evidence, page)?;
@@ -492,8 +506,18 @@ impl WatchView {
     }
 }
 
+/// Returns the verb for the tasks that count as done.
+fn doing(progress: &Progress, details: Option<&Details>) -> &'static str {
+    match details.map_or(0, |it| it.completed) {
+        0 => "run",
+        completed if completed < progress.done => "have ended or still run",
+        _ => "have ended",
+    }
+}
+
 /// Describes which tasks of a failing service still serve requests.
-fn still_running(progress: &Progress, old_tasks: u64) -> Option<String> {
+fn still_running(progress: &Progress, details: &Details) -> Option<String> {
+    let old_tasks = details.old_tasks;
     let Progress { state, done, tasks, .. } = *progress;
     let is_rollback = matches!(state, State::RolledBack | State::RollbackPaused);
     let shows_count = matches!(state, State::Starting | State::Restarting);
@@ -506,7 +530,7 @@ fn still_running(progress: &Progress, old_tasks: u64) -> Option<String> {
     };
     let current = || {
         let version = if is_rollback { "previous" } else { "new" };
-        format!("{done}/{tasks} tasks of the {version} version run")
+        format!("{done}/{tasks} tasks of the {version} version {}", doing(progress, Some(details)))
     };
     match (done, old_tasks) {
         (_, 1..) if shows_count => Some(old()),

@@ -1,24 +1,35 @@
-//! What `watch` says about a deploy that has ended well, besides that.
+//! What `watch` says about a deploy besides its result.
 
 use std::collections::BTreeMap;
 
 use swarm_plan_core::plan::moved::MovedTask;
 
+use crate::output::plan::time;
 use crate::output::signs::Sign;
 use crate::output::text::few;
 
-/// A remark on a deploy whose services all run.
+/// A remark that does not change the exit code.
 #[derive(Clone, Debug)]
 pub(crate) enum WatchNote {
     /// Swarm rolled back the last update of these services, to the version that the files have.
     RolledBack(Vec<String>),
     Moved(MovedTask),
+    /// A task of this service exited with 0 after so many milliseconds that it may be a server.
+    Ended(String, u64),
+    /// The managers with these host names are down.
+    LostManagers(Vec<String>),
+    /// These stacks and services changed while the command ran, but it does not deploy them.
+    Foreign(Vec<String>),
+    /// Like [`Self::Foreign`], for those that it may deploy. They are followed.
+    Unattributed(Vec<String>),
 }
 
 impl WatchNote {
     /// Returns the sign of a deploy with these notes.
     pub(super) fn sign(notes: &[Self]) -> Sign {
-        if notes.iter().any(|it| matches!(it, Self::Moved(_))) { Sign::Risk } else { Sign::Works }
+        let is_risk =
+            |it: &Self| matches!(it, Self::Moved(_) | Self::Ended(..) | Self::LostManagers(_));
+        if notes.iter().any(is_risk) { Sign::Risk } else { Sign::Works }
     }
 
     /// Returns the note as sentences. `nodes` has the host names by id.
@@ -27,6 +38,23 @@ impl WatchNote {
             Self::RolledBack(services) => {
                 format!("The last update of {} was rolled back to this version.", few(services))
             }
+            Self::Ended(service, age) => format!(
+                "{service} exited with 0 after {}, and Swarm does not restart it. If it should keep running, set \
+                 `deploy.restart_policy.condition` to `any`.",
+                time(age / 1000 * 1000)
+            ),
+            Self::LostManagers(names) => match names.as_slice() {
+                [name] => format!("The manager {name} is down."),
+                _ => format!("The managers {} are down.", few(names)),
+            },
+            Self::Foreign(names) => format!(
+                "Not followed: {}, which changed meanwhile, but which the command is not known to deploy.",
+                few(names)
+            ),
+            Self::Unattributed(names) => format!(
+                "Someone else may have changed {}, so there is no undo. To get one, name the stack before `--`.",
+                few(names)
+            ),
             Self::Moved(MovedTask { service, volume, from, to }) => {
                 let constraint = match nodes.get(from) {
                     Some(host) => format!("node.hostname == {host}"),

@@ -19,6 +19,8 @@ pub(crate) struct Release {
     /// The services that it created, and those that it did not update. Both are empty if it ran earlier.
     pub(crate) created: BTreeSet<String>,
     pub(crate) untouched: BTreeSet<String>,
+    /// The services that someone else may have changed while it ran.
+    pub(crate) unattributed: BTreeSet<String>,
     /// Whether `watch` ran the command, so that each change is a part of this deploy.
     pub(crate) was_run: bool,
     /// The command that repeats the deploy.
@@ -89,6 +91,7 @@ impl Evidence {
             // Swarm records no update for a job.
             let is_deployed = if self.release.was_run {
                 !self.release.untouched.contains(&progress.service)
+                    && !self.release.unattributed.contains(&progress.service)
             } else {
                 details.has_recent_update || details.is_one_shot && self.is_changed(progress)
             };
@@ -102,6 +105,7 @@ impl Evidence {
         let name = &progress.service;
         let is_new = self.release.created.contains(name);
         let (command, effect) = match (progress.state, &details.earlier) {
+            _ if self.release.unattributed.contains(name) => return None,
             // After a rollback, another one would restore the failed version.
             (State::RollingBack | State::RolledBack | State::Removed, _) => return None,
             (_, Earlier::Other(_)) if details.is_one_shot => {

@@ -135,6 +135,11 @@ impl<'a> Manager<'a> {
         })
     }
 
+    /// Returns the host names of the managers that were down at the latest response.
+    pub(super) fn lost_managers(&self) -> &[String] {
+        self.context.lost_managers()
+    }
+
     /// Lists all services of the swarm.
     pub(super) fn services(&mut self) -> Result<Vec<Service>, Error> {
         Ok(self.session.need(List::Services)?.iter().filter_map(Service::read).collect())

@@ -4,6 +4,7 @@ mod again;
 mod command;
 mod files;
 mod follow;
+mod scope;
 mod show;
 
 use rustc_hash::FxHashMap;
@@ -25,10 +26,14 @@ use crate::cli::terminal::{self, Terminal};
 use crate::cli::watch::command::DeployCommand;
 use crate::cli::watch::files::DeclaredState;
 use crate::cli::watch::follow::{Manager, follow};
+use crate::cli::watch::scope::{Scope, owners};
 use crate::cli::watch::show::ProgressPrinter;
 use crate::cli::{choose, live};
-use crate::output::{NodeRefusal, Release, WatchEnd, WatchNote, node_refusals};
+use crate::output::{Evidence, NodeRefusal, Release, WatchEnd, WatchNote, node_refusals};
 use crate::remote::engine::{self, may_hide_objects};
+
+/// A program that exits with 0 after more milliseconds than this may be a server.
+const LONG_LIFE: u64 = 10 * 60_000;
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {
@@ -96,22 +101,17 @@ pub(super) fn run(
         terminal::complain(&format!("{} failed", args.command.join(" ")));
         return Ok(Outcome::Findings);
     }
-    let is_followed = |it: &Service| match &name {
-        Some(name) => it.stack.as_ref() == Some(name),
-        None => before.get(&it.id) != Some(&it.version),
-    };
     let mut services = manager.services()?;
-    services.retain(is_followed);
+    let scope = if let Some(name) = &name {
+        services.retain(|it| it.stack.as_ref() == Some(name));
+        Scope { own: services, ..Scope::default() }
+    } else {
+        services.retain(|it| before.get(&it.id) != Some(&it.version));
+        Scope::new(services, &args.command, global)
+    };
+    let services = [&scope.own[..], &scope.unattributed].concat();
     if services.is_empty() {
-        if let Some(name) = &name {
-            return Err(Error::usage(if may_hide_objects(&target.to_string()) {
-                format!("{target} shows no stack `{name}`; Portainer can hide services from you")
-            } else {
-                format!("{target} has no stack `{name}`")
-            }));
-        }
-        terminal::tell("the command changed no service");
-        return Ok(Outcome::Clean);
+        return without_services(name.as_deref(), &target.to_string());
     }
     let stacks: BTreeSet<&str> = services.iter().filter_map(|it| it.stack.as_deref()).collect();
     let name =
@@ -146,6 +146,7 @@ pub(super) fn run(
     if end.is_good() {
         notes.extend(manager.moved_data(&services).into_iter().map(WatchNote::Moved));
     }
+    notes.extend(remarks(&end, &scope, &manager, &printer.evidence));
     if let Some(count) = args.logs.filter(|_| !end.is_good()) {
         let secrets: Vec<String> = followed.iter().flat_map(files::secret_contents).collect();
         printer.evidence.logs = manager.logs(&end, &printer.evidence, &secrets, count.into());
@@ -159,11 +160,44 @@ pub(super) fn run(
     printer.evidence.release = Release {
         created: names(&|it| !before.contains_key(&it.id)),
         untouched: names(&|it| before.get(&it.id) == Some(&it.version)),
+        unattributed: scope.unattributed.into_iter().map(|it| it.name).collect(),
         was_run: !args.command.is_empty(),
         again,
     };
     printer.end(elapsed, &end, &notes, terminal)?;
     Ok(if end.is_good() { Outcome::Clean } else { Outcome::Findings })
+}
+
+/// Ends a watch that has nothing to follow. That is an error if the user has named a stack.
+fn without_services(stack: Option<&str>, target: &str) -> Result<Outcome, Error> {
+    let Some(name) = stack else {
+        terminal::tell("the command changed no service");
+        return Ok(Outcome::Clean);
+    };
+    Err(Error::usage(if may_hide_objects(target) {
+        format!("{target} shows no stack `{name}`; Portainer can hide services from you")
+    } else {
+        format!("{target} has no stack `{name}`")
+    }))
+}
+
+/// Returns the notes on what has happened around the deploy.
+fn remarks(
+    end: &WatchEnd,
+    scope: &Scope,
+    manager: &Manager,
+    evidence: &Evidence,
+) -> Vec<WatchNote> {
+    let ended = evidence.details.iter().filter_map(|(name, it)| {
+        Some(WatchNote::Ended(name.clone(), it.completed_after.filter(|it| *it > LONG_LIFE)?))
+    });
+    let lost = Some(manager.lost_managers().to_vec()).filter(|it| !it.is_empty());
+    let unattributed = owners(&scope.unattributed).filter(|_| !end.unconverged().is_empty());
+    ended
+        .chain(lost.map(WatchNote::LostManagers))
+        .chain(owners(&scope.foreign).map(WatchNote::Foreign))
+        .chain(unattributed.map(WatchNote::Unattributed))
+        .collect()
 }
 
 /// Returns why each node refuses the pending tasks, by service. A swarm that cannot be read gives no

@@ -71,7 +71,11 @@ impl<'a> Signs<'a> {
     fn lifetime(&self, is_called: impl FnOnce() -> bool) -> Lifetime {
         if self.is_job || one_shot_word(&self.words()).is_some() {
             Lifetime::OneShot
-        } else if self.is_expected_to_answer || self.server_of_image().is_some() || is_called() {
+        } else if self.is_expected_to_answer
+            || self.server_of_image().is_some()
+            || is_queue_worker(&self.words())
+            || is_called()
+        {
             Lifetime::Server
         } else {
             Lifetime::Unknown
@@ -123,6 +127,26 @@ pub fn stops_cleanly(service: &Service) -> bool {
     is_direct
         && signs.server_of_image().is_some_and(|it| it.program().stops_cleanly)
         && signs.lifetime(|| false) == Lifetime::Server
+}
+
+/// The words of commands that wait for work from a queue.
+const QUEUE_WORKERS: [&[&str]; 8] = [
+    &["artisan", "horizon"],
+    &["artisan", "queue:work"],
+    &["celery", "beat"],
+    &["celery", "worker"],
+    &["dramatiq"],
+    &["messenger:consume"],
+    &["rq", "worker"],
+    &["sidekiq"],
+];
+
+/// Whether a command line runs a queue worker, and has no option that ends it with the queue.
+fn is_queue_worker(line: &[&str]) -> bool {
+    let words = || line.iter().flat_map(|it| it.split_whitespace());
+    let has = |wanted: &&str| words().any(|it| it.rsplit('/').next() == Some(wanted));
+    QUEUE_WORKERS.iter().any(|it| it.iter().all(has))
+        && !["--burst", "--once", "--stop-when-empty"].iter().any(has)
 }
 
 /// Whether a spec has a health check of its own.

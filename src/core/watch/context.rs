@@ -22,6 +22,9 @@ const HEALTH_RETRIES: u64 = 3;
 /// An update that ended this many milliseconds before the newest one began is of an earlier deploy.
 const SAME_DEPLOY: u64 = 10 * 60_000;
 
+/// Swarm can still write to a service for this many milliseconds after it has created the first tasks.
+const SAME_MOMENT: u64 = 1_000;
+
 /// Facts for [`Watch::observe`](super::Watch::observe) that [`Answers`](super::Answers) has no field for.
 #[doc(hidden)]
 #[derive(Clone, Debug, Default)]
@@ -40,6 +43,10 @@ pub struct Context {
     completed_at: BTreeMap<String, Option<String>>,
     /// When a task last changed its state.
     last_change: String,
+    /// When the last deploy of each service began, by its id.
+    deployed_at: BTreeMap<String, Option<String>>,
+    /// The host names of the managers that are down.
+    lost_managers: Vec<String>,
 }
 
 /// What is known about the program of a service.
@@ -63,12 +70,22 @@ impl Context {
     pub fn set_nodes(&mut self, nodes: &[Value]) {
         self.down_nodes = activity::down_nodes(nodes);
         self.drained_nodes = activity::nodes_with(nodes, "/Spec/Availability", "drain");
+        self.lost_managers = activity::lost_managers(nodes);
+    }
+
+    /// Returns the host names of the managers that are down.
+    pub fn lost_managers(&self) -> &[String] {
+        &self.lost_managers
     }
 
     /// Reads the items of `GET /services`.
     pub fn set_services(&mut self, services: &[Value]) {
         self.delays = by_id(services, Delays::read);
         self.programs = programs(services);
+        // Each deploy resets the status. Swarm's own changes to it also count for `UpdatedAt`.
+        self.deployed_at = by_id(services, |it| {
+            it["UpdateStatus"]["StartedAt"].as_str().or(it["UpdatedAt"].as_str()).map(str::to_owned)
+        });
         self.completed_at =
             by_id(services, |it| it["UpdateStatus"]["CompletedAt"].as_str().map(str::to_owned));
         let newest =
@@ -90,6 +107,12 @@ impl Context {
         self.images = by_id(tasks, |it| image(&it["Spec"]));
         let times = tasks.iter().filter_map(|it| it["Status"]["Timestamp"].as_str());
         times.max().unwrap_or_default().clone_into(&mut self.last_change);
+    }
+
+    /// Whether a task was created before the last deploy of its service. Both times are from the leader's clock.
+    pub(super) fn predates_deploy(&self, task: &Task) -> bool {
+        let start = self.deployed_at.get(&task.service).and_then(Option::as_deref);
+        start.and_then(|it| between(&task.created, it)).is_some_and(|it| it > SAME_MOMENT)
     }
 
     pub(super) fn program(&self, service: &Service) -> Program {

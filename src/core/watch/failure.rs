@@ -1,9 +1,9 @@
 //! Decides which ended tasks are failures, and records them.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::cluster::TaskState;
-use crate::watch::{Answers, Cause, History, Kind, Restart, Service, Slot, Task};
+use crate::watch::{Answers, Cause, Context, History, Kind, Restart, Service, Slot, Task};
 
 /// The error of a task that Swarm takes off its node before it runs. Another task follows.
 const REASSIGNED: &str = "assigned node no longer meets constraints";
@@ -61,32 +61,52 @@ pub(super) struct FailureCount {
 }
 
 impl History {
-    /// Records the failures of the current version. `tasks` are those of the service.
+    /// Records the failures of this deploy. `tasks` are those of the service.
     pub(super) fn record_failures(
         &mut self,
         service: &Service,
         tasks: &[&Task],
-        answers: &Answers,
+        (answers, context): (&Answers, &Context),
         now: u64,
     ) {
+        let is_current = |task: &Task| answers.is_up_to_date(service, task);
         let failed = || tasks.iter().copied().filter(|it| is_failure(service, it));
-        for task in failed().filter(|it| answers.is_up_to_date(service, it)) {
+        let at_start =
+            self.failed_at_start.get_or_insert_with(|| failed().map(|it| it.id.clone()).collect());
+        let retried = tasks.iter().filter(|it| it.is_wanted() || it.state == TaskState::Complete);
+        let retried: BTreeSet<Slot> =
+            retried.filter(|it| !is_failure(service, it)).map(|it| slot(service, it)).collect();
+        // If Swarm has given up on a slot, its last failure is still the reason why no task runs.
+        let is_earlier = |task: &&Task| {
+            let is_over = at_start.contains(&task.id) && retried.contains(&slot(service, task));
+            context.predates_deploy(task) && (is_over || !is_current(task))
+        };
+        self.earlier_failures.extend(failed().filter(is_earlier).map(|it| it.id.clone()));
+        let (earlier, own): (Vec<&Task>, Vec<&Task>) =
+            failed().partition(|it| self.earlier_failures.contains(&it.id));
+        for task in own.iter().filter(|it| is_current(it)) {
             self.failed.entry(task.id.clone()).or_insert_with(|| (slot(service, task), now));
         }
         if !service.culprit.is_empty() {
             self.culprit.clone_from(&service.culprit);
         }
         let culprit = tasks.iter().copied().find(|it| it.id == self.culprit);
-        if let Some(task) = culprit.or_else(|| failed().max_by_key(|it| &it.created)) {
-            let own_slot = slot(service, task);
+        if let Some(task) = culprit.or_else(|| own.into_iter().max_by_key(|it| &it.created)) {
             self.failed_task = Some(task.clone());
-            self.cause = Some(Cause {
-                task: name(service, task),
-                node: task.node.clone(),
-                exit_code: task.exit_code.filter(|_| task.state != TaskState::Rejected),
-                error: task.error.clone(),
-                failures: self.failed.values().filter(|(slot, _)| *slot == own_slot).count(),
-            });
+            self.cause = Some(self.cause_of(service, task));
+        }
+        let last = earlier.into_iter().filter(|it| is_current(it)).max_by_key(|it| &it.created);
+        self.earlier_cause = last.map(|it| self.cause_of(service, it));
+    }
+
+    fn cause_of(&self, service: &Service, task: &Task) -> Cause {
+        let own_slot = slot(service, task);
+        Cause {
+            task: name(service, task),
+            node: task.node.clone(),
+            exit_code: task.exit_code.filter(|_| task.state != TaskState::Rejected),
+            error: task.error.clone(),
+            failures: self.failed.values().filter(|(slot, _)| *slot == own_slot).count(),
         }
     }
 

@@ -65,7 +65,7 @@ pub(super) fn observe(
     for (id, history) in &mut watch.services {
         let Some(view) = views.get(id.as_str()) else { continue };
         history.lives.record(&view.tasks, context.delays(view.service));
-        history.record_failures(view.service, &view.tasks, answers, now);
+        history.record_failures(view.service, &view.tasks, (answers, context), now);
         view.update_timers(history, may_free_room, now);
     }
     // A service that fails or is pending gives the others no reason to wait.
@@ -291,8 +291,18 @@ impl<'a> ServiceView<'a> {
             image: self.service.image.clone(),
             is_one_shot: program.lifetime == Lifetime::OneShot || !self.completed.is_empty(),
             ended,
+            completed: self.completed.len() as u64,
+            completed_after: self
+                .completed_after()
+                .filter(|_| program.lifetime == Lifetime::Unknown),
+            earlier_failure: history.earlier_cause.clone(),
         };
         (progress, details)
+    }
+
+    /// Returns the longest life of a task that has completed, and is not replaced.
+    fn completed_after(&self) -> Option<u64> {
+        completed_tasks(self.service, &self.tasks).iter().map(|it| it.age).max()
     }
 
     /// Counts the running tasks of each image.

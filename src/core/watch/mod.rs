@@ -127,6 +127,19 @@ pub struct Details {
     pub is_one_shot: bool,
     /// Set if a task of a server has exited with 0, and Swarm does not replace it.
     pub ended: Option<EndedServer>,
+    /// The number of tasks that count as done because they have exited with 0.
+    pub completed: u64,
+    /// The longest life of such a task in milliseconds, unless the program is known to be a one-shot.
+    pub completed_after: Option<u64>,
+    /// The last failure of the same spec before this deploy. It does not affect the state.
+    pub earlier_failure: Option<Cause>,
+}
+
+impl Details {
+    /// Whether a person has asked for the rollback. Swarm forgets the previous spec in one of its own.
+    pub fn is_manual_rollback(&self) -> bool {
+        self.is_rolling_back && matches!(self.earlier, Earlier::Other(_))
+    }
 }
 
 /// The reason why a server has probably exited with 0.
@@ -209,6 +222,12 @@ struct History {
     /// The task that `cause` describes.
     failed_task: Option<Task>,
     lives: health::Lives,
+    /// The ids of the tasks that had failed at the first response.
+    failed_at_start: Option<BTreeSet<String>>,
+    /// The ids of the failed tasks that say nothing about this deploy.
+    earlier_failures: BTreeSet<String>,
+    /// The last of those that has the current spec.
+    earlier_cause: Option<Cause>,
 }
 
 /// The position of a task: its slot number, or the id of its node if the service is global.

@@ -6,7 +6,7 @@ use swarm_plan_core::plan::{Plan, Reason};
 use crate::output::plan::words;
 
 /// Nodes that refuse a task for the same reasons.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(crate) struct NodeRefusal {
     pub(in crate::output) nodes: Vec<String>,

@@ -65,3 +65,17 @@ pub(crate) fn nodes_with(nodes: &[Value], path: &str, value: &str) -> BTreeSet<S
     let matching = nodes.iter().filter(|node| node.pointer(path).is_some_and(|it| it == value));
     matching.filter_map(|node| Some(node.get("ID")?.as_str()?.to_owned())).collect()
 }
+
+/// Returns the host names of the managers that are down, or that the others cannot reach. `nodes` are the items of
+/// `GET /nodes`.
+#[doc(hidden)]
+pub fn lost_managers(nodes: &[Value]) -> Vec<String> {
+    let is_lost = |node: &&Value| {
+        node["ManagerStatus"]["Reachability"] == "unreachable"
+            || node["Spec"]["Role"] == "manager" && node["Status"]["State"] == "down"
+    };
+    let name = |node: &Value| {
+        node["Description"]["Hostname"].as_str().or(node["ID"].as_str()).map(str::to_owned)
+    };
+    nodes.iter().filter(is_lost).filter_map(name).collect()
+}

@@ -8,6 +8,8 @@ mod task;
 #[doc(hidden)]
 pub use activity::Activity;
 #[doc(hidden)]
+pub use activity::lost_managers;
+#[doc(hidden)]
 pub use shortfall::Shortfall;
 pub use task::{RunningTask, Tasks};
 

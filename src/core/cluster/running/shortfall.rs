@@ -101,7 +101,7 @@ impl RunningService {
         let policy = self.spec.task_template.restart_policy.as_ref();
         let condition = policy.map_or("", |it| it.condition.as_str());
         format!(
-            "exited with 0, as after {check}a restart of Docker, and `condition: {condition}` starts no other task"
+            "exited with 0, as after {check}a signal to stop, and `condition: {condition}` starts no other task"
         )
     }
 

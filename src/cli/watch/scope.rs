@@ -1,0 +1,132 @@
+//! Tells the changes of a deploy command from those that someone else makes at the same time.
+
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+
+use swarm_plan_core::watch::Service;
+
+use crate::cli::args::{Global, Stack};
+use crate::cli::choose;
+use crate::cli::project::Projects;
+use crate::deploy::StackDeploy;
+
+/// The size in bytes above which a file is not taken for a script.
+const MAX_SCRIPT: u64 = 256 * 1024;
+
+/// The most scripts that are read for one command.
+const MAX_SCRIPTS: usize = 50;
+
+/// Programs, each with a file from which it takes its commands.
+const RUNNERS: [(&str, &str); 4] =
+    [("just", "justfile"), ("make", "Makefile"), ("npm", "package.json"), ("task", "Taskfile.yml")];
+
+/// The services that changed while a command ran.
+#[derive(Default)]
+pub(super) struct Scope {
+    /// Those that the command is known to deploy.
+    pub own: Vec<Service>,
+    /// Those that it may deploy.
+    pub unattributed: Vec<Service>,
+    /// Those that it does not deploy.
+    pub foreign: Vec<Service>,
+}
+
+impl Scope {
+    /// Sorts the `changed` services by what the command, its scripts and the repository say.
+    pub(super) fn new(changed: Vec<Service>, command: &[String], global: &Global) -> Self {
+        let scripts = Scripts::read(command);
+        let mut deploys = Projects::new(global)
+            .and_then(|mut it| choose::all(&[], &Stack::default(), &mut it))
+            .unwrap_or_default();
+        if scripts.has_deploy || deploys.iter().any(|it| scripts.run(it)) {
+            deploys.retain(|it| scripts.run(it));
+        }
+        let is_own = |service: &Service| {
+            service.stack.iter().chain([&service.name]).any(|it| scripts.names.contains(it))
+                || deploys.iter().any(|it| it.name.is_some() && it.name == service.stack)
+        };
+        let (own, others): (Vec<_>, Vec<_>) = changed.into_iter().partition(is_own);
+        // If none of the expected stacks has changed, a variable may have given one another name.
+        if own.is_empty() || deploys.iter().any(|it| it.name.is_none()) {
+            Self { own, unattributed: others, ..Self::default() }
+        } else {
+            Self { own, foreign: others, ..Self::default() }
+        }
+    }
+}
+
+/// Returns the stacks of these services, and the names of those without one, or `None` if there are no services.
+pub(super) fn owners(services: &[Service]) -> Option<Vec<String>> {
+    let names: BTreeSet<&String> =
+        services.iter().map(|it| it.stack.as_ref().unwrap_or(&it.name)).collect();
+    (!names.is_empty()).then(|| names.into_iter().cloned().collect())
+}
+
+/// A command line, with the scripts that it names and those that they name.
+#[derive(Default)]
+struct Scripts {
+    /// The canonical path of each script.
+    paths: BTreeSet<PathBuf>,
+    /// The words of the command line, and of the lines that change a stack or a service.
+    names: BTreeSet<String>,
+    /// Whether there is such a line.
+    has_deploy: bool,
+}
+
+impl Scripts {
+    fn read(command: &[String]) -> Self {
+        let line = command.join(" ");
+        let mut scripts =
+            Self { names: words(&line).map(str::to_owned).collect(), ..Self::default() };
+        let mut unread = vec![(PathBuf::new(), line)];
+        while let Some((directory, text)) = unread.pop() {
+            let text = text.replace('\r', "").replace("\\\n", " ");
+            for line in text.lines().filter(|it| !it.trim_start().starts_with('#')) {
+                let changes = [
+                    "stack deploy",
+                    "stack up",
+                    "service create",
+                    "service scale",
+                    "service update",
+                ];
+                if changes.iter().any(|it| line.contains(it)) {
+                    scripts.has_deploy = true;
+                    scripts.names.extend(words(line).map(str::to_owned));
+                }
+                unread.extend(words(line).filter_map(|it| scripts.open(it, &directory)));
+            }
+        }
+        scripts
+    }
+
+    /// Returns the directory and the text of the script that a word names, unless it has been read.
+    fn open(&mut self, word: &str, directory: &Path) -> Option<(PathBuf, String)> {
+        let of_runner = RUNNERS.iter().find(|it| it.0 == word).map(|it| it.1);
+        let written = Path::new(of_runner.unwrap_or(word));
+        let is_script = of_runner.is_some()
+            || written
+                .extension()
+                .is_none_or(|it| ["bash", "mk", "ps1", "py", "sh"].iter().any(|end| it == *end));
+        if !is_script || self.paths.len() >= MAX_SCRIPTS {
+            return None;
+        }
+        let is_small = |it: &PathBuf| {
+            it.metadata().is_ok_and(|it| it.is_file() && (1..MAX_SCRIPT).contains(&it.len()))
+        };
+        // A script often reaches its neighbors through a variable.
+        let places = [written.to_owned(), directory.join(written.file_name()?)];
+        let path = places.into_iter().find(is_small)?.canonicalize().ok()?;
+        let text = self.paths.insert(path.clone()).then(|| std::fs::read_to_string(&path))?.ok()?;
+        Some((path.parent()?.to_owned(), text))
+    }
+
+    /// Whether one of the scripts makes this deploy.
+    fn run(&self, deploy: &StackDeploy) -> bool {
+        let path = deploy.script().and_then(|it| deploy.root.join(it).canonicalize().ok());
+        path.is_some_and(|it| self.paths.contains(&it))
+    }
+}
+
+fn words(line: &str) -> impl Iterator<Item = &str> {
+    line.split(|it: char| !it.is_alphanumeric() && !"-_./".contains(it)).filter(|it| !it.is_empty())
+}
