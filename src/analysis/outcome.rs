@@ -100,7 +100,9 @@ pub(crate) struct PlanBasis {
 /// Returns the sign of the plan of a swarm.
 pub(crate) fn sign_of_plan(plan: &Plan, basis: PlanBasis) -> DeploySign {
     let most = if basis.is_certain { DeploySign::Fails } else { DeploySign::Risk };
-    let is_doubtful = basis.has_unknown || plan.cluster.down_nodes().next().is_some();
+    let is_doubtful = basis.has_unknown
+        || plan.cluster.down_nodes().next().is_some()
+        || plan.first_moved_port().is_some();
     let others =
         [basis.has_refused.then_some(DeploySign::Fails), is_doubtful.then_some(DeploySign::Risk)];
     others

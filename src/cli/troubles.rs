@@ -1,7 +1,8 @@
 //! Finds the problems that comparing specs cannot show: services that are down, updates that have not
 //! finished, and services outside any stack.
 
-use swarm_plan_core::cluster::running::{Running, RunningService, Shortfall};
+use swarm_plan_core::cluster::running::{Running, RunningService, Shortfall, lost_managers};
+use swarm_plan_core::cluster::snapshot::Snapshot;
 use swarm_plan_core::plural::count;
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 
@@ -20,6 +21,12 @@ pub(super) fn troubles(swarm: &SwarmSelection, running: &Running) -> Vec<(String
         found.extend(unfinished_update(service).map(|it| (name.clone(), it)));
     }
     found
+}
+
+/// Like [`troubles`], for the managers that are down.
+pub(super) fn of_managers(snapshot: &Snapshot) -> impl Iterator<Item = (String, String)> {
+    let lost = lost_managers(snapshot.nodes.as_deref().unwrap_or_default());
+    lost.into_iter().map(|it| (it, "this manager is down".to_owned()))
 }
 
 /// Says how many tasks of a service run, and why the others do not.

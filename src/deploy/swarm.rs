@@ -1,11 +1,13 @@
 //! A running swarm that replaces the inventory. It is read once and shared by all stacks.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use swarm_plan_core::cluster::running::Running;
 use swarm_plan_core::cluster::snapshot::Snapshot;
 use swarm_plan_core::cluster::{Cluster, Service, export, inventory};
 use swarm_plan_core::source::{Named, SourceId, Sources};
+use swarm_plan_core::value::constraint::Role;
 use swarm_plan_core::value::shared_paths::SharedPaths;
 
 use crate::deploy::memory::{Memory, ParsedNodes};
@@ -22,8 +24,8 @@ pub(crate) struct LiveSwarm {
     text: String,
     /// The complete services, which an inventory only summarizes.
     services: Vec<Named<Service>>,
-    /// The ids of the managers that have no vote, which an inventory does not say.
-    unreachable: Vec<String>,
+    /// Whether each manager has a vote, by its id. An inventory does not say that.
+    votes: BTreeMap<String, bool>,
     /// The state that a deploy is compared with, unless the text has it.
     running: Option<Box<Running>>,
     parsed: Memory,
@@ -36,12 +38,12 @@ impl LiveSwarm {
         source: &str,
         selection: Arc<SwarmSelection>,
     ) -> Self {
-        let unreachable = cluster.nodes.iter().filter(|it| it.is_unreachable());
+        let managers = cluster.nodes.iter().filter(|it| it.role.value == Role::Manager);
         Self {
             name: source.to_owned(),
             selection,
             text: export::inventory(&cluster, source),
-            unreachable: unreachable.map(|it| it.id.value.clone()).collect(),
+            votes: managers.map(|it| (it.id.value.clone(), it.has_vote())).collect(),
             services: cluster.services.unwrap_or_default(),
             running: cluster.running,
             parsed: Memory::default(),
@@ -57,7 +59,7 @@ impl LiveSwarm {
             selection,
             text,
             services: Vec::new(),
-            unreachable: Vec::new(),
+            votes: BTreeMap::new(),
             running: None,
             parsed: Memory::default(),
         }
@@ -82,8 +84,10 @@ impl LiveSwarm {
                 service.value = found.value.clone();
             }
         }
-        for node in cluster.nodes.iter_mut().filter(|it| self.unreachable.contains(&it.id.value)) {
-            node.value.set_unreachable();
+        for node in &mut cluster.nodes {
+            if let Some(has_vote) = self.votes.get(&node.id.value) {
+                node.value.set_vote(*has_vote);
+            }
         }
         if self.running.is_some() {
             cluster.running.clone_from(&self.running);

@@ -113,7 +113,7 @@ impl Drift {
         }
         let verb = if differs.len() == 1 { "differs" } else { "differ" };
         let verdict = match differs.len() {
-            0 => format!("{all}: no differences from the files, but services need attention"),
+            0 => format!("{all}: no differences from the files, but the swarm needs attention"),
             number => format!("{number} of {all} {verb} from the files"),
         };
         page.verdict(extras.sign.max(outcome::DeploySign::Risk).into(), &(verdict + &clause))?;

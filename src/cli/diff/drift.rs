@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use swarm_plan_core::cluster::running::Running;
+use swarm_plan_core::cluster::snapshot::Snapshot;
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 
 use crate::analysis::not_checked::Kind;
@@ -15,7 +16,7 @@ use crate::cli::diff::arguments::Arguments;
 use crate::cli::diff::compare::{Compared, IfSame, compare};
 use crate::cli::diff::pair::{Old, Pair};
 use crate::cli::error::Error;
-use crate::cli::troubles::{missing, troubles};
+use crate::cli::troubles::{missing, of_managers, troubles};
 use crate::deploy::drift::{self, Differences};
 use crate::deploy::earlier::EarlierProject;
 use crate::deploy::{CHANGED_BY_HAND, StackDeploy, Workspace};
@@ -44,6 +45,7 @@ pub(super) fn drift(
     let swarm = args.live.engine.selection();
     let mut extras =
         DriftExtras { troubles: troubles(&swarm, &running), swarm, ..DriftExtras::default() };
+    extras.troubles.extend(snapshot(pairs).into_iter().flat_map(of_managers));
     for (old, deploy) in pairs.iter().filter_map(|it| Some((&it.old, it.new.as_ref()?))) {
         let about = deploy.about();
         let state = if stacks.remove(about.name.as_str()).is_some() || is_seen(&found, &about.name)
@@ -90,12 +92,14 @@ pub(super) fn undeclared(pairs: &[Pair]) -> Undeclared {
 
 /// Returns the running swarm, or `None` if its services cannot be read.
 fn running(pairs: &[Pair]) -> Option<Running> {
-    let snapshot = pairs.iter().find_map(|it| match &it.old {
-        Old::Live(snapshot) => Some(snapshot),
+    snapshot(pairs).filter(|it| it.services.is_some()).map(Running::of_snapshot)
+}
+
+fn snapshot(pairs: &[Pair]) -> Option<&Snapshot> {
+    pairs.iter().find_map(|it| match &it.old {
+        Old::Live(snapshot) => Some(&**snapshot),
         _ => None,
-    });
-    let snapshot = snapshot.filter(|it| it.services.is_some())?;
-    Some(Running::of_snapshot(snapshot))
+    })
 }
 
 /// Returns the names of the services of each running stack.

@@ -59,8 +59,10 @@ pub(super) fn nodes(root: &yaml::Node) -> (Cluster, Vec<Problem>) {
 
 fn named(item: &yaml::Node) -> Named<Node> {
     let mut node = node(item);
-    if text(item, "ManagerStatus.Reachability").value == "unreachable" {
-        node.set_unreachable();
+    match text(item, "ManagerStatus.Reachability").value.as_str() {
+        "reachable" => node.set_vote(true),
+        "unreachable" => node.set_vote(false),
+        _ => {}
     }
     let name = if node.hostname.value.is_empty() { &node.id } else { &node.hostname };
     Named { name: name.clone(), value: node }

@@ -97,10 +97,12 @@ impl Cluster {
         })
     }
 
-    /// Returns the indexes of the nodes that are down, without the dead twins of those that run.
+    /// Returns the indexes of the nodes that are down or unreachable, without the dead twins of those that run.
     #[doc(hidden)]
     pub fn down_nodes(&self) -> impl Iterator<Item = usize> {
-        let is_down = |at: &usize| self.nodes[*at].state.value != NodeStatus::Ready;
+        let is_down = |at: &usize| {
+            self.nodes[*at].state.value != NodeStatus::Ready || !self.nodes[*at].has_vote()
+        };
         (0..self.nodes.len()).filter(is_down).filter(|at| self.living_twin(*at).is_none())
     }
 

@@ -5,9 +5,9 @@ use crate::source::{Named, Spanned};
 use crate::value::constraint::{NodeFacts, Role};
 use std::collections::BTreeMap;
 
-/// The entry of [`Node::label_places`] that marks an unreachable manager, because the released struct cannot
-/// gain a field. The name of a label has no `=`.
-const UNREACHABLE: &str = "Reachability=unreachable";
+/// The entries of [`Node::label_places`] that mark an unreachable and a reachable manager, because the released
+/// struct cannot gain a field. The name of a label has no `=`.
+const REACHABILITY: [&str; 2] = ["Reachability=unreachable", "Reachability=reachable"];
 
 /// One machine of the swarm.
 #[derive(Clone, Debug, Default)]
@@ -62,17 +62,23 @@ impl Node {
         self.state.value == NodeStatus::Down || self.availability.value == Availability::Drain
     }
 
-    /// Whether the other managers cannot reach this one, so that it has no vote. The node can still be ready.
+    /// Whether the other managers can reach this one, if it is a manager. Only a running swarm says so. Its answer
+    /// can differ from the state of the node, which is unknown for some seconds after an election.
     #[doc(hidden)]
-    pub fn is_unreachable(&self) -> bool {
-        self.label_places.iter().any(|it| it.name.value == UNREACHABLE)
+    pub fn has_vote(&self) -> bool {
+        let is_ready = self.state.value == NodeStatus::Ready;
+        let contrary = REACHABILITY[usize::from(!is_ready)];
+        is_ready != self.label_places.iter().any(|it| it.name.value == contrary)
     }
 
-    /// Records what [`Self::is_unreachable`] returns.
+    /// Records once what [`Self::has_vote`] returns.
     #[doc(hidden)]
-    pub fn set_unreachable(&mut self) {
-        let name = Spanned::new(UNREACHABLE.to_owned(), self.role.place);
-        self.label_places.push(Named { name, value: Spanned::default() });
+    pub fn set_vote(&mut self, has_vote: bool) {
+        if has_vote != self.has_vote() {
+            let name =
+                Spanned::new(REACHABILITY[usize::from(has_vote)].to_owned(), self.role.place);
+            self.label_places.push(Named { name, value: Spanned::default() });
+        }
     }
 
     /// Returns the properties that constraints can test.

@@ -7,7 +7,7 @@ use crate::cluster::{Cluster, NodeStatus};
 use crate::plan::assumptions::Conditions;
 use crate::plan::local_data::left_behind;
 use crate::plan::service::{Service, is_running};
-use crate::plan::{Policy, Quorum};
+use crate::plan::{Plan, Policy, Quorum};
 use crate::scheduler::{Next, Options, Standing};
 use crate::sentence::Sentence;
 use crate::swarm::spec::{Mode, ServiceSpec};
@@ -115,6 +115,23 @@ impl Failure {
             _ => false,
         };
         self.has_quorum && self.moves.iter().all(stays)
+    }
+}
+
+impl Plan<'_> {
+    /// Returns the ports in host mode that leave the address of a node with this task. Tasks do not move back, so
+    /// nothing answers there when the node returns.
+    #[doc(hidden)]
+    pub fn moved_ports(&self, task: &Move) -> BTreeSet<u32> {
+        let ports = self.services[task.service].spec.endpoint_spec.iter().flat_map(|it| &it.ports);
+        let moved = ports.filter(|it| !it.is_ingress() && matches!(task.outcome, Outcome::To(_)));
+        moved.map(|it| it.published_port).filter(|it| *it > 0).collect()
+    }
+
+    /// Returns the first task that takes a port in host mode to another node in [`Plan::what_if`].
+    #[doc(hidden)]
+    pub fn first_moved_port(&self) -> Option<&Move> {
+        self.what_if.as_ref()?.moves.iter().find(|it| !self.moved_ports(it).is_empty())
     }
 }
 

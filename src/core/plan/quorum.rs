@@ -1,6 +1,6 @@
 //! Raft quorum: more than half of all managers must be reachable.
 
-use crate::cluster::{Cluster, NodeStatus};
+use crate::cluster::Cluster;
 use crate::value::constraint::Role;
 use std::collections::BTreeMap;
 
@@ -26,7 +26,7 @@ impl Quorum {
                 continue;
             }
             quorum.managers.push(index);
-            if node.state.value == NodeStatus::Ready && !node.is_unreachable() {
+            if node.has_vote() {
                 quorum.reachable.push(index);
                 for (name, all) in
                     [(&node.zone, &mut quorum.zones), (&node.host, &mut quorum.hosts)]

@@ -37,9 +37,13 @@ pub(super) fn write(
         for hit in &failure.hits {
             let (name, text) = (plan.services[hit.service].name, words::hit(plan, failure, hit));
             writeln!(out, "- {}: {}", plain(name), rich(&text))?;
-            if let Some(text) = words::affected(plan, hit, &dependents) {
+            let address = words::dead_address(plan, failure.moves_of(hit.service));
+            for text in address.into_iter().chain(words::affected(plan, hit, &dependents)) {
                 writeln!(out, "  - {}", plain(&text))?;
             }
+        }
+        if plan.first_moved_port().is_some() {
+            writeln!(out, "\n{}", rich(words::KEEP_ADDRESS))?;
         }
         if let Some(text) = words::chance(plan) {
             writeln!(out, "\n{}", plain(&text))?;

@@ -52,7 +52,10 @@ pub(in crate::output) fn causes(plan: &Plan) -> Vec<(Color, &'static str, String
         let sign = if cause.is_fatal() { Sign::Fails } else { Sign::Risk };
         (sign.color(), sign.sign(), text)
     };
-    causes.map(with_sign).collect()
+    let lacks_manager =
+        plan.cluster.down_nodes().any(|it| plan.quorum.managers.contains(&(it as u32)));
+    let lost = words::lost_nodes(plan).filter(|_| lacks_manager && plan.quorum.is_kept());
+    causes.chain(lost.map(|it| (Cause::NotRunning, it))).map(with_sign).collect()
 }
 
 /// The output format of a plan.

@@ -43,7 +43,7 @@ pub(crate) fn swarm_name<'a>(key: &'a str, stack: &'a Stack) -> SwarmName<'a> {
 }
 
 /// Whether the stack creates the network with `internal: true`.
-pub(super) fn is_internal(key: &str, stack: &Stack) -> bool {
+pub(crate) fn is_internal(key: &str, stack: &Stack) -> bool {
     declared(key, stack).is_some_and(|it| {
         Field::of(&it.internal).is(|it| *it) && !Field::of(&it.external).may_be(|it| *it)
     })

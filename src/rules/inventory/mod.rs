@@ -5,6 +5,7 @@ pub(super) mod even_manager_count;
 pub(super) mod every_node_drained;
 pub(super) mod invalid_inventory;
 pub(super) mod inventory_drift;
+pub(super) mod manager_down;
 pub(super) mod managers_in_one_zone;
 pub(super) mod quorum_lost;
 pub(super) mod required_port_closed;

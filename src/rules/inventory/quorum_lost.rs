@@ -29,7 +29,6 @@
 //!
 //! SwarmKit, `manager/state/raft/raft.go`. Reported in moby/moby#25275.
 
-use swarm_plan_core::cluster::NodeStatus;
 use swarm_plan_core::plan::{Cause, Quorum};
 
 use crate::rules::framework::diagnostic::Severity;
@@ -51,7 +50,7 @@ pub(crate) const TRAITS: Traits = Traits::STOPS_DEPLOY;
 fn check(deployment: &Deployment, found: &mut Findings) {
     let quorum = Quorum::of(deployment.cluster);
     let managers = managers(deployment.cluster);
-    let away = managers.iter().find(|it| it.state.value != NodeStatus::Ready);
+    let away = managers.iter().find(|it| !it.has_vote());
     let Some(away) = away.filter(|_| !quorum.is_kept()) else { return };
     let (all, here) = (quorum.managers.len(), quorum.reachable.len());
     let verb = if here == 1 { "is" } else { "are" };

@@ -25,6 +25,7 @@ pub(super) mod network_not_encrypted;
 pub(super) mod no_common_network;
 pub(super) mod node_agent_in_mesh;
 pub(super) mod node_service_port;
+pub(super) mod only_internal_networks;
 pub(super) mod prometheus_record_type;
 pub(super) mod random_published_port;
 pub(super) mod service_labels_wrong_level;

@@ -58,7 +58,7 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Placement,
     severity: Severity::of(Cause::NextUpdateStuck),
     preset: Preset::Default,
-    check: Check::Several(&[Check::Cluster(check), Check::Service(on_one_node)]),
+    check: Check::Several(&[Check::Cluster(check), Check::Service(on_assumed_nodes)]),
     ..Rule::USUAL
 };
 
@@ -74,25 +74,27 @@ fn check(deployment: &Deployment, found: &mut Findings) {
     report_blocked(is_meant, deployment, &causes, help, found);
 }
 
-fn on_one_node(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+fn on_assumed_nodes(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let (Some(order), Field::Known(most)) = (start_first(service), service.max_replicas_per_node())
     else {
         return;
     };
-    if most.value > 0
-        && replicas(service) == Some(most.value)
-        && stack.surroundings.nodes.probably_confine(service)
-    {
-        found
-            .draft()
-            .assuming(Assumption::OneNode)
-            .report(
-                order,
-                format!(
-                    "the next update of {} cannot finish: no node can run 1 more replica",
-                    named(service)
-                ),
-            )
-            .help("use `order: stop-first`, or increase `max_replicas_per_node`");
-    }
+    let nodes = &stack.surroundings.nodes;
+    let full_nodes = replicas(service)
+        .filter(|it| it.checked_rem(most.value) == Some(0))
+        .map(|it| it / most.value);
+    let assumption = match full_nodes {
+        Some(1) if nodes.probably_confine(service) => Assumption::OneNode,
+        Some(count @ 2..) if nodes.probably_fill(service, count) => Assumption::NoSpareNode,
+        _ => return,
+    };
+    let message = format!(
+        "the next update of {} cannot finish: no node can run 1 more replica",
+        named(service)
+    );
+    found
+        .draft()
+        .assuming(assumption)
+        .report(order, message)
+        .help("use `order: stop-first`, or increase `max_replicas_per_node`");
 }

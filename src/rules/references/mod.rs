@@ -6,6 +6,7 @@ pub(super) mod config_path_not_read;
 pub(super) mod localhost_for_service;
 pub(super) mod missing_external_volume;
 pub(super) mod misspelt_host;
+pub(super) mod nginx_upstream_stale;
 pub(super) mod nginx_upstream_unresolved;
 pub(super) mod path_misses_mount;
 pub(super) mod script_not_executable;

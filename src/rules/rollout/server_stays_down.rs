@@ -2,9 +2,12 @@
 //!
 //! ## Why
 //!
-//! Many servers exit with 0 when Docker stops them, as it does when it restarts, or after a failed
-//! health check. Swarm then takes the task for complete, and `condition: on-failure` does not replace
-//! it. The service stays down, also after another deploy of the same file.
+//! Swarm stops a task that fails its health check, and many servers then exit with 0. Swarm takes the task
+//! for complete, and `condition: on-failure` does not replace it. The service stays down, also after
+//! another deploy of the same file.
+//!
+//! Without a health check, the finding is an info: it takes `docker stop`, or a program that ends by
+//! itself. An orderly restart of Docker does not cause it.
 //!
 //! ## Example
 //!
@@ -12,6 +15,7 @@
 //! services:
 //!   web:
 //!     image: nginx:1.27
+//!     healthcheck: {test: [CMD, curl, -f, "http://127.0.0.1"]}
 //!     deploy:
 //!       restart_policy: {condition: on-failure}
 //! ```
@@ -25,12 +29,12 @@
 //! services:
 //!   web:
 //!     image: nginx:1.27
+//!     healthcheck: {test: [CMD, curl, -f, "http://127.0.0.1"]}
 //!     deploy:
 //!       restart_policy: {condition: any}
 //! ```
 //!
-//! The rule reports the programs that are known to stop in this way, such as nginx and PostgreSQL.
-//! With `--live`, it also reports any server whose tasks have ended.
+//! With `--live`, the rule also reports any server whose tasks have ended.
 //!
 //! ## Source
 //!
@@ -39,13 +43,13 @@
 use swarm_plan_core::plan::diff::{Change, Diff, Outcome};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
-use swarm_plan_core::swarm::lifetime::{has_health_check, stops_cleanly};
+use swarm_plan_core::swarm::lifetime::{Lifetime, has_health_check, stops_cleanly};
 
 use crate::deployers::command::Command;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
-use crate::rules::lifetime::{ended_server, policy, restarts_on_failure};
+use crate::rules::lifetime::{self, ended_server, policy, restarts_on_failure};
 use crate::rules::services::{may_be_job, named};
 
 pub(crate) const RULE: Rule = Rule {
@@ -62,16 +66,29 @@ pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 const USE_ANY: &str = "set `deploy.restart_policy.condition` to `any`";
 
-fn check_program(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    if !restarts_on_failure(service) || may_be_job(service) || !stops_cleanly(service) {
+fn check_program(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    if !restarts_on_failure(service)
+        || may_be_job(service)
+        || lifetime::of(service, stack, found) != Lifetime::Server
+    {
         return;
     }
     let condition = policy(service).and_then(|it| it.condition.as_ref());
     let Some(written) = condition.or(service.restart.as_ref()) else { return };
     let patch = condition.and_then(|it| found.site(it.span())?.replace("any"));
+    let is_checked = stack.images.health_check(service).is_some()
+        && !service.disables_healthcheck().may_be(|it| *it);
+    let trigger = if is_checked { "after it fails its health check" } else { "if it exits with 0" };
+    let note = if stops_cleanly(service) {
+        "Its program exits with 0 when it is stopped, which does not count as a failure."
+    } else {
+        "Many servers exit with 0 when they are stopped, which does not count as a failure."
+    };
     found
-        .report(written, format!("{} can stay down after a restart of Docker", named(service)))
-        .note("Its program exits with 0 when it is stopped, which does not count as a failure.")
+        .draft()
+        .milder_if(!is_checked, Severity::Info)
+        .report(written, format!("{} can stay down {trigger}", named(service)))
+        .note(note)
         .help(USE_ANY)
         .fix(Patch::risky(patch, "use `any`"));
 }
@@ -86,7 +103,7 @@ fn check_tasks(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         let Some(shortfall) = ended_server(running, diff) else { continue };
         let check = if has_health_check(&running.spec) { "a failed health check or " } else { "" };
         let message = format!(
-            "{} is at {}/{}: it exited with 0, as after {check}a restart of Docker",
+            "{} is at {}/{}: it exited with 0, as after {check}a signal to stop",
             named(service),
             shortfall.running,
             shortfall.desired

@@ -39,11 +39,16 @@ pub(super) fn write_asked(
     let mut rows = Vec::new();
     for hit in failure.hits.iter().take(MOST) {
         rows.push((plan.services[hit.service].name.to_owned(), words::hit(plan, failure, hit)));
+        let address = words::dead_address(plan, failure.moves_of(hit.service));
+        rows.extend(address.map(|it| (String::new(), it)));
         rows.extend(words::affected(plan, hit, dependents).map(|it| (String::new(), it)));
     }
     page.items(2, &rows, 30)?;
     if failure.hits.len() > MOST {
         page.line(2, &format!("and {} more services", failure.hits.len() - MOST))?;
+    }
+    if plan.first_moved_port().is_some() {
+        page.line(0, words::KEEP_ADDRESS)?;
     }
     if let Some(text) = words::chance(plan) {
         page.line(0, &text)?;
@@ -60,8 +65,9 @@ fn rebalance(
 ) -> io::Result<()> {
     let steps = failures.iter().flat_map(|it| &it.moves);
     let elsewhere = steps.filter(|it| matches!(it.outcome, Outcome::To(_)));
-    // A forced update could move a service away from its data once more.
-    let stateless = elsewhere.filter(|it| it.left_behind.is_empty());
+    // A forced update could move a service away from its data or its address once more.
+    let stateless =
+        elsewhere.filter(|it| it.left_behind.is_empty() && plan.moved_ports(it).is_empty());
     let services: BTreeSet<usize> = stateless.map(|it| it.service).collect();
     let Some(first) = services.first() else { return Ok(()) };
     page.line(0, "Swarm does not move tasks back when a node returns. To spread them again:")?;

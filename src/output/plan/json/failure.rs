@@ -50,6 +50,10 @@ struct Move<'a> {
     message: Option<&'a str>,
     /// Volumes and directories on the failed node.
     left_behind: &'a [String],
+    /// The ports in host mode that no longer answer at the address of the old node. Absent if there are none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(test, schemars(default))]
+    moved_ports: Vec<u32>,
 }
 
 #[derive(Serialize)]
@@ -134,5 +138,6 @@ fn task_move<'a>(plan: &'a Plan, it: &'a plan::Move) -> Move<'a> {
         outcome,
         message,
         left_behind: &it.left_behind,
+        moved_ports: plan.moved_ports(it).into_iter().collect(),
     }
 }

@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use std::io;
 
 use serde::Serialize;
-use swarm_plan_core::cluster::Availability;
+use swarm_plan_core::cluster::{Availability, NodeStatus};
 use swarm_plan_core::plan::Plan;
 use swarm_plan_core::plan::maintenance::{Maintenance, Placement};
 use swarm_plan_core::plural::{count, plural};
@@ -188,6 +188,10 @@ fn summary(swarm: &SwarmSelection, steps: &[Step], deploy_fails: bool) -> String
     let clauses = [
         ("tasks or their data are lost", nodes(|it| it.sign() == DeploySign::Fails)),
         ("services are down", nodes(|it| it.services.iter().any(|it| it.at_once == 0))),
+        (
+            "ports change their address",
+            nodes(|it| it.services.iter().any(|it| !it.moved_ports.is_empty())),
+        ),
         ("services wait for the node", nodes(|it| it.is_awaited)),
         ("the quorum is lost", nodes(|it| !it.has_quorum && !it.is_only_node)),
     ];
@@ -224,7 +228,17 @@ fn notes(
     if !absent.is_empty() {
         notes.push(format!("Not ready, and so left out: {}.", words::nodes(plan, &absent)));
     }
+    if plan.cluster.nodes.iter().any(|it| it.state.value == NodeStatus::Unknown) {
+        notes.push(
+            "Nodes are Unknown for some seconds after an election. Ask again before the next step."
+                .to_owned(),
+        );
+    }
     notes.extend(drained_nodes(plan, swarm, maintenance));
+    let mut moves = maintenance.steps.iter().flat_map(|it| &it.drain.moves);
+    if moves.any(|it| !plan.moved_ports(it).is_empty()) {
+        notes.push(words::KEEP_ADDRESS.to_owned());
+    }
     if managers.leader.is_none() && plan.quorum.reachable.len() > 1 {
         notes.push(format!(
             "Take the leader last. `{}` shows it, and `--live` uses it.",

@@ -66,6 +66,10 @@ pub(super) struct Effect<'a> {
     moves_to: BTreeMap<&'a str, usize>,
     /// The volumes and directories whose data these tasks leave on the node.
     left_behind: Vec<String>,
+    /// The ports in host mode that no longer answer at the address of the old node. Absent if there are none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(test, schemars(default))]
+    pub(super) moved_ports: Vec<u32>,
     /// If no task runs for a time: the services that call it, and the routes that lead to it.
     affects: Vec<String>,
     /// The effect as text.
@@ -233,12 +237,14 @@ impl<'a> Effect<'a> {
             back_after_ms: hit.back_after,
             moves_to,
             left_behind,
+            moved_ports: moves.iter().flat_map(|it| plan.moved_ports(it)).collect(),
             affects: affects.collect(),
             text: String::new(),
         };
         let node = moves.first().map_or("", |it| plan.node(it.from));
         let mut sentences = vec![effect.course(node, moves)];
         sentences.extend(effect.losses(swarm, node));
+        sentences.extend(words::dead_address(plan, moves));
         sentences.extend(words::affected(plan, hit, dependents));
         if was_spread && hit.at_once == 0 && hit.after > 1 && effect.left_behind.is_empty() {
             sentences.push(format!(
@@ -310,6 +316,7 @@ impl<'a> Effect<'a> {
 
     pub(super) fn sign(&self) -> DeploySign {
         let is_lost = self.restored < self.before || self.loses_volume();
-        DeploySign::of_drain(is_lost, self.at_once == 0 || !self.left_behind.is_empty())
+        let leaves_something = !self.left_behind.is_empty() || !self.moved_ports.is_empty();
+        DeploySign::of_drain(is_lost, self.at_once == 0 || leaves_something)
     }
 }

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use swarm_plan_core::cluster::TaskState;
 use swarm_plan_core::plan::{Failure, Lost, Move, Outcome, Plan};
 
+use crate::output::plan::words::address::moved_ports;
 use crate::output::plan::words::{constraint, needs};
 use crate::output::text::listed;
 
@@ -117,6 +118,11 @@ pub(in crate::output::plan) fn summary(plan: &Plan, failure: &Failure) -> String
     } else {
         parts.extend(fates(plan, failure));
     }
+    let services =
+        failure.hits.iter().filter_map(|it| moved_ports(plan, failure.moves_of(it.service)));
+    parts.extend(
+        services.map(|(ports, nodes)| format!("the address of {nodes} stays dead on {ports}")),
+    );
     if parts.is_empty() {
         parts.push("no task is affected".to_owned());
     }

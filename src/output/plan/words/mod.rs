@@ -1,5 +1,6 @@
 //! The wording of a plan, shared by all formats.
 
+mod address;
 mod failure;
 mod fix;
 mod holder;
@@ -16,6 +17,7 @@ mod update;
 mod verdict;
 mod why;
 
+pub(super) use address::{KEEP_ADDRESS, dead_address};
 pub(super) use failure::{
     affected, after_deploy, breach, breaches, chance, hit, limit, lost, lost_short,
 };

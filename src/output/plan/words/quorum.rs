@@ -1,5 +1,6 @@
 //! The wording of the managers' quorum.
 
+use swarm_plan_core::cluster::NodeStatus;
 use swarm_plan_core::plan::{Plan, Quorum};
 use swarm_plan_core::plural::{count, plural};
 
@@ -40,9 +41,24 @@ pub(in crate::output::plan) fn about_nodes(
     }
 }
 
-/// Names the nodes that are down already, such as `the manager m2 and the worker w1 are down`.
+/// Names the nodes that are not ready, such as `the manager m2 and the worker w1 are down`.
 pub(in crate::output::plan) fn lost_nodes(plan: &Plan) -> Option<String> {
-    let lost: Vec<u32> = plan.cluster.down_nodes().map(|it| it as u32).collect();
+    let is_silent = |at: &u32| {
+        let node = &plan.cluster.nodes[*at as usize];
+        node.state.value == NodeStatus::Unknown
+            && (node.has_vote() || !plan.quorum.managers.contains(at))
+    };
+    let (silent, down): (Vec<u32>, Vec<u32>) =
+        plan.cluster.down_nodes().map(|it| it as u32).partition(is_silent);
+    let clauses = [
+        in_state(plan, &down, "down"),
+        in_state(plan, &silent, "Unknown, as for some seconds after an election"),
+    ];
+    clauses.into_iter().flatten().reduce(|one, other| format!("{one}; {other}"))
+}
+
+/// Says that these nodes are in a state, unless there are none.
+fn in_state(plan: &Plan, lost: &[u32], state: &str) -> Option<String> {
     let group = |(role, is_manager): (&str, bool)| {
         let own = lost.iter().filter(|it| plan.quorum.managers.contains(it) == is_manager);
         let names: Vec<&str> = own.map(|it| plan.node(*it)).collect();
@@ -51,7 +67,7 @@ pub(in crate::output::plan) fn lost_nodes(plan: &Plan) -> Option<String> {
     let groups: Vec<_> =
         [("manager", true), ("worker", false)].into_iter().filter_map(group).collect();
     let verb = if lost.len() == 1 { "is" } else { "are" };
-    (!lost.is_empty()).then(|| format!("{} {verb} down", listed(&groups)))
+    (!lost.is_empty()).then(|| format!("{} {verb} {state}", listed(&groups)))
 }
 
 /// Describes zones and hosts with several managers. The flag is set if their failure breaks the

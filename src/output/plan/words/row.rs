@@ -9,6 +9,7 @@ use crate::output::concern::Broken;
 use crate::output::plan::PlanExtras;
 use crate::output::plan::amount::time;
 use crate::output::plan::page::Cell;
+use crate::output::plan::words::address::moved_ports;
 use crate::output::plan::words::loss::reason;
 use crate::output::plan::words::{availability, job};
 use crate::output::signs::Sign;
@@ -272,6 +273,9 @@ fn outcome(plan: &Plan, failure: &Failure, hit: &Hit) -> String {
     let node = name(plan, failure);
     if loses_data(failure, hit.service) {
         return format!("starts without data ({node})");
+    }
+    if let Some((ports, _)) = moved_ports(plan, failure.moves_of(hit.service)) {
+        return format!("old address stays dead on {ports} ({node})");
     }
     let wanted = plan.services[hit.service].wanted().max(before as u64);
     let effect = match (back_after, at_once) {

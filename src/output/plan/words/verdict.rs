@@ -6,6 +6,7 @@ use swarm_plan_core::plural::{count, plural};
 use crate::analysis::outcome;
 use crate::deployers::command::{Command, SwarmSelection};
 use crate::output::plan::PlanExtras;
+use crate::output::plan::words::address::dead_address_clause;
 use crate::output::plan::words::loss::starts_with_empty_volume;
 use crate::output::plan::words::{lost, lost_nodes};
 use crate::output::signs::Sign;
@@ -55,6 +56,7 @@ pub(in crate::output::plan) fn verdict_with(
         }
     }
     causes.splice(..0, chance);
+    causes.extend(dead_address_clause(plan).map(|it| (Cause::NotRunning, it)));
     causes.sort_by_key(|it| !it.0.is_fatal());
     let fatal = causes.iter().filter(|it| it.0.is_fatal()).count();
     let sign = extras.map_or_else(|| outcome::sign(None, Some(plan), None), |it| it.sign);

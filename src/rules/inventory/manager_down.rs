@@ -1,0 +1,70 @@
+//! Manager is down.
+//!
+//! ## Why
+//!
+//! The swarm still works, so the loss is easy to miss. But the manager still counts for the quorum, and the next
+//! failure or reboot can stop every deploy. The finding is an info if only an inventory says so.
+//!
+//! ## Example
+//!
+//! ```yaml nodes.yml bad
+//! nodes:
+//!   m1: {role: manager, zone: a}
+//!   m2: {role: manager, zone: b}
+//!   m3: {role: manager, zone: c, state: down}
+//! ```
+//!
+//! ## Fix
+//!
+//! Start the manager, or replace it:
+//!
+//! ```yaml nodes.yml good
+//! nodes:
+//!   m1: {role: manager, zone: a}
+//!   m2: {role: manager, zone: b}
+//!   m3: {role: manager, zone: c}
+//! ```
+//!
+//! ## Source
+//!
+//! `ManagerStatus.Reachability` in the output of `docker node inspect`.
+
+use swarm_plan_core::cluster::NodeStatus;
+use swarm_plan_core::plan::Quorum;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::inventory_facts::managers;
+use crate::rules::words::code;
+
+pub(crate) const RULE: Rule = Rule {
+    id: "manager-down",
+    summary: "manager is down",
+    group: Group::Inventory,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Cluster(check),
+    ..Rule::USUAL
+};
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
+
+fn check(deployment: &Deployment, found: &mut Findings) {
+    let quorum = Quorum::of(deployment.cluster);
+    if !quorum.is_kept() {
+        return;
+    }
+    let (all, here) = (quorum.managers.len(), quorum.reachable.len());
+    let managers = managers(deployment.cluster).into_iter();
+    for manager in managers.filter(|it| !it.has_vote() || it.state.value == NodeStatus::Down) {
+        found
+            .draft()
+            .milder_if(deployment.cluster.running.is_none(), Severity::Info)
+            .report(&manager.name, format!("the manager {} is down", code(&manager.name.value)))
+            .note(format!(
+                "{here} of {all} managers are reachable, and the quorum is {}.",
+                quorum.needed()
+            ))
+            .help("start it, or replace it, before you reboot another manager");
+    }
+}

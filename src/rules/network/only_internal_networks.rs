@@ -1,0 +1,145 @@
+//! Service has no path to or from the outside.
+//!
+//! ## Why
+//!
+//! A task whose networks all have `internal: true` gets no gateway. It cannot reach a public address, and Docker does
+//! not open its ports in host mode. The task still runs, and Swarm reports no error.
+//!
+//! A port of the routing mesh adds the network `ingress`, and with it a gateway.
+//!
+//! ## Example
+//!
+//! ```yaml bad
+//! services:
+//!   app:
+//!     image: example/shop:4.2
+//!     networks: [inner]
+//!     ports: [{target: 8000, published: 8000, mode: host}]
+//! networks:
+//!   inner: {internal: true}
+//! ```
+//!
+//! ## Fix
+//!
+//! Add a network that is not internal:
+//!
+//! ```yaml good
+//! services:
+//!   app:
+//!     image: example/shop:4.2
+//!     networks: [inner, default]
+//!     ports: [{target: 8000, published: 8000, mode: host}]
+//! networks:
+//!   inner: {internal: true}
+//! ```
+//!
+//! ## Source
+//!
+//! Seen on Engine 28.5.2. Reported in moby/moby#34747.
+
+use std::net::Ipv4Addr;
+
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::calls::networks::{is_internal, networks};
+use crate::rules::calls::{Call, Resolution, Source};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::services::{command_line, has_unknown_network, host_port, named, published_at};
+use crate::rules::words::code;
+
+pub(crate) const RULE: Rule = Rule {
+    id: "only-internal-networks",
+    summary: "service has no path to or from the outside",
+    group: Group::Network,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Service(check),
+    is_of_absence: true,
+    ..Rule::USUAL
+};
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
+
+const HELP: &str = "add the service to a network without `internal: true`";
+
+/// Parts of the names of settings for servers that a program connects to. Any other web address may be the
+/// service's own, or be meant for browsers.
+const CALLED: &[&str] = &[
+    "BROKER",
+    "DATABASE",
+    "DB_",
+    "DSN",
+    "IMAP",
+    "LDAP",
+    "MAIL_HOST",
+    "MAIL_SERVER",
+    "MONGO",
+    "MYSQL",
+    "PGHOST",
+    "POSTGRES",
+    "REDIS",
+    "RELAY",
+    "S3_ENDPOINT",
+    "SLACK",
+    "SMTP",
+    "UPSTREAM",
+];
+
+/// The last labels of names that a container outside the stacks may have.
+const PRIVATE_DOMAINS: &[&str] = &["internal", "invalid", "local", "localhost", "test"];
+
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    let is_cut_off = networks(service).iter().all(|it| is_internal(it, stack))
+        && service.ports.iter().all(|it| Field::of(&it.mode).is(|it| it == "host"))
+        && !has_unknown_network(service)
+        && !stack.tool.adds_networks;
+    if !is_cut_off {
+        return;
+    }
+    let name = named(service);
+    if let Some((port, number)) = service.ports.iter().find_map(|it| Some((it, host_port(it)?))) {
+        let message =
+            format!("port {number} stays closed, because {name} has only internal networks");
+        found.report(published_at(port), message).help(HELP);
+    } else if let Some(call) = found.calls_of(service).iter().find(|it| needs_gateway(it, service))
+    {
+        let message = format!(
+            "{name} cannot reach {}, because it has only internal networks",
+            code(&call.host)
+        );
+        found.report_call(call, message).help(HELP);
+    }
+}
+
+/// Whether the service itself connects to a public address.
+fn needs_gateway(call: &Call, service: &Service) -> bool {
+    let is_public = match call.host.parse::<Ipv4Addr>() {
+        Ok(address) => !address.is_private() && !address.is_link_local(),
+        Err(_) => call.host.rsplit_once('.').is_some_and(|(_, last)| {
+            last.chars().all(char::is_alphabetic) && !PRIVATE_DOMAINS.contains(&last)
+        }),
+    };
+    let is_web = matches!(&*call.scheme, "http" | "https" | "ws" | "wss");
+    let is_called = match call.source {
+        Source::Config(_) | Source::HealthCheck | Source::ImageHealthCheck => true,
+        Source::Command | Source::Script
+            if command_line(service).any(|it| it.contains("curl") || it.contains("wget")) =>
+        {
+            true
+        }
+        _ => call.setting_has(CALLED) || !is_web && !call.scheme.is_empty(),
+    };
+    let is_proxy = |name: &str| {
+        ["all_proxy", "http_proxy", "https_proxy"].iter().any(|it| name.eq_ignore_ascii_case(it))
+    };
+    let has_detour = is_web && service.environment.iter().any(|it| is_proxy(&it.name))
+        || service.extra_hosts.iter().any(|it| it.starts_with(&call.host));
+    call.is_connection()
+        && call.resolution == Resolution::Outside
+        && is_public
+        && is_called
+        && !has_detour
+}

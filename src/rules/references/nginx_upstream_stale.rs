@@ -1,0 +1,105 @@
+//! Upstream is resolved once, to tasks that an update replaces.
+//!
+//! ## Why
+//!
+//! nginx resolves the hosts in `proxy_pass` and `upstream` once, when it starts. `tasks.NAME`, and the name of a
+//! service with `endpoint_mode: dnsrr`, give it the addresses of the present tasks. New tasks get other addresses, so
+//! after an update nginx answers 502 until it is restarted itself.
+//!
+//! ## Example
+//!
+//! ```nginx site.conf
+//! server {
+//!   location / { proxy_pass http://api:8000; }
+//! }
+//! ```
+//!
+//! ```yaml bad
+//! services:
+//!   front:
+//!     image: nginx:1.28
+//!     configs: [{source: site, target: /etc/nginx/conf.d/default.conf}]
+//!   api:
+//!     image: example/api:1.0
+//!     deploy: {endpoint_mode: dnsrr}
+//! configs:
+//!   site: {file: ./site.conf}
+//! ```
+//!
+//! ## Fix
+//!
+//! Use the virtual address of the service, which does not change:
+//!
+//! ```yaml good
+//! services:
+//!   front:
+//!     image: nginx:1.28
+//!     configs: [{source: site, target: /etc/nginx/conf.d/default.conf}]
+//!   api:
+//!     image: example/api:1.0
+//! configs:
+//!   site: {file: ./site.conf}
+//! ```
+//!
+//! If nginx must reach the tasks, let it resolve the name again:
+//!
+//! ```text
+//! resolver 127.0.0.11 valid=5s;
+//! set $target tasks.api:8000;
+//! proxy_pass http://$target;
+//! ```
+//!
+//! ## Source
+//!
+//! Seen with nginx 1.22 on Engine 28.5.2.
+
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::calls::Answer;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::services::{command_line, named};
+use crate::rules::words::code;
+
+pub(crate) const RULE: Rule = Rule {
+    id: "nginx-upstream-stale",
+    summary: "upstream is resolved once, to tasks that an update replaces",
+    group: Group::References,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Service(check),
+    ..Rule::USUAL
+};
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
+
+fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+    let mut reported = Vec::new();
+    for call in found.calls_of(service).iter().filter(|it| it.stops_nginx()) {
+        let Some(target) = call.target().filter(|it| it.service != call.caller) else { continue };
+        if target.answer != Answer::Tasks
+            || target.shares_network != Some(true)
+            || reported.contains(&&call.host)
+        {
+            continue;
+        }
+        reported.push(&call.host);
+        let message = format!(
+            "{} resolves {} only once, and loses it when its tasks are replaced",
+            named(service),
+            code(&call.host)
+        );
+        let again = if call.setting == "server" {
+            "a `zone` and `resolve` in the `upstream` (nginx 1.27.3 or later)"
+        } else {
+            "a variable for the address"
+        };
+        found
+            .draft()
+            .milder_if(command_line(service).any(|it| it.contains("reload")), Severity::Info)
+            .report_call(call, message)
+            .note("The name gives the addresses of tasks. After an update, nginx answers 502 until it is reloaded.")
+            .help(format!("use the virtual address of the service, or `resolver 127.0.0.11 valid=5s` with {again}"));
+    }
+}
