@@ -200,5 +200,5 @@ fn finds_the_context_in_the_config_directory_of_the_command() {
     manager.folder.write(&format!("{directory}/meta.json"), context.to_string());
     let command =
         "watch -- /bin/echo docker --config client -c prod stack deploy -c stack.yml shop";
-    expect(&manager.folder.run(command), 0, &["all services run as the files say"]);
+    expect(&manager.folder.run(command), 0, &["or has ended as the files say"]);
 }

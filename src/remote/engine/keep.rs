@@ -66,6 +66,17 @@ pub(super) static SERVICE: Keep = Of(&[
     ("JobStatus", All),
 ]);
 
+/// A service whose deploy is followed, with the time of its last change.
+pub(super) static FOLLOWED_SERVICE: Keep = Of(&[
+    ("ID", All),
+    ("Version", All),
+    ("UpdatedAt", All),
+    ("Spec", All),
+    ("PreviousSpec", All),
+    ("UpdateStatus", All),
+    ("JobStatus", All),
+]);
+
 pub(super) static TASK: Keep = Of(&[
     ("ID", All),
     ("Spec", All),

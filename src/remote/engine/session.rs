@@ -8,7 +8,9 @@ use serde_json::{Value, json};
 use crate::remote::engine::answer::Refused;
 use crate::remote::engine::error::{Error, Kind};
 use crate::remote::engine::http::Http;
-use crate::remote::engine::keep::{CONFIG, Keep, NETWORK, NODE, SECRET, SERVICE, TASK_IN_FULL};
+use crate::remote::engine::keep::{
+    CONFIG, FOLLOWED_SERVICE, Keep, NETWORK, NODE, SECRET, SERVICE, TASK_IN_FULL,
+};
 use crate::remote::engine::logs::{self, LogError};
 use crate::remote::engine::{Clock, Engine, Target, negotiate};
 
@@ -121,7 +123,8 @@ impl List<'_> {
     fn source(self) -> (&'static str, &'static Keep) {
         match self {
             Self::Nodes => ("nodes", &NODE),
-            Self::Services | Self::ServicesOf(_) => ("services", &SERVICE),
+            Self::Services => ("services", &SERVICE),
+            Self::ServicesOf(_) => ("services", &FOLLOWED_SERVICE),
             Self::Tasks | Self::TasksOf(_) | Self::CurrentTasksOf(_) => ("tasks", &TASK_IN_FULL),
             Self::Networks => ("networks", &NETWORK),
             Self::Secrets => ("secrets", &SECRET),

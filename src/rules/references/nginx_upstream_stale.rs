@@ -69,6 +69,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     preset: Preset::Default,
     check: Check::Service(check),
+    covered_by: &[crate::rules::network::virtual_address_hides_tasks::RULE.id],
     ..Rule::USUAL
 };
 
