@@ -70,7 +70,8 @@ impl Scope {
         match self.rules {
             Rules::All => true,
             Rules::Verdict => rules::traits(rule.id).stops != Stops::Nothing || is_of_change(),
-            Rules::AssumedChange => is_of_change(),
+            Rules::AssumedChange if self.simulation.is_some() => is_of_change(),
+            Rules::AssumedChange => Subjects::of(&rule.check).intersects(Subjects::CHANGES),
         }
     }
 }

@@ -101,7 +101,7 @@ impl Snapshot {
     /// Returns the findings about the change since a commit that the check has not found too.
     pub(super) fn changes_since(&self, baseline: &Baseline) -> Vec<Diagnostic> {
         let Baseline::Commit(old) = baseline else { return Vec::new() };
-        let found = consequences(&self.with_unknown_variables(), None, old)
+        let found = consequences(&self.with_unknown_variables(), None, old, false)
             .findings
             .into_iter()
             .filter(|it| it.is_new);

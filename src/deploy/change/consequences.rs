@@ -19,9 +19,9 @@ use crate::deploy::{Inputs, StackDeploy, Workspace};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, Origin};
 
-/// The most touched stacks whose deploys are each simulated among all other stacks. If there are more, each is
-/// simulated alone, and only the report says whether they fit together.
-const MAX_SIMULATED_TOGETHER: usize = 16;
+/// The most touched stacks whose deploys are simulated, each among all others. If there are more, only the report
+/// says whether their tasks can run.
+const MAX_SIMULATED: usize = 16;
 
 /// What a deploy runs into if an earlier version is what runs.
 #[derive(Default)]
@@ -32,18 +32,20 @@ pub(crate) struct Consequences {
     pub fails: bool,
 }
 
-/// Judges a deploy of `inputs` after `old`. `parsed` is the stack if it has been loaded.
+/// Judges a deploy of `inputs` after `old`. `parsed` is the stack if it has been loaded. Unless it `is_simulated`,
+/// only the rules that compare two states run.
 pub(crate) fn consequences(
     inputs: &Inputs,
     parsed: Option<(Sources, Stack)>,
     old: &OldState,
+    is_simulated: bool,
 ) -> Consequences {
     // A running or saved swarm is better evidence, and the usual rules have used it.
     if inputs.context().running().is_some() {
         return Consequences::default();
     }
     let request = PlanRequest { is_brief: true, ..PlanRequest::default() };
-    let simulation = Some(request).filter(|_| !inputs.in_editor);
+    let simulation = Some(request).filter(|_| is_simulated);
     let scope = Scope { rules: Rules::AssumedChange, simulation };
     let judged = judge_after(inputs, parsed, old, scope, None, |_, outcome, _| {
         let found = outcome.report.findings.iter();
@@ -66,13 +68,15 @@ impl Change {
         let stacks = report.stacks.iter_mut();
         let touched: Vec<_> =
             stacks.filter(|it| self.relations[it.index] >= Relation::Touched).collect();
-        let is_alone = touched.len() > MAX_SIMULATED_TOGETHER;
+        let is_simulated = touched.len() <= MAX_SIMULATED;
         let failing = in_parallel(touched, |stack: &mut StackReport| {
             let mut new = today.chosen[stack.index].clone();
-            new.in_swarm.take_if(|_| is_alone);
+            new.in_swarm.take_if(|_| !is_simulated);
             let index = stack.index;
-            let mut all =
-                self.bases.iter().map(|it| it.consequences(index, &new, &today.workspace));
+            let mut all = self
+                .bases
+                .iter()
+                .map(|it| it.consequences(index, &new, &today.workspace, is_simulated));
             let Consequences { mut findings, fails } = all.next()??;
             for other in all.flatten() {
                 findings.retain(|own| other.findings.iter().any(|it| it.is_at_place_of(own)));
@@ -97,6 +101,7 @@ impl Base {
         index: usize,
         new: &StackDeploy,
         today: &Workspace,
+        is_simulated: bool,
     ) -> Option<Consequences> {
         let inventories = Arc::clone(&today.inventories);
         let on_same_nodes = Workspace { inventories, ..self.stacks.workspace.clone() };
@@ -107,6 +112,6 @@ impl Base {
             None => OldState::absent("HEAD"),
         };
         let Loaded { inputs, sources, stack } = Loaded::read(new.clone(), today).ok()?;
-        Some(consequences(&inputs, Some((sources, stack)), &old))
+        Some(consequences(&inputs, Some((sources, stack)), &old, is_simulated))
     }
 }

@@ -57,6 +57,8 @@ impl Change {
             for finding in &mut stack.findings {
                 finding.is_new = match relations[stack.index] {
                     Relation::Apart => false,
+                    // The search for secrets gets only the stack's own files.
+                    Relation::Bystander if self.is_local && is_of_leaks(finding.rule) => false,
                     Relation::Bystander => finding.severity >= least && !finding.is_accepted,
                     _ => true,
                 };

@@ -1,7 +1,7 @@
 //! A change to a repository: the report of today's files, minus the report of its base.
 //!
-//! The hook, `check --new` and `diff --git` all get their answers here. Nothing in it knows what a rule looks at. If
-//! any input has changed, all stacks are judged, and the base is judged as far as they have findings to show.
+//! The hook, `check --new` and `diff --git` all get their answers here. If an input of a stack
+//! has changed, the whole swarm is judged, and the base is judged as far as they have findings to show.
 
 mod base;
 mod consequences;
@@ -71,6 +71,8 @@ pub(crate) struct Change {
     bases: Vec<Base>,
     /// The relation to each of today's chosen stacks.
     pub relations: Vec<Relation>,
+    /// Whether a bystander differs from its earlier version only in its neighbors.
+    is_local: bool,
     /// The inputs that the change loses, and that belong to none of these stacks.
     pub gaps: NotChecked,
 }
@@ -95,18 +97,22 @@ impl Change {
         }
         let paths = ChangedPaths::new(request, &project.root, revisions.first().cloned());
         today.workspace.memory = Arc::new(Memory::of_whole_stacks());
-        let mut change =
-            Self { paths, bases: Vec::new(), relations: Vec::new(), gaps: NotChecked::default() };
+        let mut change = Self {
+            paths,
+            bases: Vec::new(),
+            relations: Vec::new(),
+            is_local: false,
+            gaps: NotChecked::default(),
+        };
         change.relate(today);
         if !change.has_any() && !change.paths.may_alter_search() {
             return Ok(change);
         }
-        let mut is_any_changed = false;
         for revision in revisions {
             let earlier = EarlierProject::of(&project.root, revision, request.settings.clone())?;
             let is_first = change.bases.is_empty();
             if is_first {
-                is_any_changed = !earlier.project().has_deploys_of(project);
+                change.is_local = earlier.project().has_deploys_of(project);
                 change.gaps = lost::stack_files(&earlier, project);
             }
             let project = Some(&mut *project).filter(|_| is_first);
@@ -119,15 +125,25 @@ impl Change {
         }
         base.reuse(today, |at| change.relations[at] == Relation::Apart);
         // The stacks that are not chosen were not asked what they read.
-        is_any_changed |= change.has_any() || !today.others.is_empty();
-        for (relation, deploy) in change.relations.iter_mut().zip(&today.chosen) {
-            if change.paths.leave_out(deploy) {
+        change.is_local &=
+            today.others.is_empty() && !change.relations.contains(&Relation::Bystander);
+        change.add_bystanders(today);
+        Ok(change)
+    }
+
+    /// Makes each stack a bystander whose swarm may have changed.
+    fn add_bystanders(&mut self, today: &Stacks) {
+        let changed = (0..today.chosen.len()).filter(|it| self.relations[*it] > Relation::Apart);
+        let changed: Vec<_> = changed
+            .flat_map(|it| self.bases[0].version(it).into_iter().chain([&today.chosen[it]]))
+            .collect();
+        for (relation, deploy) in self.relations.iter_mut().zip(&today.chosen) {
+            if self.paths.leave_out(deploy) {
                 *relation = Relation::Apart;
-            } else if is_any_changed {
+            } else if !self.is_local || !changed.iter().all(|it| it.is_apart_from(deploy)) {
                 *relation = Relation::Bystander.max(*relation);
             }
         }
-        Ok(change)
     }
 
     /// Adds the relations that follow from what the stacks read, for those that have none yet.
