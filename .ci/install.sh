@@ -17,12 +17,11 @@ git config --global user.email test@example.org
 git config --global safe.directory '*'
 
 # Makes `cargo install` use the debug profile, for which `.ci/run` has already compiled the dependencies.
-# The program hardly runs here, so the core is not optimized.
 mkdir "$work/bin"
 cat > "$work/bin/cargo" << SHELL
 #!/bin/sh
 [ "\$1" != install ] || set -- "\$@" --debug
-exec "$(command -v cargo)" --config profile.dev.package.swarm-plan-core.opt-level=0 "\$@"
+exec "$(command -v cargo)" "\$@"
 SHELL
 chmod +x "$work/bin/cargo"
 PATH="$work/bin:$PATH"
@@ -104,8 +103,8 @@ while IFS= read -r line; do
         timed "$line" sh -c "$line"
         main_job "$line" "$work/cargo/bin/swarm-plan"
         ;;
-    "swarm-plan "*)
-        attempt env PATH="$work/cargo/bin:$bare" sh -c "$line"
+    "cargo run "*)
+        attempt sh -c "$line"
         [ "$code" = 1 ] && grep -q undefined-network "$work/log" || fail "$line: the example has no finding"
         ;;
     "cargo test"*) ;; # The step `tests` runs it.

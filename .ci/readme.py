@@ -34,8 +34,8 @@ def published(about):
     """Returns the text, with links to the tag of the version in `about`. Exits if README.md has another structure."""
     repository, tag = about["repository"], f"v{about['version']}"
     text = (ROOT / "README.md").read_text(encoding="utf-8")
-    # The steps for a clone reach from the heading to the first code block, and the paragraph about its tests.
-    steps = r"^## Install and run\n.*?^```\n\n(?:The tests .*?\n\n)?"
+    # The steps for a clone reach from the heading to the first code block, and the paragraph about its commands.
+    steps = r"^## Install and run\n.*?^```\n\n(?:On two cores.*?\n\n)?"
     text, found = re.subn(steps, INSTALL, text, count=1, flags=re.MULTILINE | re.DOTALL)
     if not found:
         sys.exit("README.md has no section `Install and run` with a code block")

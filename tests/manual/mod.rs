@@ -87,8 +87,8 @@ fn commands_in_the_readme_work() {
     let failures: Vec<_> = commands.into_iter().filter_map(failure_in_the_shop).collect();
     assert!(failures.is_empty(), "{failures:#?}");
 
-    let example = readme.lines().find(|it| it.starts_with("swarm-plan check fixtures/")).unwrap();
-    let done = run(example, &root(), "");
+    let example = readme.lines().find_map(|it| it.strip_prefix("cargo run -- ")).unwrap();
+    let done = run(&format!("swarm-plan {example}"), &root(), "");
     assert_eq!(done.status.code(), Some(1), "{done:?}");
     assert!(String::from_utf8_lossy(&done.stdout).contains("undefined-network"), "{done:?}");
 }
