@@ -55,14 +55,14 @@ impl<'a> Uncertainty<'a> {
         if self.stack.given.is_empty() && !unknown.variables && unknown.partial.is_none() {
             return;
         }
-        self.name_supplied(findings);
+
         for finding in findings {
             let Some(rule) = rules::find(finding.rule).map(|it| it.rule) else {
                 let is_unknown = self.stack.is_unknown(finding.span);
                 finding.assumptions.extend(is_unknown.then_some(Assumption::StandIn));
                 continue;
             };
-            let assumption = self.assumption(rule, finding.span);
+            let assumption = self.assumption(rule, finding.span, finding.severity);
             finding.assumptions.extend(assumption);
             if !self.is_fix_right(rule, finding) {
                 finding.fix = None;
@@ -84,8 +84,7 @@ impl<'a> Uncertainty<'a> {
             .then_some(Assumption::Reachable)
     }
 
-    /// Whether Docker has a problem only with the value that a variable is assumed to have, or with what looks like
-    /// a placeholder.
+    /// Whether Docker has a problem only with the value that a variable is assumed to have.
     pub(super) fn rests_on_default(&self, problem: &Problem) -> bool {
         let is_of_value = problem.refusal.as_ref().is_some_and(|it| match it.step {
             Step::File(_, step) => step > FileStep::Interpolate,
@@ -93,7 +92,6 @@ impl<'a> Uncertainty<'a> {
         });
         (is_of_value || matches!(problem.fact, Fact::Cast { .. }))
             && self.default_at(problem.span).is_some()
-            || self.has_suspected_mark(problem.span)
     }
 
     /// Returns whether an ignore comment may be needed once the unknown inputs are known.
@@ -118,43 +116,16 @@ impl<'a> Uncertainty<'a> {
                 && (names(rules::id::MISSING_FILE) || names(rules::id::ENV_FILE_MISSING))
     }
 
-    /// Replaces the findings about the names that another file of the repository may declare by one.
-    fn name_supplied(&self, found: &mut Vec<Finding>) {
-        let Some(Partial::SuppliedBy(_)) = self.stack.unknown.partial else { return };
-        let lacking = self.stack.problems.iter().filter_map(|it| match &it.fact {
-            Fact::Undefined { name, .. } => Some((it.span, name.as_str())),
-            Fact::ImageMissing => Some((it.span, it.service.as_deref()?)),
-            _ => None,
-        });
-        let lacking: FxHashMap<Span, &str> = lacking.collect();
-        let is_lacking =
-            |it: &mut Finding| it.severity == Severity::Error && lacking.contains_key(&it.span);
-        let mut findings: Vec<_> = found.extract_if(.., is_lacking).collect();
-        findings.sort_by_key(|it| it.span);
-        let names: indexmap::IndexSet<&str> = findings.iter().map(|it| lacking[&it.span]).collect();
-        let Some(mut first) = findings.into_iter().next() else { return };
-        if names.len() > 1 {
-            let message =
-                format!("this file lacks the definitions of {}", rules::words::listed(names));
-            first.diagnostic = Diagnostic::new(first.rule, first.severity, first.span, message);
-            first.help("list all files of the stack under `[[stacks]]`");
-        }
-        found.push(first);
-    }
-
     /// Returns what a finding of a rule assumes about the unknown inputs.
-    fn assumption(&self, rule: &Rule, span: Span) -> Option<Assumption> {
+    fn assumption(&self, rule: &Rule, span: Span, level: Severity) -> Option<Assumption> {
         if rules::is_about_written_text(rule) {
             return None;
-        }
-        if rule.group != Group::Secrets && self.has_suspected_mark(span) {
-            return Some(Assumption::NoPlaceholder);
         }
         self.default_at(span).or_else(|| {
             let partial =
                 self.stack.unknown.partial.as_ref().filter(|_| !self.is_fault_of_file(span))?;
-            // Without a deploy command, the other file may just as well be a stack of its own.
-            let is_unseen = !matches!(partial, Partial::SuppliedBy(_));
+            // Without a deploy command, the other file may just as well be a stack of its own, so warnings stay.
+            let is_unseen = level == Severity::Error || !matches!(partial, Partial::SuppliedBy(_));
             Some(Assumption::WholeStack { reason: partial.reason().clone(), is_unseen })
         })
     }
@@ -162,16 +133,6 @@ impl<'a> Uncertainty<'a> {
     fn default_at(&self, span: Span) -> Option<Assumption> {
         let variable = self.uses_at(span).find(|_| !self.stack.is_unknown(span))?;
         Some(Assumption::Default { name: variable.name.clone(), is_from_file: variable.is_set })
-    }
-
-    /// Returns whether a finding is about a value that a deploy outside the repository may rewrite.
-    fn has_suspected_mark(&self, span: Span) -> bool {
-        if self.stack.unknown.suspected_marks.is_empty() {
-            return false;
-        }
-        let text = self.sources.get(span.source).text.get(span.range()).unwrap_or_default();
-        !text.contains('\n')
-            && self.stack.unknown.suspected_marks.iter().any(|it| text.contains(it))
     }
 
     /// Returns the uncertain variables that overlap a span inside one string.

@@ -22,7 +22,7 @@ use crate::cli::terminal::Terminal;
 use crate::cli::write;
 use crate::deploy::together::assumed_nodes;
 use crate::deploy::{self, StackDeploy, Workspace, neighbors};
-use crate::deployers::env_file::{self, Dialect};
+use crate::deployers::shell_file;
 use crate::output::{escaped, few};
 use crate::repository::disk::Disk;
 use crate::repository::project::name_of;
@@ -188,7 +188,7 @@ fn given(project: &Project) -> String {
     let mut names = BTreeSet::new();
     for stack in &project.stacks {
         let texts = stack.env_files.iter().filter_map(|it| Disk.read(&project.path(it)).ok());
-        let files = texts.map(|it| env_file::parse(&String::from_utf8_lossy(&it), Dialect::Shell));
+        let files = texts.map(|it| shell_file::as_meant(&String::from_utf8_lossy(&it)));
         let set: BTreeSet<String> = files.flat_map(|it| it.assignments).map(|it| it.name).collect();
         for variable in lines(&stack.files).iter().flat_map(|it| substitute(it, &|_| None).uses) {
             let has_default = matches!(

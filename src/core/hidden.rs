@@ -69,6 +69,7 @@ impl Clues {
     /// Collects the clues. [`Stack::exposures`] must already be filled in.
     pub fn of(stack: &Stack, environment: &Environment) -> Self {
         let mut spans: Vec<Span> = stack.exposures.iter().map(|it| it.span).collect();
+        spans.extend_from_slice(&stack.tool.hidden);
         let misread =
             !stack.incomplete.is_empty() || stack.problems.iter().any(|it| !is_harmless(&it.fact));
         let unread = stack.problems.iter().any(|it| matches!(it.fact, Fact::Interpolation { .. }));

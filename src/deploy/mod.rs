@@ -60,7 +60,7 @@ use crate::deployers::{Flags, Method};
 use crate::repository::disk;
 use crate::repository::project::{
     Configuration, DeployId, Deployment, Evidence, Origin, Project, Route, SettingsFile,
-    SkippedInventory, deployed_by, label,
+    SkippedInventory, ValueSources, deployed_by, label,
 };
 
 /// The deploy of one stack. Paths are as the user sees them, and `-` is standard input.
@@ -136,6 +136,8 @@ pub(crate) struct StackDeploy {
     pub is_stray: bool,
     /// The ways in which the repository deploys the stack.
     pub routes: Vec<Route>,
+    /// The files from which its unknown values may come.
+    pub value_sources: Arc<ValueSources>,
 }
 
 /// The absolute path of the inventory of one stack, or `None` if the stack is to have none.
@@ -165,6 +167,7 @@ impl StackDeploy {
             root: project.root.clone(),
             method: facts.method,
             routes: facts.routes,
+            value_sources: Arc::clone(&project.value_sources),
             evidence: facts.evidence,
             comment: facts.comment,
             from: Some(stack.from.clone()),
@@ -207,11 +210,18 @@ impl StackDeploy {
     }
 
     /// Treats all inputs as known, as for files that the user names: a variable that this process
-    /// lacks is unset, and an absent file is missing.
+    /// lacks is unset, and an absent file is missing. A template keeps its placeholders.
     pub(crate) fn with_known_inputs(self) -> Self {
         let node_signs =
             NodeSigns { is_complete: self.evidence == Evidence::Deployed, ..self.node_signs };
-        Self { unknown: Unknown::default(), node_signs, has_known_inputs: true, ..self }
+        let Unknown { marks, is_template, .. } = self.unknown;
+        let marks = if is_template { marks } else { Vec::new() };
+        Self {
+            unknown: Unknown { marks, is_template, ..Unknown::default() },
+            node_signs,
+            has_known_inputs: true,
+            ..self
+        }
     }
 
     /// Replaces each path that reports show, for example by a relative one.

@@ -51,6 +51,16 @@ impl Inputs {
         if stack.unknown.partial.is_some() {
             gaps.add(Kind::PartialStack, self.files.first().map(|id| &sources.get(*id).name));
         }
+        if stack.unknown.is_template {
+            let files = self.files.iter().map(|id| sources.get(*id));
+            let templates =
+                files.filter(|file| stack.unknown.marks.iter().any(|it| file.text.contains(it)));
+            let reason = "its placeholders are unknown; check the rendered file with -c";
+            gaps.add(
+                Kind::UnreadParts,
+                templates.map(|it| GivenUp { path: it.name.clone(), line: None, reason }),
+            );
+        }
         gaps.add(Kind::Files, stack.files_elsewhere.iter().map(|it| self.shown_path(it.into())));
         let configs = calls::config::given_up(stack).into_iter();
         gaps.add(

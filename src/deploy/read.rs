@@ -12,6 +12,7 @@ use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::swarm::convert::Existing;
 use swarm_plan_core::value::shared_paths::SharedPaths;
 
+use crate::deploy::footprint::Created;
 use crate::deploy::memory::{Memory, ParsedNodes};
 use crate::deploy::{Error, Inputs, StackDeploy, variables};
 use crate::remote::engine::may_hide_objects;
@@ -106,6 +107,8 @@ impl StackDeploy {
     pub(super) fn existing_in(&self, cluster: Option<&Cluster>) -> Existing {
         let mut existing = cluster.map(Cluster::existing).unwrap_or_default();
         self.created_earlier.add_to(&mut existing);
+        Created { networks: self.method.created_networks.clone(), ..Created::default() }
+            .add_to(&mut existing);
         if cluster.and_then(|it| it.running.as_ref()).is_some_and(|it| may_hide_objects(&it.name)) {
             (existing.networks, existing.secrets, existing.configs) = (None, None, None);
         }
@@ -133,6 +136,7 @@ impl StackDeploy {
                 if is_stdin(path) { "<stdin>".to_owned() } else { path.display().to_string() };
             files.push(sources.add(name, text));
         }
+        let environment = variables::with_templates(environment, &sources);
         let nodes = self.read_nodes(workspace, &mut sources)?;
         let (cluster, inventory) =
             nodes.map(|it| (Arc::clone(&it.cluster), it.problems.clone())).unzip();

@@ -7,21 +7,25 @@ use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 
-use swarm_plan_core::source::Files;
-use swarm_plan_core::source::Span;
+use swarm_plan_core::source::{Files, SourceId, Sources, Span};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::stack::unknown::Unknown;
 
 use crate::analysis::not_checked::GivenUp;
 use crate::deploy::Inputs;
-use crate::deploy::{Error, StackDeploy, Workspace};
-use crate::deployers::env_file::{self, Dialect};
+use crate::deploy::{Error, StackDeploy, Workspace, relative};
+use crate::deployers::loaded::{LoadedFile, Syntax};
+use crate::deployers::shell_file::misread::MisreadFile;
+use crate::deployers::{env_file, shell_file};
 use crate::repository::disk::decode::decode;
 use crate::repository::disk::revision::Revision;
 use crate::repository::disk::{self, Disk, shown};
-use crate::repository::project::Origin;
+use crate::repository::project::{Origin, is_template, template_marks};
 use crate::secrecy::redact;
+
+/// The most variables of env files that refer to each other in a chain.
+const MAX_CHAIN: usize = 4;
 
 /// The variables that Docker would see. The shell wins over the env files that the user names,
 /// these over the values that a script exports, and those over the env files that it sources.
@@ -42,7 +46,35 @@ pub(super) fn of_deploy(
     let strict = deploy.strict.then(|| Unknown { is_strict: true, ..Unknown::default() });
     environment = environment.with_unknown(strict.unwrap_or_else(|| deploy.unknown.clone()));
     let environment = environment.with(deploy.given.clone());
-    Ok((deploy.method.environment(environment, &deploy.root, name), given_up))
+    let misread = misread_files(deploy, &environment, &*workspace.files);
+    Ok((deploy.method.environment(misread, environment, &deploy.root, name), given_up))
+}
+
+/// Adds the placeholders of those stack files whose names say that they are templates. Docker never reads such a file
+/// as it is, even if the user names it.
+pub(super) fn with_templates(environment: Environment, files: &Sources) -> Environment {
+    let templates =
+        files.all().filter(|it| is_template(&it.1.name) && !environment.unknown().variables);
+    let marks: Vec<String> = templates.flat_map(|it| template_marks(&it.1.text)).collect();
+    if marks.is_empty() {
+        return environment;
+    }
+    let unknown = Unknown { marks, is_template: true, ..Unknown::clone(environment.unknown()) };
+    environment.with_unknown(unknown)
+}
+
+/// Returns the env files of a deploy that have a line whose value does not arrive as it is meant.
+fn misread_files(
+    deploy: &StackDeploy,
+    environment: &Environment,
+    disk: &dyn Files,
+) -> Vec<MisreadFile> {
+    let is_relative = deploy.files.first().is_some_and(|it| it.is_relative());
+    MisreadFile::among(&deploy.method.loaded, environment, |file| {
+        let path = deploy.root.join(file);
+        let text = text(&path, disk).ok()?;
+        Some((if is_relative { relative(path) } else { path }.display().to_string(), text))
+    })
 }
 
 /// The line of an env file that gives a changed value to a variable of the stack.
@@ -56,6 +88,12 @@ pub(crate) struct ChangedVariable {
 }
 
 impl Inputs {
+    /// Adds the env files that have a misread line to the sources, so that fixes can edit them.
+    pub(crate) fn add_misread_files(&mut self) -> Vec<SourceId> {
+        let files = misread_files(&self.deploy, &self.environment, &*self.disk.0);
+        files.into_iter().map(|it| self.sources.add(it.name, it.text)).collect()
+    }
+
     /// Returns the uses of variables whose value differs from that in `old`, and comes from an env file.
     pub(crate) fn changed_variables(
         &self,
@@ -70,12 +108,7 @@ impl Inputs {
             self.deploy.sourced.iter().chain(&self.deploy.env_files).filter(|_| !changed.is_empty())
         {
             let text = text(path, &*self.disk.0).unwrap_or_default();
-            let dialect = if self.deploy.method.pipeline.is_some() {
-                Dialect::Compose
-            } else {
-                Dialect::Shell
-            };
-            for it in env_file::parse(&text, dialect).assignments {
+            for it in shell_file::as_meant(&text).assignments {
                 lines.insert(it.name, (path, it.line));
             }
         }
@@ -125,15 +158,38 @@ fn merged(
     }
     reader.variables.values().for_each(|it| redact::add_ignored_value(it));
     for path in sourced {
-        reader.read(path, Some(given_up))?;
+        // Following the deploy has given the values of the other files.
+        let mut loadings = loadings(deploy, path).peekable();
+        if loadings.peek().is_none() || loadings.any(|it| it.syntax == Syntax::Compose) {
+            reader.read(path, Some(given_up))?;
+        } else if workspace.editor.is_none() {
+            // Those values count only if the file is valid text.
+            text(path, &*workspace.files)?;
+        }
     }
+    reader.add_loaded(given_up);
     reader.variables.extend(deploy.method.variables.clone());
     for path in &deploy.env_files {
-        reader.read(path, workspace.editor.is_some().then_some(given_up))?;
+        let is_loaded = deploy.sourced.contains(path) && loadings(deploy, path).next().is_some();
+        if is_loaded {
+            // The script decides how its file is read. Naming the file only fills in what is left unknown.
+            let mut known = reader.variables.clone();
+            reader.read(path, Some(&mut Vec::new()))?;
+            reader.variables.retain(|name, _| deploy.given.names.contains(name));
+            reader.variables.append(&mut known);
+        } else {
+            reader.read(path, workspace.editor.is_some().then_some(given_up))?;
+        }
     }
     let mut variables = reader.variables;
     variables.extend(workspace.variables.iter().map(|(name, value)| (name.clone(), value.clone())));
     Ok(variables.into())
+}
+
+/// Returns the ways in which the scripts of a deploy load a file.
+fn loadings<'d>(deploy: &'d StackDeploy, path: &Path) -> impl Iterator<Item = &'d LoadedFile> {
+    let absolute = disk::clean(&disk::absolute(path).unwrap_or_default());
+    deploy.method.loaded.files.iter().filter(move |it| deploy.root.join(&it.path) == absolute)
 }
 
 /// Reads the env files of a deploy in order.
@@ -151,39 +207,99 @@ impl Reader<'_> {
             Err(_) if workspace.editor.is_some() => return Ok(()),
             other => other?,
         };
-        let absolute = disk::clean(&disk::absolute(path).unwrap_or_default());
-        let run = deploy.method.shell_env_files.iter().find(|it| deploy.root.join(it) == absolute);
-        let is_of_compose = deploy.method.pipeline.is_some() && run.is_none();
-        let file =
-            env_file::parse(&text, if is_of_compose { Dialect::Compose } else { Dialect::Shell });
-        let first_cr = file.assignments.iter().find(|it| it.ends_with_cr);
-        let kept_cr =
-            first_cr.filter(|_| run.is_some_and(|it| is_committed_with_cr(&deploy.root, it)));
+        let is_of_compose = deploy.method.pipeline.is_some();
+        let file = if is_of_compose { env_file::parse(&text) } else { shell_file::as_meant(&text) };
         if let Some(given_up) = given_up {
-            let at = |line, reason| GivenUp { path: shown(path), line: Some(line), reason };
-            let first = file.given_up.iter().find(|it| may_set_variables(&text[it.range.clone()]));
-            given_up.extend(first.map(|it| at(it.line, "only lines with `NAME=value` are read")));
-            given_up.extend(
-                kept_cr.map(|it| at(it.line, "the shell keeps the CR at the end of the value")),
-            );
+            let first = file
+                .given_up
+                .iter()
+                .find(|it| is_of_compose || may_set_variables(&text[it.range.clone()]));
+            let reason = if is_of_compose {
+                "Compose refuses this line"
+            } else {
+                "only lines with `NAME=value` are read"
+            };
+            given_up.extend(first.map(|it| GivenUp {
+                path: shown(path),
+                line: Some(it.line),
+                reason,
+            }));
         } else if let Some(it) = file.given_up.first() {
             return Err(Error::Invalid(format!("{}:{}: {}", shown(path), it.line, it.reason)));
         }
         let values = file.values(|name, earlier| {
-            let exported = || deploy.method.variables.get(name);
-            workspace
+            let own = workspace
                 .variables
                 .get(name)
                 .or(earlier)
-                .or_else(exported)
-                .or_else(|| self.variables.get(name))
-                .cloned()
+                .or_else(|| deploy.method.variables.get(name));
+            let loaded = || deploy.method.loaded.values.get(name)?.1.value();
+            own.or_else(|| self.variables.get(name)).cloned().or_else(loaded)
         });
-        for (assignment, mut value) in values {
-            value.extend((kept_cr.is_some() && assignment.ends_with_cr).then_some('\r'));
-            self.variables.insert(assignment.name.clone(), value);
-        }
+        self.variables.extend(values.into_iter().map(|(it, value)| (it.name.clone(), value)));
         Ok(())
+    }
+
+    /// Adds the values that scripts load. Those that refer to other variables can get them from this process.
+    fn add_loaded(&mut self, given_up: &mut Vec<GivenUp>) {
+        let Self { deploy, workspace, .. } = *self;
+        let loaded = &deploy.method.loaded;
+        let (mut known, mut open) = (BTreeMap::new(), Vec::new());
+        for (name, (_, formula)) in &loaded.values {
+            match formula.value() {
+                Some(value) => drop(known.insert(name.clone(), value)),
+                None => open.push((name, formula)),
+            }
+        }
+        for _ in 0..MAX_CHAIN {
+            open.retain(|(name, formula)| {
+                let outer = |name: &str| {
+                    workspace.variables.get(name).or_else(|| self.variables.get(name)).cloned()
+                };
+                let value = formula.with(&outer).and_then(|it| it.value());
+                value.map(|it| self.variables.insert((*name).clone(), it)).is_none()
+            });
+        }
+        // If all variables of the deploy are known, the others are empty.
+        for (name, formula) in
+            open.into_iter().filter(|it| !deploy.unknown.variables && !deploy.given.holds(it.0))
+        {
+            let value =
+                formula.with(&|it| Some(workspace.variables.get(it).cloned().unwrap_or_default()));
+            known.extend(value.and_then(|it| it.value()).map(|it| (name.clone(), it)));
+        }
+        self.variables.append(&mut known);
+        for file in &loaded.files {
+            let path = deploy.root.join(&file.path);
+            let at = |line, reason| GivenUp {
+                path: shown(&relative(path.clone())),
+                line: Some(line),
+                reason,
+            };
+            given_up.extend(file.unread_line.map(|it| at(it, "this command may set any variable")));
+            let text = file.keeps_cr.then(|| text(&path, &*workspace.files).ok()).flatten();
+            let Some(text) = text
+                .filter(|it| it.contains('\r') && is_committed_with_cr(&deploy.root, &file.path))
+            else {
+                continue;
+            };
+            let mut lines = shell_file::as_meant(&text).assignments;
+            lines.retain(|it| {
+                it.ends_with_cr && loaded.values.get(&it.name).is_some_and(|it| it.0 == file.path)
+            });
+            given_up.extend(
+                lines
+                    .first()
+                    .map(|it| at(it.line, "the shell keeps the CR at the end of the value")),
+            );
+            for line in lines {
+                if let Some(value) =
+                    self.variables.get_mut(&line.name).filter(|it| !it.ends_with('\r'))
+                {
+                    value.push('\r');
+                }
+            }
+        }
     }
 }
 

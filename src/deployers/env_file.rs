@@ -1,4 +1,4 @@
-//! The parser for env files that a shell or Compose reads. Docker's own is in the core.
+//! The parser for env files that Compose and similar tools read. Docker's own is in the core.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -10,14 +10,6 @@ pub(crate) const MAX_VALUE: usize = 1 << 17;
 
 /// The maximum number of bytes that references may add to the values of one file.
 const MAX_INSERTED: usize = 16 * MAX_VALUE;
-
-/// The program that reads an env file.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Dialect {
-    /// A shell, or a tool that imitates one. An unquoted value may have spaces.
-    Shell,
-    Compose,
-}
 
 /// The lines of a file that set a variable, and those that do something else.
 #[derive(Debug, Default)]
@@ -36,7 +28,7 @@ pub(crate) struct Assignment {
     pub(crate) line: usize,
     /// The value in the syntax of a Compose file, or `None` if the line has only a name.
     pub(crate) text: Option<String>,
-    pub(crate) is_exported: bool,
+
     /// Whether a CR follows the value directly, so that a shell takes it for a part of the value.
     pub(crate) ends_with_cr: bool,
 }
@@ -53,9 +45,9 @@ pub(crate) struct GivenUp {
 }
 
 /// Parses a file, and continues after a line that it cannot read.
-pub(crate) fn parse(text: &str, dialect: Dialect) -> EnvFile {
+pub(crate) fn parse(text: &str) -> EnvFile {
     let newline = if text.trim_end().contains('\n') || !text.contains('\r') { '\n' } else { '\r' };
-    let parser = Parser { dialect, newline };
+    let parser = Parser { newline };
     let (mut file, mut rest, mut line, mut counted) = (EnvFile::default(), text, 1, 0);
     loop {
         rest = rest.trim_start_matches(|it: char| it.is_whitespace() || it == '\u{feff}');
@@ -73,6 +65,8 @@ pub(crate) fn parse(text: &str, dialect: Dialect) -> EnvFile {
                 after
             }
             Some(Err(reason)) => {
+                // In `A="b"/c`, the quoted part is not the value.
+                file.assignments.pop_if(|it| it.line == line);
                 file.given_up.push(GivenUp { range: start..start + first.len(), line, reason });
                 after
             }
@@ -146,7 +140,6 @@ fn expand(
 }
 
 struct Parser {
-    dialect: Dialect,
     newline: char,
 }
 
@@ -162,118 +155,78 @@ impl Parser {
         start: usize,
         line: usize,
     ) -> Result<(Assignment, &'t str), &'static str> {
-        let is_shell = self.dialect == Dialect::Shell;
         let exported = text.strip_prefix("export").filter(|it| it.starts_with([' ', '\t']));
         let rest = exported.map_or(text, |it| it.trim_start_matches([' ', '\t']));
-        let end = rest.find(|it| it == '=' || it == self.newline || it == ':' && !is_shell);
+        let end = rest.find(|it| it == '=' || it == self.newline || it == ':');
         let (written, after) = rest.split_at(end.unwrap_or(rest.len()));
-        let name = if is_shell { written } else { written.trim_end() };
+        let name = written.trim_end();
         let value = after.strip_prefix(['=', ':']);
-        if is_shell && value.is_none() {
-            return Err("expected `NAME=value`");
+        check_name(name)?;
+        if !name.chars().all(|it| it.is_alphanumeric() || "_.-[]".contains(it)) {
+            return Err("this line does not start with the name of a variable");
         }
-        self.check_name(name)?;
         let start = start + text.len() - rest.len();
         let mut assignment = Assignment {
             name: name.to_owned(),
             range: start..start + name.len(),
             line,
             text: None,
-            is_exported: exported.is_some(),
+
             ends_with_cr: false,
         };
         let Some(value) = value else { return Ok((assignment, after)) };
-        let (text, rest) = if is_shell { self.shell_value(value) } else { self.value(value)? };
-        assignment.ends_with_cr = rest.starts_with("\r\n");
-        assignment.text = Some(match template::parse(&text) {
-            Some(_) => text,
-            // A shell has more kinds of expressions.
-            None if is_shell => template::escape(&text),
-            None => return Err("this value has an invalid `${…}`"),
-        });
-        Ok((assignment, if is_shell { self.split_line(rest).1 } else { rest }))
-    }
-
-    fn check_name(&self, name: &str) -> Result<(), &'static str> {
-        let is_allowed = |it: char| it.is_alphanumeric() || "_.-[]".contains(it);
-        let has_no_width = |it| {
-            matches!(it, '\u{ad}' | '\u{200b}' | '\u{200e}' | '\u{200f}' | '\u{2060}' | '\u{feff}')
-        };
-        if name.contains('\u{a0}') {
-            Err("there is a no-break space (U+00A0) before the `=`")
-        } else if name.contains(has_no_width) {
-            Err("there is an invisible character before the `=`; type the name again")
-        } else if name.is_empty() || name.contains(char::is_whitespace) {
-            Err("expected a name without spaces before the `=`")
-        } else if self.dialect == Dialect::Compose && !name.chars().all(is_allowed) {
-            Err("this line does not start with the name of a variable")
-        } else {
-            Ok(())
-        }
+        let (text, rest) = self.value(value)?;
+        template::parse(&text).ok_or("this value has an invalid `${…}`")?;
+        assignment.text = Some(text);
+        Ok((assignment, rest))
     }
 
     /// Returns the value at the start of `text` as Compose reads it, and the text after it.
     fn value<'t>(&self, text: &'t str) -> Result<(String, &'t str), &'static str> {
         let text = text.trim_start_matches([' ', '\t']);
         if text.starts_with(['"', '\'']) {
-            return self.quoted(text).ok_or("the quote of this value is never closed");
+            return quoted(text).ok_or("the quote of this value is never closed");
         }
         let (line, rest) = self.split_line(text);
         Ok((line.split(" #").next().unwrap_or_default().trim_end().to_owned(), rest))
     }
+}
 
-    /// Like [`Self::value`], for a shell.
-    fn shell_value<'t>(&self, text: &'t str) -> (String, &'t str) {
-        let is_quoted = text.starts_with(['"', '\'']);
-        if let Some((value, rest)) = is_quoted.then(|| self.quoted(text)).flatten()
-            && without_comment(self.split_line(rest).0).is_empty()
-        {
-            return (value, rest);
-        }
-        let line = self.split_line(text).0;
-        let written = if is_quoted { line.trim_end() } else { without_comment(line) };
-        // A value may have unescaped quotes inside, as JSON does. Only the outer ones are removed.
-        let inner =
-            ['"', '\''].into_iter().find_map(|it| written.strip_prefix(it)?.strip_suffix(it));
-        let value = inner.unwrap_or(written);
-        let value = if text.starts_with('\'') {
-            template::escape(value)
-        } else {
-            value.replace("$$", "$$$$").replace("\\$", "$$")
-        };
-        (value, &text[written.len()..])
-    }
-
-    /// Reads from the quote at the start of `text` to the closing one, if there is one.
-    fn quoted<'t>(&self, text: &'t str) -> Option<(String, &'t str)> {
-        let is_shell = self.dialect == Dialect::Shell;
-        let (mut value, mut characters) = (String::new(), text.chars());
-        let quote = characters.next()?;
-        loop {
-            match characters.next()? {
-                it if it == quote => return Some((value, characters.as_str())),
-                '$' if quote == '\'' => value.push_str("$$"),
-                '$' if is_shell && characters.as_str().starts_with('$') => value.push_str("$$"),
-                '\\' if is_shell && quote == '\'' => value.push('\\'),
-                '\\' => match (characters.next()?, quote, is_shell) {
-                    (it, _, _) if it == quote => value.push(it),
-                    ('$', '"', _) => value.push_str("$$"),
-                    ('$', _, _) => value.push_str("\\$$"),
-                    (it @ '\\', '"', _) | (it @ '`', _, true) => value.push(it),
-                    ('\n', _, true) => {}
-                    ('n', '"', false) => value.push('\n'),
-                    ('r', '"', false) => value.push('\r'),
-                    ('t', '"', false) => value.push('\t'),
-                    (it, _, _) => value.extend(['\\', it]),
-                },
-                it => value.push(it),
-            }
-        }
+/// Fails with the reason if the text before a `=` is no name.
+pub(super) fn check_name(name: &str) -> Result<(), &'static str> {
+    let has_no_width = |it| {
+        matches!(it, '\u{ad}' | '\u{200b}' | '\u{200e}' | '\u{200f}' | '\u{2060}' | '\u{feff}')
+    };
+    if name.contains('\u{a0}') {
+        Err("there is a no-break space (U+00A0) before the `=`")
+    } else if name.contains(has_no_width) {
+        Err("there is an invisible character before the `=`; type the name again")
+    } else if name.is_empty() || name.contains(char::is_whitespace) {
+        Err("expected a name without spaces before the `=`")
+    } else {
+        Ok(())
     }
 }
 
-/// Returns a line up to the first `#` after a space or tab, without the spaces at its end.
-fn without_comment(line: &str) -> &str {
-    let follows_space = |(at, _): &(usize, &str)| line[..*at].ends_with([' ', '\t']);
-    line[..line.match_indices('#').find(follows_space).map_or(line.len(), |it| it.0)].trim_end()
+/// Reads from the quote at the start of `text` to the closing one, if there is one.
+fn quoted(text: &str) -> Option<(String, &str)> {
+    let (mut value, mut characters) = (String::new(), text.chars());
+    let quote = characters.next()?;
+    loop {
+        match characters.next()? {
+            it if it == quote => return Some((value, characters.as_str())),
+            '$' if quote == '\'' => value.push_str("$$"),
+            '\\' => match (characters.next()?, quote) {
+                (it, _) if it == quote => value.push(it),
+                ('$', '"') => value.push_str("$$"),
+                ('$', _) => value.push_str("\\$$"),
+                ('\\', '"') => value.push('\\'),
+                ('n', '"') => value.push('\n'),
+                ('r', '"') => value.push('\r'),
+                ('t', '"') => value.push('\t'),
+                (it, _) => value.extend(['\\', it]),
+            },
+            it => value.push(it),
+        }
+    }
 }

@@ -9,14 +9,16 @@ pub(crate) mod command;
 pub(crate) mod compose;
 mod dokploy;
 pub(crate) mod env_file;
+pub(crate) mod loaded;
 pub(crate) mod names;
+pub(crate) mod shell_file;
 mod source_code;
 mod table;
 pub(crate) mod template;
 mod tool_files;
 mod tree;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -34,6 +36,8 @@ use swarm_plan_core::stack::{self, Input, Stack};
 use swarm_plan_core::yaml::Document;
 
 use crate::deployers::command::SwarmSelection;
+use crate::deployers::loaded::Loaded;
+use crate::deployers::shell_file::misread::MisreadFile;
 use crate::deployers::tool_files::GeneratedEnvFile;
 
 /// The flags of `docker stack deploy` that change its result. A flag is `None` if it is not known.
@@ -160,8 +164,10 @@ pub(crate) struct Method {
     pub(crate) working_dir: Option<String>,
     /// The variables that every deploy sets without passing them to Docker.
     pub(crate) lost_variables: Vec<LostVariable>,
-    /// The env files that a shell runs with `source`.
-    pub(crate) shell_env_files: Vec<String>,
+    /// The env files that scripts and tools load, and their values.
+    pub(crate) loaded: Arc<Loaded>,
+    /// The overlay networks that the script creates before it deploys.
+    pub(crate) created_networks: BTreeSet<String>,
     /// The env files that the deploy loads, but that the repository lacks.
     pub(crate) absent_env_files: Vec<String>,
     /// Whether Compose runs the stack files too.
@@ -220,6 +226,10 @@ impl Method {
             resolve_image: own.resolve_image.or(others.resolve_image),
         };
         self.waits_for_tasks |= other.waits_for_tasks;
+        self.created_networks.append(&mut other.created_networks);
+        if self.loaded != other.loaded {
+            Arc::make_mut(&mut self.loaded).merge(&other.loaded);
+        }
         self.lost_variables.retain(|own| other.lost_variables.iter().any(|it| it.name == own.name));
         self.variables.retain(|name, value| other.variables.get(name) == Some(value));
     }
@@ -228,8 +238,10 @@ impl Method {
     ///
     /// Variables that `environment` already has keep their values. `root` is the absolute path of the
     /// repository.
+    /// The loaded stack also has the lines of the `misread` files.
     pub(crate) fn environment(
         &self,
+        misread: Vec<MisreadFile>,
         mut environment: Environment,
         root: &Path,
         stack_name: &str,
@@ -238,6 +250,7 @@ impl Method {
             environment = environment.with_defaults(&self.variables);
         }
         let is_plain = self.lost_variables.is_empty()
+            && misread.is_empty()
             && !self.interpolates_twice
             && !self.waits_for_tasks
             && self.compose_use == ComposeUse::No;
@@ -249,6 +262,7 @@ impl Method {
         }
         environment.with_loader(Arc::new(ToolLoader {
             method: self.clone(),
+            misread,
             root: root.to_owned(),
             stack_name: stack_name.to_owned(),
         }))
@@ -259,6 +273,7 @@ impl Method {
 #[derive(Debug)]
 struct ToolLoader {
     method: Method,
+    misread: Vec<MisreadFile>,
     /// The absolute path of the repository.
     root: PathBuf,
     stack_name: String,
@@ -279,6 +294,9 @@ impl Loader for ToolLoader {
         let mut stack = (behavior.load)(self, sources, &Input { disk: &disk, ..*input });
         if let Some(naming) = behavior.object_name.filter(|_| !self.method.keeps_names) {
             names::rename(&mut stack, &self.stack_name, naming, Path::new(""), input.disk);
+        }
+        for file in &self.misread {
+            file.record(sources, input.environment, &mut stack.tool);
         }
         let hasty = self.method.removal.as_ref().filter(|it| !it.waits);
         stack.tool.removed_just_before = hasty.map(|it| (it.path.clone(), it.line));

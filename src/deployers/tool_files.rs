@@ -9,7 +9,7 @@ use swarm_plan_core::source::{Files, clean};
 use swarm_plan_core::stack::environment::Environment;
 
 use crate::deployers::compose::template::Variable;
-use crate::deployers::env_file::{self, Dialect};
+use crate::deployers::env_file;
 
 /// Files, and an env file that the tool writes before it deploys.
 pub(super) struct GeneratedEnvFile<'a> {
@@ -83,7 +83,7 @@ impl Files for ComposeEnvFiles<'_> {
 /// Removes `export`, quotes and trailing comments, and interpolates variables. Lines keep their numbers,
 /// so a line break in a value is written as `\n`.
 fn translate(text: &str, environment: &Environment) -> String {
-    let file = env_file::parse(text, Dialect::Compose);
+    let file = env_file::parse(text);
     let mut lines: Vec<String> = vec![String::new(); text.split(['\n', '\r']).count()];
     for it in &file.given_up {
         text[it.range.clone()].clone_into(&mut lines[it.line - 1]);

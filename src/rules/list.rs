@@ -103,6 +103,7 @@ pub(super) const LIST: &[Entry] = &[
     entry!(variables::env_file_literal),
     refusal!(ENV_FILE_LONG_FORM),
     refusal!(ENV_FILE_MISSING),
+    entry!(variables::env_line_misread),
     folder!(inventory::even_manager_count),
     entry!(inventory::every_node_drained),
     entry!(variables::expression_garbled),

@@ -282,9 +282,11 @@ impl Case {
         }
         let mut disk = self.clone();
         disk.beside.insert(Path::new(FOLDER).join("stack.yml"), self.files[0].1.clone().into());
-        let tree = Tree::new(FOLDER.into(), vec!["deploy.sh".into(), "stack.yml".into()], &disk);
+        let files = ["deploy.sh", "production.env", "stack.yml"].into_iter();
+        let files = files.filter(|it| disk.beside.contains_key(&Path::new(FOLDER).join(it)));
+        let tree = Tree::new(FOLDER.into(), files.map(String::from).collect(), &disk);
         let project = Project::open(&tree, None).unwrap();
-        project.tool_environment(&project.stacks[0], self.environment.clone())
+        project.tool_environment(&project.stacks[0], &tree, self.environment.clone())
     }
 
     fn neighbor(&self, text: &str) -> Neighbor {

@@ -69,7 +69,8 @@ fn an_undeclared_network_fails_unless_another_file_may_declare_it() {
     assert_eq!(repository.errors(), ["undefined-network"]);
     repository.write("db/stack.yml", stack("networks:\n  back:\n"));
     assert!(repository.errors().is_empty());
-    assert!(repository.rules("check", "warning").contains(&"undefined-network".to_owned()));
+    assert!(!repository.rules("check", "warning").contains(&"undefined-network".to_owned()));
+    assert!(repository.list("check", "not_checked").iter().any(|it| it["kind"] == "partial-stack"));
     repository.write(DEPLOY.0, DEPLOY.1);
     assert_eq!(repository.errors(), ["undefined-network"]);
 }
@@ -206,7 +207,8 @@ fn a_placeholder_is_an_error_only_if_the_deploy_is_known() {
     ] {
         let repository = tracked(&[("stack.yml", &text)]);
         assert!(repository.errors().is_empty(), "{text}");
-        assert!(repository.rules("check", "warning").contains(&rule.to_owned()), "{text}");
+        assert!(!repository.rules("check", "warning").contains(&rule.to_owned()), "{text}");
+        assert!(repository.run("check").out.contains("placeholders"), "{text}");
         assert_eq!(repository.rules("check --strict", "error"), [rule]);
         repository.write(DEPLOY.0, DEPLOY.1);
         assert_eq!(repository.errors(), [rule]);
@@ -285,7 +287,7 @@ fn diff_refuses_no_stack_that_another_file_may_complete() {
     let repository = tracked(&[("stack.yml", &own), ("compose.networks.yml", other)]);
     assert!(repository.errors().is_empty());
     let warnings = repository.rules("check", "warning");
-    assert_eq!(warnings.iter().filter(|it| *it == "undefined-network").count(), 1);
+    assert!(!warnings.contains(&"undefined-network".to_owned()));
     repository.write("stack.yml", own.replace("web:1.4", "web:1.5"));
     git(
         repository.path(),

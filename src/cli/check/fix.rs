@@ -148,9 +148,13 @@ impl Fixer {
         shared: &BTreeSet<String>,
         terminal: &mut Terminal,
     ) -> Result<StackReport, Error> {
-        let paths = deploy.files.clone();
+        let mut paths = deploy.files.clone();
         let mut inputs = deploy.read()?;
-        let files = inputs.files.clone();
+        let mut files = inputs.files.clone();
+        for file in inputs.add_misread_files() {
+            paths.push(inputs.sources.get(file).name.clone().into());
+            files.push(file);
+        }
         let before = self.patch.applied_to(std::mem::take(&mut inputs.sources), &files);
         let mut analyze = |sources: &mut Sources| {
             let mut analyzed = inputs.findings(sources);
@@ -244,7 +248,9 @@ impl Fixer {
 
     /// Records the changes to the files of a stack, with secrets masked on both sides.
     fn add_to_patch(&mut self, inputs: &Inputs, before: &Sources, fixed: &Fixed, hidden: &Hidden) {
-        let changed: Vec<_> = (inputs.files.iter().copied())
+        let changed: Vec<_> = before
+            .all()
+            .map(|it| it.0)
             .filter(|it| text(before, *it) != text(&fixed.sources, *it))
             .collect();
         if changed.is_empty() {

@@ -142,7 +142,7 @@ impl Interpolation<'_> {
             Err(error) => {
                 self.refuse(&error, text, place, path);
                 let written = Written::Interpolated { unset: true };
-                return Node::new(Value::Text(text.to_owned()), Place { written, ..place });
+                return Node::new(Value::Text(self.known_part(text)), Place { written, ..place });
             }
         };
         let written = if substitution.uses.is_empty() {
@@ -208,6 +208,19 @@ impl Interpolation<'_> {
         (substitution, unknown.into_inner())
     }
 
+    /// Returns a refused string with `${NAME}` for each required variable, and the values of the others.
+    fn known_part(&self, text: &str) -> String {
+        let lookup = |name: &str| {
+            let is_required = [":?", "?"].iter().any(|it| text.contains(&format!("${{{name}{it}")));
+            let value = self.environment.get(name).filter(|it| !is_required || !it.is_empty());
+            value.cloned().or_else(|| is_required.then(|| format!("${{{name}}}")))
+        };
+        // Each lookup searches the text.
+        let result =
+            (text.len() < 4096).then(|| interpolation::substitute(text, &lookup).result.ok());
+        result.flatten().unwrap_or_else(|| text.to_owned())
+    }
+
     /// Returns whether there is evidence that the deploy sets a variable.
     fn is_declared(&self, name: &str) -> bool {
         self.environment.given().holds(name) || self.environment.contains_key(name)
@@ -245,8 +258,7 @@ impl Interpolation<'_> {
         if self.has_mark(key.span) && !self.has_mark(after) {
             self.given.push(key.span);
             self.values.keys.insert(key.span);
-            self.values.parts.insert(key.span);
-            self.values.texts.insert(key.span, key.text.clone());
+            self.values.add_whole(key.span, key.text.clone());
         }
     }
 

@@ -36,6 +36,10 @@ pub struct ToolEffects {
     pub lost_variables: Vec<LostVariable>,
     /// Whether Compose runs the same files.
     pub compose_use: ComposeUse,
+    /// The lines of the deploy's env files whose values do not arrive as they are meant.
+    pub misread_lines: Vec<MisreadLine>,
+    /// The values in those files that may be secrets.
+    pub hidden: Vec<Span>,
 }
 
 /// A value that `docker compose config` prints in a form that `docker stack deploy` refuses.
@@ -124,4 +128,42 @@ pub enum ComposeUse {
     Possible,
     /// A command in the repository starts one of the files.
     Known,
+}
+
+/// A line of an env file whose value does not reach Docker as it is meant.
+#[derive(Clone, Debug)]
+pub struct MisreadLine {
+    /// The name of the variable.
+    pub name: String,
+    /// The location of the name.
+    pub span: Span,
+    /// What happens to the value.
+    pub cause: Misreading,
+    /// Whether other variables of the file are wrong or lost because of it.
+    pub affects_others: bool,
+    /// The replacements that repair the line, if they are known.
+    pub edits: Vec<(Span, String)>,
+}
+
+/// The ways in which a deploy misreads `NAME=value`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Misreading {
+    /// A shell ends the value at a space.
+    Space,
+    /// A shell sees no assignment, or an empty one.
+    SpaceAtEquals,
+    /// A shell ends the value at this character, such as `&`.
+    Operator(char),
+    /// A shell cannot parse the line, for example because a quote is open.
+    Syntax,
+    /// A shell expands a `$` that belongs to the value.
+    Dollar,
+    /// A shell removes quotes that belong to the value, as in JSON.
+    QuotesRemoved,
+    /// The file is split into words, whatever its quotes.
+    Split,
+    /// The quotes become a part of the value.
+    QuotesKept,
+    /// A reference to another variable stays as it is.
+    NotExpanded,
 }

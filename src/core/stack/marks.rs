@@ -22,6 +22,9 @@ pub(super) fn find(text: &str, marks: &[String]) -> Vec<Range<usize>> {
 
 /// Returns a mark without the characters that YAML or interpolation would interpret. The length stays.
 pub(super) fn masked(mark: &str) -> String {
+    if mark.starts_with("{{") && mark.ends_with("}}") {
+        return mark.replace(|it: char| it.is_ascii() && !it.is_ascii_alphanumeric(), "_");
+    }
     mark.replace(|it| "{}[]*&!|>%@`$,".contains(it), "_")
 }
 
@@ -36,7 +39,7 @@ pub(super) fn name(mark: &str) -> String {
 pub fn parse(source: SourceId, text: &str, marks: &[String]) -> Document {
     let mut ranges = find(text, marks);
     // A mark such as `replicas: 1` is YAML as it stands.
-    ranges.retain(|it| !text[it.clone()].contains(": "));
+    ranges.retain(|it| text[it.clone()].starts_with("{{") || !text[it.clone()].contains(": "));
     if ranges.is_empty() {
         return yaml::parse(source, text);
     }

@@ -27,8 +27,8 @@ pub struct Unknown {
     pub partial: Option<Partial>,
     /// Strings in the stack files that a script replaces before the deploy, such as `__TAG__`.
     pub marks: Vec<String>,
-    /// Strings that look like such marks, in a stack that no command of the repository deploys.
-    pub suspected_marks: Vec<String>,
+    /// Whether the marks are the placeholders of a template.
+    pub is_template: bool,
     /// Where the deploy may find files that are missing here.
     pub files: Elsewhere,
     /// Whether another deploy may merge these files with others, which a fix could then break.
@@ -51,6 +51,12 @@ pub struct UnknownValues {
 }
 
 impl UnknownValues {
+    /// Records that all of the string at `span` is unknown, and stands for `text`.
+    pub(super) fn add_whole(&mut self, span: Span, text: String) {
+        self.parts.insert(span);
+        self.texts.insert(span, text);
+    }
+
     /// Returns the whole string at a place, if the value there is unknown.
     pub fn text(&self, place: Place) -> Option<&str> {
         self.texts.get(&place.span).filter(|_| place.is_unset()).map(String::as_str)

@@ -7,7 +7,7 @@ use swarm_plan_core::secret;
 use swarm_plan_core::source::{Place, Span, Written};
 use swarm_plan_core::value::interpolation::{self, VariableUse};
 
-use crate::deployers::env_file::{self, Dialect};
+use crate::deployers::shell_file;
 use crate::lsp::hover::Target;
 use crate::lsp::server::Server;
 use crate::lsp::trees::Tree;
@@ -49,7 +49,7 @@ fn describe(server: &mut Server, path: &Path, used: &VariableUse) -> String {
         let env_files = jobs.iter().flat_map(|it| it.deploy.all_env_files().rev());
         env_files.into_iter().find_map(|file| {
             let text = files.text(file)?;
-            let parsed = env_file::parse(&text, Dialect::Shell);
+            let parsed = shell_file::as_meant(&text);
             let values = parsed.values(|_, earlier| earlier.cloned());
             let value = values.into_iter().rfind(|it| it.0.name == *name)?.1;
             let file = file.file_name()?.to_string_lossy().into_owned();

@@ -1,11 +1,11 @@
 //! Parses env files, whose `NAME=value` lines set the variables of a stack.
 
-use crate::deployers::env_file::{self, Dialect};
+use crate::deployers::shell_file;
 
 /// Parses a line as a shell would when sourcing the file, but without expansions. Returns `None`
 /// for a comment or an empty line.
 pub fn parse(line: &str) -> Result<Option<(String, String)>, &'static str> {
-    let file = env_file::parse(line, Dialect::Shell);
+    let file = shell_file::as_meant(line);
     if let Some(it) = file.given_up.first() {
         return Err(it.reason);
     }

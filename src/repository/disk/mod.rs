@@ -4,6 +4,7 @@
 mod ahead;
 pub mod base;
 pub(crate) mod boundary;
+pub(crate) mod changes;
 pub mod clock;
 pub mod decode;
 pub mod discover;

@@ -104,6 +104,11 @@ impl BuildFacts {
         }
     }
 
+    /// Records that a run builds an image whose recipe is in a stack file, and does not push it.
+    pub(super) fn build_locally(&mut self, run: &str, image: &str) {
+        add(&mut self.local, (run.to_owned(), image.to_owned()));
+    }
+
     pub(super) fn push(&mut self, image: &str) {
         add(&mut self.pushed, repository(&placeholder::shown(image)).to_owned());
     }

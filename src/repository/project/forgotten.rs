@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use swarm_plan_core::stack::environment::Given;
 use swarm_plan_core::stack::loader::{Loss, LostVariable};
 
-use crate::deployers::env_file::{self, Dialect};
+use crate::deployers::shell_file;
 use crate::repository::project::facts::Discovered;
 use crate::repository::project::gather::is_always_set;
 use crate::repository::project::world::World;
@@ -25,6 +25,8 @@ pub(super) struct CommandVariables {
     pub(super) line: usize,
     pub(super) env_files: Vec<String>,
     pub(super) given: Given,
+    /// Whether a command that was not understood may give it more.
+    pub(super) is_opaque: bool,
 }
 
 /// Records what each command for a stack loses by not loading the env file that another one loads.
@@ -46,7 +48,9 @@ pub(super) fn record_commands(world: &World, stacks: &mut [Discovered]) {
             let lost = used.iter().filter_map(|name| {
                 let is_certain = loaded.contains_key(*name);
                 let has_it = is_always_set(name, path)
-                    || ways.clone().any(|it| it.given.holds(name) || is_loaded(it, name));
+                    || ways
+                        .clone()
+                        .any(|it| it.is_opaque || it.given.holds(name) || is_loaded(it, name));
                 (!has_it && (is_certain || has_hidden_file && !is_set_by_hand(name))).then(|| {
                     let cause = Loss::NotLoaded { is_certain };
                     LostVariable { name: (*name).clone(), path: path.clone(), line, cause }
@@ -85,6 +89,9 @@ pub(super) fn record_environments(tree: &Tree, stacks: &[Deployment], facts: &mu
             if !facts[*at].unknown.variables {
                 continue;
             }
+            if facts[*at].method.loaded.files.iter().any(|it| it.unread_line.is_some()) {
+                continue;
+            }
             let lost = &mut facts[*at].method.lost_variables;
             let known: BTreeSet<String> = lost.iter().map(|it| it.name.clone()).collect();
             let forgotten = all.iter().filter(|(name, _)| {
@@ -110,7 +117,7 @@ pub(super) fn assignments<'a>(
     let mut found = BTreeMap::new();
     for file in files {
         let text = tree.text(file).unwrap_or_default();
-        let assignments = env_file::parse(&text, Dialect::Shell).assignments;
+        let assignments = shell_file::as_meant(&text).assignments;
         found.extend(assignments.into_iter().map(|it| (it.name, (file.clone(), it.line))));
     }
     found

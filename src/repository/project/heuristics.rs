@@ -11,6 +11,7 @@ use swarm_plan_core::yaml::{self, Node};
 use crate::repository::disk::discover::{Kind, kind_of};
 use crate::repository::project::deployment::{Deployment, LeftOut, Origin, Reason};
 use crate::repository::project::kind::is_vendored;
+use crate::repository::project::marks::without_template_ending;
 use crate::repository::project::path;
 use crate::repository::project::role::{LOCAL, Role, needs_swarm};
 use crate::repository::project::stack_file::StackFile;
@@ -60,7 +61,13 @@ pub(super) fn skip_reason(
 ) -> Option<Reason> {
     let folder = path::folder(file);
     let is_near = context.folders.contains(folder);
-    if stack_file.is_template {
+    // A template that nothing deploys is checked only if it is clearly a stack.
+    let is_unclear = || {
+        !(stack_file.is_for_swarm || is_called_stack(file)) || is_sample(file, stack_file, context)
+    };
+    if stack_file.is_template
+        || (stack_file.needs_marks || without_template_ending(file) != file) && is_unclear()
+    {
         return Some(Reason::Template);
     }
     let name = path::name(file).to_ascii_lowercase();
@@ -141,7 +148,7 @@ pub(super) fn is_only_local(world: &World, file: &str) -> bool {
 
 /// Returns whether a file's name suggests that it is a Swarm stack.
 pub(super) fn is_called_stack(file: &str) -> bool {
-    kind_of(path::name(file).as_ref()) == Some(Kind::Stack)
+    kind_of(path::name(without_template_ending(file)).as_ref()) == Some(Kind::Stack)
 }
 
 /// Splits `files` into stacks and skipped files. An overlay is combined with the base that its name

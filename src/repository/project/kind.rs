@@ -64,6 +64,14 @@ pub(super) fn kind(path: &str) -> Option<Kind> {
     };
     let kind = match ending.to_ascii_lowercase().as_str() {
         "yml" | "yaml" => Kind::Yaml,
+        "j2" | "jinja" | "jinja2"
+            if matches!(
+                stem.rsplit('.').next(),
+                Some("yml" | "yaml" | "stack" | "docker-stack" | "docker-compose" | "compose")
+            ) =>
+        {
+            Kind::Yaml
+        }
         "sh" | "bash" | "zsh" | "ksh" | "fish" | "ps1" | "bat" | "cmd" => Kind::Shell,
         "mk" | "make" => Kind::Make,
         "just" => Kind::Just,

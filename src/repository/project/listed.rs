@@ -116,9 +116,9 @@ fn like_others<'a>(
         let foreign = assignments(tree, &other.stack.env_files);
         deploy.stack.given.names.retain(|it| !foreign.contains_key(it));
         if deploy.facts.method.tool.is_none() {
-            let Method { variables, lost_variables, .. } = Method::default();
+            let Method { variables, loaded, lost_variables, .. } = Method::default();
             deploy.facts.method =
-                Method { variables, lost_variables, ..other.facts.method.clone() };
+                Method { variables, loaded, lost_variables, ..other.facts.method.clone() };
         }
     }
     deploy

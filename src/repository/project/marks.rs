@@ -7,6 +7,7 @@ use std::sync::LazyLock;
 use memchr::memmem;
 use regex::Regex;
 
+use crate::repository::project::locate::TEMPLATES;
 use crate::repository::project::shell::{Substitution, substitutions};
 
 /// The usual spellings of a mark.
@@ -14,16 +15,16 @@ static MARK: LazyLock<Option<Regex>> = LazyLock::new(|| {
     let name = "[A-Za-z][A-Za-z0-9_.-]*";
     let upper = "[A-Z][A-Z0-9_]+";
     Regex::new(&format!(
-        r"\{{\{{[^{{}}\n]+\}}\}}|\[\[ *{name} *\]\]|#\{{{name}\}}|__{name}__|%%{name}%%|@@{name}@@|<{name}>|%{upper}%|@{upper}@"
+        r#"\{{\{{ *(?:'[^'\n]*'|"[^"\n]*") *\}}\}}|\{{\{{[^{{}}\n]+\}}\}}|\[\[ *{name} *\]\]|#\{{{name}\}}|__{name}__|%%{name}%%|@@{name}@@|<{name}>|%{upper}%|@{upper}@"#
     ))
     .ok()
 });
 
 /// The starts of template expressions that Swarm and the log drivers expand themselves, including
 /// Go template functions.
-const SWARM_PLACEHOLDERS: [&str; 14] = [
+const SWARM_PLACEHOLDERS: [&str; 13] = [
     ".Service", ".Node", ".Task", ".Name", ".ID", ".FullID", ".Image", ".Daemon", ".State",
-    "index ", "join ", "printf ", "json ", "\"",
+    "index ", "join ", "printf ", "json ",
 ];
 
 /// The maximum number of marks that one command yields in one file.
@@ -85,16 +86,72 @@ pub(super) fn marks(text: &str) -> impl Iterator<Item = &str> {
     let all = MARK.iter().flat_map(move |it| it.find_iter(text)).map(|it| it.as_str());
     all.filter(|mark| {
         let inner = mark.strip_prefix("{{").map(|it| it.trim_start_matches(['-', ' ']));
-        !inner.is_some_and(|inner| SWARM_PLACEHOLDERS.iter().any(|it| inner.starts_with(it)))
+        !inner.is_some_and(|inner| {
+            SWARM_PLACEHOLDERS.iter().any(|it| inner.starts_with(it))
+                || inner.starts_with('"') && !inner.contains(['|', '{'])
+                || inner.starts_with('.') && resembles_swarm(inner)
+        })
     })
 }
 
-/// Returns the strings of a stack file that look like marks, whether or not a script replaces them.
+/// Whether the text after `{{` is one of Swarm's placeholders, or a misspelling such as `.Nod.ID` or `Task.Slot`.
+fn resembles_swarm(expression: &str) -> bool {
+    let lower = expression.trim_matches(['.', ' ', '}']).to_ascii_lowercase();
+    let is_near =
+        |word: &str, all: &[&str]| all.iter().any(|it| strsim::damerau_levenshtein(word, it) <= 1);
+    let mut words = lower.split('.');
+    let is_jinja = !expression.starts_with('.')
+        && expression.ends_with(" }}")
+        && expression.starts_with(char::is_lowercase)
+        && !lower.ends_with("slot");
+    !is_jinja
+        && words.next().is_some_and(|it| is_near(it, &["service", "node", "task"]))
+        && words.next().is_some_and(|it| {
+            is_near(it, &["id", "name", "slot", "hostname", "labels", "platform"])
+        })
+}
+
+/// Returns a path without an ending such as `.j2`.
+pub(super) fn without_template_ending(path: &str) -> &str {
+    path.rsplit_once('.').filter(|it| TEMPLATES.contains(&it.1)).map_or(path, |it| it.0)
+}
+
+/// Returns the expressions in double braces of a file that is known to be a template.
+pub(crate) fn template_marks(text: &str) -> Vec<String> {
+    let found: BTreeSet<&str> = marks(text).filter(|it| it.starts_with("{{")).collect();
+    found.into_iter().take(MAX_MARKS).map(str::to_owned).collect()
+}
+
+/// Whether a string of `line` that is spelled like a mark has a meaning to Swarm or to a program in the stack.
+fn is_meant_as_written(mark: &str, line: &str) -> bool {
+    if let Some(inner) = mark.strip_prefix("{{").map(|it| it.trim_start_matches(['-', ' '])) {
+        let first = inner.split([' ', '}']).next().unwrap_or_default();
+        let is_value = [".Values.", ".Env."].iter().any(|it| inner.starts_with(it));
+        let is_go = inner.starts_with(['.', '$'])
+            || inner.contains(" .")
+            || matches!(
+                first,
+                "end" | "else" | "upstreams" | "if" | "range" | "secret" | "config" | "env"
+            ) && !inner.starts_with("env }");
+        return !is_value && is_go || resembles_swarm(inner);
+    }
+    // These are the keys of .NET, the groups of a regular expression, HTML, dates, and the labels of Prometheus.
+    let (before, after) = line.split_once(mark).unwrap_or_default();
+    before.ends_with(char::is_alphanumeric) && after.starts_with(char::is_alphanumeric)
+        || before.ends_with(['?', 'P'])
+        || line.contains("</")
+        || mark.starts_with('%') && mark.len() == "%FT%".len()
+        || matches!(mark, "__name__" | "__address__" | "__main__" | "__path__" | "<br>")
+}
+
+/// Returns the placeholders of a stack file that no command of the repository deploys.
 pub(super) fn suspected_marks(text: &str) -> BTreeSet<&str> {
-    // `{{.Nod.ID}}` is more likely a misspelled placeholder of Swarm.
-    let is_for_swarm =
-        |it: &str| it.strip_prefix("{{").is_some_and(|it| it.trim_start().starts_with('.'));
-    let mut found: BTreeSet<_> = marks(text).filter(|it| !is_for_swarm(it)).collect();
+    let lines = marks(text).next().map(|_| text.lines()).into_iter().flatten();
+    let lines = lines.filter_map(|it| it.split(" #").next()).filter(|it| !it.starts_with('#'));
+    let all = lines.flat_map(|line| {
+        marks(line).take(MAX_MARKS).filter(move |it| !is_meant_as_written(it, line))
+    });
+    let mut found: BTreeSet<_> = all.take(8 * MAX_MARKS).collect();
     let signs = ["((", "image: "].into_iter().flat_map(|it| memmem::find_iter(text.as_bytes(), it));
     // One long line can have many signs.
     let mut seen = 0..0;
@@ -110,17 +167,30 @@ pub(super) fn suspected_marks(text: &str) -> BTreeSet<&str> {
         let value = value.split(" #").next().unwrap_or_default().trim().trim_matches(['"', '\'']);
         // Tools that merge YAML files write their operators as `(( name ))`.
         let is_operator = value.starts_with("((") && value.ends_with("))");
-        if is_operator || key.trim_start() == "image" && has_placeholder_name(value) {
+        if found.len() > 8 * MAX_MARKS {
+            break;
+        }
+        if is_operator {
             found.insert(value);
+        } else if key.trim_start() == "image" && marks(value).next().is_none() {
+            // A mark stands for all its occurrences, so a word that is also elsewhere needs the rest of the image.
+            let is_only_in_images = |word: &&str| {
+                found.contains(word)
+                    || text.lines().all(|it| !it.contains(word) || it.contains("image: "))
+            };
+            let words: Vec<_> = placeholder_names(value)
+                .map(|it| Some(it).filter(is_only_in_images).unwrap_or(value))
+                .collect();
+            found.extend(words);
         }
     }
     found
 }
 
-/// Returns whether a part of an image's name is all in upper case, as in `REGISTRY/web:1`.
-fn has_placeholder_name(image: &str) -> bool {
-    let mut parts = image.split('/').filter_map(|it| it.split([':', '@']).next());
-    !image.contains('$') && parts.any(looks_like_mark)
+/// Returns the parts of an image's name that are all in upper case, as in `REGISTRY/web:1`.
+fn placeholder_names(image: &str) -> impl Iterator<Item = &str> {
+    let parts = image.split('/').take(8).filter_map(|it| it.split([':', '@']).next());
+    parts.filter(|it| !image.contains('$') && looks_like_mark(it))
 }
 
 /// Returns the keys that contain a variable, which only a template can replace.

@@ -49,6 +49,7 @@ mod shell;
 mod stack_file;
 mod tree;
 mod unknown;
+mod value_sources;
 mod words;
 mod world;
 mod writes;
@@ -62,14 +63,17 @@ pub(crate) use facts::DeployFacts;
 pub use inventory::{Inventories, is_named_inventory};
 pub(crate) use inventory::{SkippedInventory, mark_as_assumed};
 pub(crate) use label::{DeployId, is_in_label, label};
+pub(crate) use marks::template_marks;
 pub use neighbors::{Home, deployed_by, neighbors};
 pub(crate) use neighbors::{Member, related_stacks};
 pub use open::{Failure, Project, root_of};
+pub(crate) use resolve::is_template;
 pub(crate) use role::is_retired;
 pub(crate) use route::Route;
 pub(crate) use settings::Configuration;
 pub use settings::{NAME, SettingsCache, SettingsFile, Unreadable, is_repository};
 pub use tree::Tree;
+pub(crate) use value_sources::{OpenValues, Start, ValueSources};
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -102,6 +106,7 @@ struct Discovery {
     /// The scripts and deploy commands that are not followed.
     given_up: Vec<GivenUp>,
     absent: Vec<AbsentFile>,
+    value_sources: ValueSources,
 }
 
 fn discover(tree: &Tree) -> Discovery {
@@ -143,7 +148,15 @@ fn discover(tree: &Tree) -> Discovery {
     left_out.extend(unreadable.map(|path| LeftOut { path, reason: Reason::Unreadable }));
 
     let nodes = role::NodesByEnvironment::new(&world, &all_scripts, &context);
-    Discovery { stacks, left_out, nodes, given_up, absent: absent::find(&world, &facts) }
+    let value_sources = ValueSources::new(&world, all_scripts.iter().map(|it| &it.path), &stacks);
+    Discovery {
+        stacks,
+        left_out,
+        nodes,
+        given_up,
+        value_sources,
+        absent: absent::find(&world, &facts),
+    }
 }
 
 /// Returns the contents of the shell scripts and Makefiles that deploy, remove or edit a stack, build an image,
@@ -155,7 +168,7 @@ fn callable_scripts(scripts: &[Script], possible_callers: &[Script]) -> BTreeMap
             script::mentions_deploy(&it.text)
                 || script::mentions_removal(&it.text)
                 || builds::mentions_build(&it.text)
-                || it.text.contains("sed -i")
+                || ["sed -i", "envsubst", "stack config"].iter().any(|word| it.text.contains(word))
         });
     let mut found = BTreeMap::new();
     for _ in 0..3 {

@@ -14,6 +14,7 @@ use globset::GlobSet;
 
 use crate::analysis::not_checked::GivenUp;
 use crate::analysis::settings::StackSetting;
+use crate::deployers::shell_file::misread::MisreadFile;
 use crate::repository::disk::{base, below, clean, is_tidy, stack_name};
 use crate::repository::project::absent::AbsentFile;
 use crate::repository::project::facts::{Discovered, ListedEntry};
@@ -24,7 +25,7 @@ use crate::repository::project::settings::{
 use crate::repository::project::words::GENERIC;
 use crate::repository::project::{
     DeployFacts, DeployId, Deployment, Discovery, Evidence, LeftOut, Origin, Reason, Tree,
-    discover, forgotten, label, listed, name_of,
+    ValueSources, discover, forgotten, label, listed, name_of,
 };
 
 /// The stacks of a repository, both discovered and listed in the settings.
@@ -43,6 +44,8 @@ pub struct Project {
     pub(crate) given_up: Vec<GivenUp>,
     /// The files that deploy commands name in vain.
     pub(crate) absent: Vec<AbsentFile>,
+    /// The files that can give values to the deploys.
+    pub(crate) value_sources: Arc<ValueSources>,
     settings: SettingsCache,
     /// The directories that were searched, relative to the root. Empty if all were searched.
     asked: BTreeSet<String>,
@@ -109,10 +112,12 @@ impl Project {
                 listed.push(found);
             }
         }
-        let Discovery { stacks: found, left_out, nodes, given_up, absent } = discover(tree);
+        let Discovery { stacks: found, left_out, nodes, given_up, absent, value_sources } =
+            discover(tree);
         project.nodes = nodes;
         project.given_up = given_up;
         project.absent = absent;
+        project.value_sources = Arc::new(value_sources);
         project.left_out = left_out;
         let entries: Vec<_> = listed.iter().flat_map(|it| project.entries(it)).collect();
         let (named, unlisted) = listed::describe(tree, &entries, &found);
@@ -231,9 +236,21 @@ impl Project {
 
     /// Returns `environment` with the changes made by the tool that deploys `stack`.
     #[doc(hidden)]
-    pub fn tool_environment(&self, stack: &Deployment, environment: Environment) -> Environment {
+    pub fn tool_environment(
+        &self,
+        stack: &Deployment,
+        tree: &Tree,
+        environment: Environment,
+    ) -> Environment {
         let name = stack.name.as_deref().unwrap_or_default();
-        self.facts(stack).method.environment(environment, &self.root, name)
+        let method = self.facts(stack).method;
+        let read = |it: &str| Some((tree.path(it).display().to_string(), tree.text(it)?));
+        method.environment(
+            MisreadFile::among(&method.loaded, &environment, read),
+            environment,
+            &self.root,
+            name,
+        )
     }
 
     /// Returns whether all directories were searched for stacks.

@@ -2,12 +2,15 @@
 
 use rustc_hash::FxHashSet;
 use std::collections::BTreeSet;
+use std::rc::Rc;
+use std::sync::Arc;
 use swarm_plan_core::stack::environment::Given;
 use swarm_plan_core::stack::loader::{Loss, LostVariable};
 use swarm_plan_core::stack::unknown::Partial;
 
 use crate::deployers::Tool;
-use crate::deployers::env_file::{self, Dialect};
+use crate::deployers::loaded::{LoadedFile, Syntax};
+use crate::deployers::{env_file, shell_file};
 use crate::repository::disk::discover::kind_of;
 use crate::repository::project::deployment::{Deployment, Origin};
 use crate::repository::project::evidence::Evidence;
@@ -21,7 +24,9 @@ use crate::repository::project::placeholder::{self, Part};
 use crate::repository::project::role::is_retired;
 use crate::repository::project::route::Route;
 use crate::repository::project::script_facts::{DeployCommand, Made, ScriptFacts, Wanted};
-use crate::repository::project::shell::{Output, Processing, Source, bind_selection, is_name};
+use crate::repository::project::shell::{
+    Exported, Output, Processing, Rendering, Source, bind_selection, is_name,
+};
 use crate::repository::project::stack_file::StackFile;
 use crate::repository::project::world::{Among, Match, World, has_glob, is_specific};
 
@@ -48,6 +53,8 @@ struct Reading {
     env_files: Vec<String>,
     others: bool,
     processing: Processing,
+    /// The commands that replace variables, in order, each with the index of its file.
+    renderings: Vec<(usize, Rc<Rendering>)>,
     /// The generated files that were followed to their sources.
     followed: Vec<String>,
     /// The first file that does not exist.
@@ -102,9 +109,9 @@ impl Resolver<'_, '_> {
         let wanted = placeholder::bind(&source.path, &reading.values);
         // A script can replace a file with one that it made from it.
         let is_new = depth < MAX_DEPTH && !reading.followed.contains(&wanted);
-        if let Some(output) = self.made(source, &wanted, true).filter(|_| is_new) {
+        if let Some(made) = self.made(source, &wanted, true).filter(|_| is_new) {
             reading.followed.push(wanted);
-            return self.printed(reading, output, depth + 1);
+            return self.generated(&reading, made, depth + 1);
         }
         let found = self.stack_files(source, &wanted);
         reading.is_elsewhere |= !found.is_empty()
@@ -125,8 +132,8 @@ impl Resolver<'_, '_> {
             });
             return all.collect();
         }
-        if let Some(output) = self.made(source, &wanted, false).filter(|_| depth < MAX_DEPTH) {
-            let readings = self.printed(reading.clone(), output, depth + 1);
+        if let Some(made) = self.made(source, &wanted, false).filter(|_| depth < MAX_DEPTH) {
+            let readings = self.generated(&reading, made, depth + 1);
             // Treat the file as missing if none of its sources is known.
             if readings.iter().any(|it| it.files != reading.files || it.missing != reading.missing)
             {
@@ -229,9 +236,9 @@ impl Resolver<'_, '_> {
         found
     }
 
-    /// Returns the program output that a generated file is written from. Searches the deploying
+    /// Returns the command that writes a generated file. Searches the deploying
     /// script if `is_same` is set, and otherwise all scripts by file name.
-    fn made(&self, source: &Source, wanted: &str, is_same: bool) -> Option<&Output> {
+    fn made(&self, source: &Source, wanted: &str, is_same: bool) -> Option<&Made> {
         let from =
             |it: &Source, path: &str| path::join(it.folders.first().map_or("", |it| it), path);
         let (target, name) = (from(source, wanted), path::name(wanted));
@@ -275,11 +282,44 @@ impl Resolver<'_, '_> {
         }?;
         // A file without sources is written inline or fetched, so there is nothing to follow.
         let is_itself = found.from.sources.iter().any(|it| from(it, &it.path) == target);
-        (!is_itself && !found.from.sources.is_empty()).then_some(&found.from)
+        (!is_itself && !found.from.sources.is_empty()).then_some(found)
+    }
+
+    /// Extends `reading` with each version of a generated file.
+    fn generated(&self, reading: &Reading, made: &Made, depth: usize) -> Vec<Reading> {
+        let versions = self.facts.versions(made, self.deploy).into_iter().take(if depth > 2 {
+            1
+        } else {
+            usize::MAX
+        });
+        versions.flat_map(|it| self.printed(reading.clone(), it, depth)).collect()
+    }
+
+    /// Returns the variables that the files of a reading get, from the deploy and from the commands that render them.
+    fn exported(&self, reading: &Reading) -> Exported {
+        let mut exported = self.deploy.exported();
+        if !reading.renderings.is_empty() {
+            let of_file = |index| {
+                reading.renderings.iter().filter(|it| it.0 == index).map(|it| &*it.1).collect()
+            };
+            let files = reading
+                .files
+                .iter()
+                .enumerate()
+                .map(|(index, it)| (self.world.stack_text(it), of_file(index)));
+            exported = exported.after(&files.collect::<Vec<_>>());
+        }
+        for file in &reading.env_files {
+            Arc::make_mut(&mut exported.loaded)
+                .add_files(&[LoadedFile::new(file, Syntax::Compose)]);
+            exported.env_files.push(file.clone());
+        }
+        exported
     }
 
     /// Extends `reading` with the stack files that a program's output is generated from.
     fn printed(&self, reading: Reading, output: &Output, depth: usize) -> Vec<Reading> {
+        let first = reading.files.len();
         let mut readings = vec![reading];
         for source in &output.sources {
             let next = readings.into_iter().flat_map(|reading| {
@@ -304,6 +344,10 @@ impl Resolver<'_, '_> {
             it.others |= output.others;
             it.processing.then(&output.processing);
             it.is_printed = true;
+            for rendering in &output.renderings {
+                it.renderings
+                    .extend((first..it.files.len()).map(|index| (index, Rc::clone(rendering))));
+            }
         }
         readings
     }
@@ -344,14 +388,14 @@ impl Resolver<'_, '_> {
     /// `config/$STAGE` also matches other files.
     fn is_env_file(&self, file: &str) -> bool {
         let Some(text) = self.world.tree.text(file) else { return true };
-        let file = env_file::parse(&text, Dialect::Compose);
+        let file = env_file::parse(&text);
         let assigns = |it: &env_file::Assignment| {
             is_name(&it.name)
                 && text[it.range.end..].trim_start_matches([' ', '\t']).starts_with('=')
         };
         file.assignments.is_empty() && file.given_up.is_empty()
             || file.assignments.iter().any(assigns)
-            || env_file::parse(&text, Dialect::Shell).assignments.iter().any(assigns)
+            || shell_file::as_meant(&text).assignments.iter().any(assigns)
     }
 
     /// Returns what the command shows about the files of a reading, or `None` if it shows nothing.
@@ -402,8 +446,8 @@ impl Resolver<'_, '_> {
             .as_deref()
             .and_then(placeholder::settled)
             .filter(|it| is_stack_name(it) && evidence > Evidence::Resembles);
-        let mut env_files = deploy.env_files.clone();
-        env_files.extend(reading.env_files);
+        let Exported { values, loaded, given, others, mut env_files, absent_env_files } =
+            self.exported(&reading);
         let mut seen = BTreeSet::new();
         env_files.retain(|it| seen.insert(it.clone()) && self.is_env_file(it));
         let mut files = reading.files;
@@ -413,17 +457,20 @@ impl Resolver<'_, '_> {
             name: name.map(std::borrow::Cow::into_owned),
             files,
             env_files,
-            given: Given { names: deploy.given.clone(), others: reading.others },
+            given: Given { names: given, others: others || reading.others },
             made: Vec::new(),
             from: Origin::Deployed { path: deploy.path.clone(), line: deploy.line },
         };
         facts.method = reading.processing.apply(&deploy.method, &self.facts.edits);
+        (facts.method.variables, facts.method.loaded) = (values, loaded);
+        facts.method.absent_env_files = absent_env_files;
         let swarm = deploy.method.swarm.as_ref();
         facts.method.swarm = swarm.map(|it| bind_selection(it, &reading.values).into());
         // A program in front of Docker may have its own source for the variables.
         let is_passed = |it: &LostVariable| {
             is_filtered
                 || facts.method.pipeline.is_some()
+                || it.cause == Loss::Sudo && !reading.renderings.is_empty()
                 || it.cause == Loss::NotExported && stack.given.holds(&it.name)
         };
         let lost = deploy.method.lost_variables.iter();
@@ -436,6 +483,7 @@ impl Resolver<'_, '_> {
                 line: deploy.line,
                 env_files: stack.env_files.clone(),
                 given: stack.given.clone(),
+                is_opaque: deploy.is_opaque,
             });
         let commands = commands.into_iter().collect();
         Discovered { stack, facts, processing: reading.processing, commands }
@@ -468,10 +516,10 @@ fn is_yaml(path: &str) -> bool {
     matches!(path.rsplit_once('.'), Some((_, "yml" | "yaml")))
 }
 
-pub(super) fn is_template(path: &str) -> bool {
+/// Returns whether the name of a file says that it is a template.
+pub(crate) fn is_template(path: &str) -> bool {
     path.rsplit_once('.').is_some_and(|(_, ending)| TEMPLATES.contains(&ending))
-        || path.contains(".tmpl.")
-        || path.contains(".tpl.")
+        || [".tmpl.", ".tpl.", ".j2.", ".jinja.", ".jinja2."].iter().any(|it| path.contains(it))
 }
 
 fn is_disabled(path: &str) -> bool {

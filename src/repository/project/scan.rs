@@ -243,8 +243,8 @@ mod tests {
                 let is_yaml = path.extension().is_some_and(|it| it == "yml" || it == "yaml");
                 let text = if is_yaml { std::fs::read_to_string(&path).ok() } else { None };
                 let Some(text) = text else { continue };
-                let whole =
-                    StackFile::parsed(&text).filter(|it| !it.is_unreadable && !it.is_template);
+                let whole = StackFile::parsed(&text)
+                    .filter(|it| !it.is_unreadable && !it.is_template && !it.needs_marks);
                 if let (Some(quick), Some(whole)) = (scan(&text), whole) {
                     assert_eq!(quick, whole, "{}", path.display());
                     read += 1;

@@ -14,7 +14,12 @@ use crate::repository::project::builds::BuildFacts;
 use crate::repository::project::path;
 use crate::repository::project::placeholder;
 use crate::repository::project::script::budget::{Budget, SEARCH};
-use crate::repository::project::shell::{FileEdit, Output, ParsedScripts, Source, State, Trail};
+use crate::repository::project::shell::{
+    Exported, FileEdit, Output, ParsedScripts, Source, State, Trail,
+};
+
+/// The most versions of one generated file that are followed.
+const MAX_VERSIONS: usize = 16;
 
 /// The deploys and related commands found so far, in the order in which they were read.
 #[derive(Debug, Default)]
@@ -42,6 +47,8 @@ pub(super) struct ScriptFacts {
     pub(super) edits: Vec<FileEdit>,
     /// The logins so far in the file that is being read.
     pub(super) logins: Vec<Login>,
+    /// The overlay networks that this file has created so far.
+    pub(super) networks: BTreeSet<String>,
     /// The files of deploy tools that have a mistake, so that their deploys are unknown.
     pub(super) unreadable: Vec<String>,
     /// The scripts that were not followed to their end.
@@ -73,6 +80,8 @@ pub(super) struct DeployCommand {
     pub(super) env_files: Vec<String>,
     pub(super) given: BTreeSet<String>,
     pub(super) others: bool,
+    /// Whether a command that was not understood may have set or exported variables.
+    pub(super) is_opaque: bool,
     pub(super) method: Method,
     /// Why only a part of the stack is known, as a clause such as "`a.yml` is a template".
     pub(super) partial: Option<String>,
@@ -109,6 +118,31 @@ pub(super) struct Made {
     pub(super) by: String,
     pub(super) file: Source,
     pub(super) from: Output,
+    /// When the file is written, if its variables are replaced.
+    pub(super) moment: Option<Moment>,
+}
+
+/// A point in a run.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(super) struct Moment {
+    run: String,
+    /// The number of deploys of the run before it.
+    position: usize,
+    /// The conditions on the way, each with the alternative that is taken.
+    branches: Vec<(String, String)>,
+}
+
+impl Moment {
+    /// Returns the number of earlier deploys, if a run can pass this point and then reach `deploy`.
+    fn before(&self, deploy: &DeployCommand) -> Option<usize> {
+        let differs = |(condition, arm): &(String, String)| {
+            deploy.trail.branches.iter().any(|it| it.condition == *condition && it.arm != *arm)
+        };
+        (self.run == deploy.run
+            && self.position <= deploy.position
+            && !self.branches.iter().any(differs))
+        .then_some(self.position)
+    }
 }
 
 impl Place {
@@ -147,6 +181,18 @@ impl DeployCommand {
             Wanted::File(Source { path, .. }) | Wanted::Exact(path) => vec![path],
             Wanted::Printed(output) => output.sources.iter().map(|it| &it.path).collect(),
         })
+    }
+
+    /// Returns the environment of the command.
+    pub(super) fn exported(&self) -> Exported {
+        Exported {
+            values: self.method.variables.clone(),
+            loaded: self.method.loaded.clone(),
+            given: self.given.clone(),
+            others: self.others,
+            env_files: self.env_files.clone(),
+            absent_env_files: self.method.absent_env_files.clone(),
+        }
     }
 
     fn is_known(&self) -> bool {
@@ -222,6 +268,55 @@ impl ScriptFacts {
         self.deploys.extend(rest.into_iter().map(|it| it.1));
     }
 
+    /// Returns what a generated file can contain when `deploy` reads it. Several commands can render it, each with
+    /// its own variables. `last` is the last of them in all scripts.
+    pub(super) fn versions<'f>(
+        &'f self,
+        last: &'f Made,
+        deploy: &DeployCommand,
+    ) -> Vec<&'f Output> {
+        if last.moment.is_none() {
+            return vec![&last.from];
+        }
+        let is_same = |it: &&Made| {
+            it.file.path == last.file.path && it.moment.is_some() && !it.from.sources.is_empty()
+        };
+        let mut all: Vec<&Made> = self.made.iter().filter(is_same).collect();
+        let position = |it: &Made| it.moment.as_ref()?.before(deploy);
+        let latest = all.iter().filter_map(|it| position(it)).max();
+        all.retain(|it| position(it) == latest);
+        let model = latest.and(all.last().copied()).unwrap_or(last);
+        let has_own_files = |it: &&Made| {
+            !deploy.env_files.is_empty()
+                && it.from.renderings.iter().all(|it| it.exported.env_files == deploy.env_files)
+        };
+        if all.iter().any(has_own_files) {
+            all.retain(has_own_files);
+        } else {
+            all.retain(|it| it.from.sources == model.from.sources);
+        }
+        all.into_iter().rev().take(MAX_VERSIONS).rev().map(|it| &it.from).collect()
+    }
+
+    /// Like [`Self::made`], for a command that runs in `state`.
+    pub(super) fn wrote(&mut self, place: &Place, state: &State, path: &str, from: Output) {
+        let count = self.made.len();
+        self.made(place, state.source(path), from);
+        if let Some(made) = self.made.get_mut(count).filter(|it| !it.from.renderings.is_empty()) {
+            made.moment = Some(Moment {
+                run: self.run.clone(),
+                position: self.deploys.len() - self.first_of_run,
+                branches: state
+                    .trail
+                    .branches
+                    .iter()
+                    .map(|it| (it.condition.clone(), it.arm.clone()))
+                    .collect(),
+            });
+        }
+    }
+
+    /// Records that a script writes a file.
     pub(super) fn made(&mut self, place: &Place, file: Source, mut from: Output) {
         if !self.budget.spend(256 + file.path.len() + from.size()) {
             return;
@@ -230,7 +325,7 @@ impl ScriptFacts {
         if file.path == placeholder::variable("GITHUB_ENV", None) {
             self.handed_on.push(from);
         } else if !matches!(file.path.as_str(), "/dev/null" | "" | "&1" | "&2") {
-            self.made.push(Made { by: place.path.clone(), file, from });
+            self.made.push(Made { by: place.path.clone(), file, from, moment: None });
         }
     }
 
@@ -248,16 +343,18 @@ impl ScriptFacts {
             Wanted::File(Source { path, .. }) | Wanted::Exact(path) => SEARCH / 4 + 64 * path.len(),
             Wanted::Printed(output) => SEARCH / 4 + 64 * output.size(),
         });
-        let cost = SEARCH / 2 + state.size() / 2 + at / 16 + 64 * self.logins.len();
+        let cost = SEARCH / 2
+            + state.size() / 2
+            + at / 16
+            + 64 * (self.logins.len() + self.networks.len());
         if !self.budget.spend(cost + file_costs.sum::<usize>()) {
             return None;
         }
-        // The values in a document are examples.
-        if !place.is_document {
-            method.variables = state.known_values();
-        }
-        method.shell_env_files = state.shell_env_files.to_vec();
-        method.absent_env_files = state.absent_env_files.to_vec();
+        let Exported { values, loaded, given, others, env_files, absent_env_files } =
+            Exported::of(state, place.is_document);
+        (method.variables, method.loaded, method.absent_env_files) =
+            (values, loaded, absent_env_files);
+        method.created_networks.clone_from(&self.networks);
         method.logins.clone_from(&self.logins);
         if !self.is_example {
             method.removal = method.removal.or_else(|| state.trail.removal(name.as_deref()?));
@@ -287,9 +384,10 @@ impl ScriptFacts {
             },
             name,
             files,
-            env_files: state.env_files.to_vec(),
-            given: state.given.iter().map(str::to_owned).collect(),
-            others: state.others,
+            env_files,
+            given,
+            others,
+            is_opaque: state.is_opaque,
             method,
             partial: None,
         });

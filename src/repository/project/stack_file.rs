@@ -7,7 +7,7 @@ use swarm_plan_core::source::SourceId;
 use swarm_plan_core::stack::assumed_nodes::text_shows_second_node as shows_second_node;
 use swarm_plan_core::yaml::{self, Map, Node, Value};
 
-use crate::repository::project::marks::marks;
+use crate::repository::project::marks::{marks, template_marks};
 use crate::repository::project::resolve::is_stack_name;
 use crate::repository::project::scan::scan;
 use crate::repository::project::script;
@@ -32,7 +32,10 @@ pub(super) struct StackFile {
     pub(super) lacks_images: bool,
     /// Whether any service has a `deploy` key.
     pub(super) has_deploy: bool,
+    /// Whether it is a template that cannot be read.
     pub(super) is_template: bool,
+    /// Whether it is a template that is valid YAML only if its placeholders are taken for words.
+    pub(super) needs_marks: bool,
     pub(super) is_unreadable: bool,
     /// Whether the summary comes from [`StackFile::glance`], which sets only `has_services`.
     pub(super) is_unread: bool,
@@ -114,25 +117,36 @@ impl StackFile {
             let stack_file = Self { has_services, is_template: true, ..Self::default() };
             return has_services.then_some(stack_file);
         }
-        scan(text).or_else(|| Self::parsed(text)).map(|mut stack_file| {
-            // A deploy command in a comment is strong evidence.
-            if script::mentions_deploy(text) {
-                stack_file.signs += 2;
-                stack_file.comments =
-                    text.lines().zip(1..).filter_map(CommentedDeploy::read).collect();
-            }
-            stack_file.shows_second_node = shows_second_node(text);
-            stack_file.variables = used(text).collect();
-            stack_file
-        })
+        // The scanner would take a placeholder for a flow mapping.
+        let has_placeholder = text.contains("{{") && !template_marks(text).is_empty();
+        (!has_placeholder).then(|| scan(text)).flatten().or_else(|| Self::parsed(text)).map(
+            |mut stack_file| {
+                // A deploy command in a comment is strong evidence.
+                if script::mentions_deploy(text) {
+                    stack_file.signs += 2;
+                    stack_file.comments =
+                        text.lines().zip(1..).filter_map(CommentedDeploy::read).collect();
+                }
+                stack_file.shows_second_node = shows_second_node(text);
+                stack_file.variables = used(text).collect();
+                stack_file
+            },
+        )
     }
 
     /// Like [`Self::read`], but always uses the YAML parser, and ignores comments and variables.
     pub(super) fn parsed(text: &str) -> Option<Self> {
         let has_services = has_key(text, "services");
-        let document = yaml::parse(SourceId::default(), text);
+        let mut document = yaml::parse(SourceId::default(), text);
+        let placeholders =
+            if document.errors.is_empty() { Vec::new() } else { template_marks(text) };
+        let needs_marks = !placeholders.is_empty();
+        if needs_marks {
+            document =
+                swarm_plan_core::stack::marks::parse(SourceId::default(), text, &placeholders);
+        }
         let is_unreadable = !document.errors.is_empty();
-        if is_unreadable && marks(text).any(|it| it.starts_with("{{")) {
+        if is_unreadable && needs_marks {
             let stack_file = Self { has_services, is_template: true, ..Self::default() };
             return has_services.then_some(stack_file);
         }
@@ -152,7 +166,7 @@ impl StackFile {
             entry.node.as_map().is_some_and(|it| KEYS.iter().any(|key| it.get(key).is_some()))
         });
         is_compose.then(|| {
-            let mut stack_file = Self { is_unreadable, ..Self::of(root, services) };
+            let mut stack_file = Self { needs_marks, is_unreadable, ..Self::of(root, services) };
             if is_unreadable {
                 // A missing key may be in the part that could not be parsed.
                 (stack_file.is_partial, stack_file.builds) = (false, false);
@@ -248,7 +262,10 @@ fn is_template(text: &str) -> bool {
     let has = |sign: &str| memmem::find(text.as_bytes(), sign.as_bytes()).is_some();
     let is_directive =
         |line: &str| line.starts_with("{{") && line.ends_with("}}") && marks(line).next().is_some();
-    has("{%") || has("<%") || has("{{") && text.lines().map(str::trim).any(is_directive)
+    has("{%")
+        || has("{# ") && has(" #}")
+        || has("<%")
+        || has("{{") && text.lines().map(str::trim).any(is_directive)
 }
 
 fn signs(service: &Map) -> usize {

@@ -317,8 +317,14 @@ fn make_exports_the_variables_of_included_files() {
     ] {
         let make = format!("include {file}\nexport {export}\nup:\n\t@A\n");
         let stacks = deployed(&[("Makefile", &make), (file, text)]);
+        let method = &stacks[0].facts.method;
         assert_eq!(
-            stacks[0].facts.method.variables.get("TAG").map(String::as_str),
+            method
+                .variables
+                .get("TAG")
+                .cloned()
+                .or_else(|| method.loaded.values["TAG"].1.value())
+                .as_deref(),
             Some("2.7"),
             "{make}"
         );

@@ -8,6 +8,7 @@ use std::sync::Arc;
 use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::stack::unknown::{Candidates, Elsewhere, Partial};
 
+use crate::repository::project::Evidence;
 use crate::repository::project::deployment::{Deployment, LeftOut, Origin, Reason};
 use crate::repository::project::facts::Discovered;
 use crate::repository::project::gather::missing_files;
@@ -64,9 +65,18 @@ pub(super) fn record(
         );
         created.extend(runs_elsewhere(scripts, stack, &mut downloads).then(|| tree.root.clone()));
         unknown.files = Elsewhere { repository: Some(tree.root.clone()), created };
-        if is_guessed || renders_in_loop(scripts, stack) {
-            unknown.suspected_marks = suspected_marks(world, scripts, stack);
-        }
+        // A document can leave out the step that renders a template.
+        let mut placeholders =
+            if facts.evidence == Evidence::Deployed && !renders_in_loop(scripts, stack) {
+                Vec::new()
+            } else {
+                suspected_marks(world, scripts, stack)
+            };
+        placeholders
+            .retain(|it| (is_guessed || it.starts_with("{{")) && !unknown.marks.contains(it));
+        unknown.is_template =
+            !placeholders.is_empty() || unknown.marks.iter().any(|it| it.starts_with("{{"));
+        unknown.marks.append(&mut placeholders);
         if may_be_part && count > stack.files.len() {
             unknown.candidates = Some(candidates.clone());
         }
@@ -100,9 +110,12 @@ fn replaced_marks(
     for file in &found.stack.files {
         let commands = writes::rewriters(world, rewrites, found, file);
         let mut code = programs.iter().filter(|it| it.text.contains(path::name(file))).peekable();
-        let is_playbook =
-            found.facts.method.inline.is_some() && !world.stack_files.contains_key(file);
-        if commands.is_empty() && code.peek().is_none() && !is_playbook {
+        let summary = world.stack_files.get(file);
+        let is_rendered = is_template(file)
+            || summary.map_or(found.facts.method.inline.is_some(), |it| it.needs_marks);
+        // The tool that has a values file renders the template itself.
+        let is_rendered = is_rendered && found.facts.method.values_file.is_none();
+        if commands.is_empty() && code.peek().is_none() && !is_rendered {
             continue;
         }
         let text = world.stack_text(file);
@@ -112,9 +125,9 @@ fn replaced_marks(
             all.extend(replaced.filter(|it| is_in_deploy || marks::looks_like_mark(it)));
         }
         all.extend(code.flat_map(|it| marks::replaced_in_code(&it.text, &text)));
-        all.extend(
-            marks::marks(&text).filter(|it| is_playbook && it.starts_with("{{")).map(str::to_owned),
-        );
+        if is_rendered {
+            all.extend(marks::template_marks(&text));
+        }
     }
     all.into_iter().collect()
 }

@@ -186,7 +186,10 @@ pub(super) fn rewriters<'f>(
         };
         // Without a deploy command, any YAML that is made from the file can be the one that is deployed.
         let may_be_deployed = found.facts.routes.is_empty() && made.file.path.contains(".y");
+        // The result of Ansible's `template` has a path on the server, which is often computed.
+        let is_template = made.from.processing.filters == [["template"]];
         if may_be_deployed
+            || is_template
             || refers_to(world, &made.file, file)
             || facts.made.iter().any(is_moved_back)
         {

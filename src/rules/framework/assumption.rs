@@ -33,8 +33,7 @@ pub(crate) enum Assumption {
     Reachable,
     /// The commit that the files are compared with is what runs.
     BaseRuns,
-    /// The deploy does not replace a value that looks like a placeholder.
-    NoPlaceholder,
+
     /// The deploy does not set this variable, so that it has its default, or its value from `.env`.
     Default { name: String, is_from_file: bool },
     /// The files are the whole stack, although `reason` speaks against that. If a file `is_unseen`, it can
@@ -95,7 +94,7 @@ impl Assumption {
 
     /// Whether it is about the values in the files, so that a fix could be wrong.
     fn doubts_text(&self) -> bool {
-        matches!(self, Self::NoPlaceholder | Self::Default { .. } | Self::WholeStack { .. })
+        matches!(self, Self::Default { .. } | Self::WholeStack { .. })
     }
 
     /// Returns the note that tells the user of it.
@@ -137,7 +136,7 @@ impl Assumption {
                 "This stops the deploy if the previous version is what runs."
             }
             Self::BaseRuns => "This applies if the previous version is what runs.",
-            Self::NoPlaceholder => "This looks like a placeholder, which the deploy may replace.",
+
             Self::Likely
             | Self::Possible
             | Self::NoBaseFile

@@ -36,6 +36,7 @@
 use std::collections::BTreeSet;
 
 use swarm_plan_core::source::{Named, Written};
+use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::compose::quotes_in_value::{inside, is_for_shell};
@@ -70,7 +71,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let names: BTreeSet<_> = service.environment.iter().map(|it| it.name.value.as_str()).collect();
     for variable in service.environment.iter().filter(|it| it.env_file.is_some()) {
         let (name, Some(value)) = (variable.name.value.as_str(), &variable.value) else { continue };
-        if variable.from_shell || is_for_shell(name) {
+        if variable.from_shell || is_for_shell(name) || Field::of(value).is_unknown() {
             continue;
         }
         if let Some(used) = used(&value.value, &names) {

@@ -2,6 +2,7 @@
 
 pub(super) mod dotenv_not_loaded;
 pub(super) mod env_file_literal;
+pub(super) mod env_line_misread;
 pub(super) mod expression_garbled;
 pub(super) mod home_not_set;
 pub(super) mod interpolated_twice;

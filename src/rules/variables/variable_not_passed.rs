@@ -36,7 +36,7 @@
 //!
 //! Docker CLI 28.2.2, `cli/command/stack/loader/loader.go`, and `env_reset` in sudoers(5).
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use swarm_plan_core::plural::count;
 use swarm_plan_core::source::Place;
@@ -45,7 +45,7 @@ use swarm_plan_core::stack::{Stack, VariableUse};
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::words::code;
+use crate::rules::words::{code, listed};
 
 pub(crate) const RULE: Rule = Rule {
     id: "variable-not-passed",
@@ -60,8 +60,13 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(stack: &Stack, found: &mut Findings) {
-    not_loaded(stack, found);
+    // A line that the shell misreads has its own finding.
+    let mut reported: BTreeSet<&str> =
+        stack.tool.misread_lines.iter().map(|it| it.name.as_str()).collect();
     for lost in &stack.tool.lost_variables {
+        if matches!(lost.cause, Loss::NotLoaded { .. }) || !reported.insert(&lost.name) {
+            continue;
+        }
         let Some(used) = stack.variables.iter().find(|it| it.name == lost.name) else { continue };
         let (name, command) = (code(&lost.name), code(&format!("{}:{}", lost.path, lost.line)));
         let (message, help) = match lost.cause {
@@ -85,29 +90,38 @@ fn check(stack: &Stack, found: &mut Findings) {
             .note(format!("The deploy at {command} gets {instead} instead."))
             .help(help);
     }
+    not_loaded(stack, &reported, found);
 }
 
-/// Reports each command that skips the env file of another, at the first variable that it loses.
-fn not_loaded(stack: &Stack, found: &mut Findings) {
+/// Reports the commands that skip the env file of another, at the first variable that they lose.
+fn not_loaded(stack: &Stack, reported: &BTreeSet<&str>, found: &mut Findings) {
     let mut by_command: BTreeMap<_, Vec<&VariableUse>> = BTreeMap::new();
-    for lost in &stack.tool.lost_variables {
+    for lost in stack.tool.lost_variables.iter().filter(|it| !reported.contains(it.name.as_str())) {
         let Loss::NotLoaded { is_certain } = lost.cause else { continue };
         let mut uses = stack.variables.iter();
         let first = uses.find(|it| it.name == lost.name && (is_certain || !it.has_default));
         by_command.entry((&lost.path, lost.line)).or_default().extend(first);
     }
-    for ((path, line), mut uses) in by_command {
-        uses.sort_by_key(|it| it.span);
-        let Some(first) = uses.first() else { continue };
-        let (command, name) = (code(&format!("{path}:{line}")), code(&first.name));
-        let more = match uses.len() - 1 {
+    // The first lost variable, the least number of others, and the commands.
+    let mut by_variable: BTreeMap<_, (&VariableUse, usize, Vec<String>)> = BTreeMap::new();
+    for ((path, line), uses) in by_command {
+        let Some(first) = uses.iter().copied().min_by_key(|it| it.span) else { continue };
+        let (_, others, commands) =
+            by_variable.entry(&first.name).or_insert((first, usize::MAX, Vec::new()));
+        *others = (uses.len() - 1).min(*others);
+        commands.push(format!("{path}:{line}"));
+    }
+    for (first, others, commands) in by_variable.into_values() {
+        let verb = if commands.len() == 1 { "deploys" } else { "deploy" };
+        let (commands, name) = (listed(commands.iter().map(String::as_str)), code(&first.name));
+        let more = match others {
             0 => String::new(),
             others => format!(" and {}", count(others, "more variable")),
         };
         found
             .report(
                 Place { span: first.span, ..first.place },
-                format!("{command} deploys this stack without variable {name}{more}"),
+                format!("{commands} {verb} this stack without variable {name}{more}"),
             )
             .note("Another command for this stack loads an env file first.")
             .help("load the same env file before each deploy");

@@ -1,4 +1,4 @@
-# A deploy command without a file, and a line of an env file that only a shell understands, are named.
+# A deploy command without a file, and a line of an env file that is not followed, are named.
 . "$LIB/lib.sh"
 put stack.yml <<< 'services: {web: {image: "nginx:1.27", environment: {MODE: "$MODE"}}}'
 printf 'set -a\nMODE=live\n' | put prod.env
@@ -21,5 +21,5 @@ says 'Not checked:.*deploy.sh:4'
 rm swarm-plan.toml
 
 printf 'MODE=test\ndeclare -x MODE="live"\n' | put prod.env
-run check
-says 'Not checked:.*prod.env:2'
+run config
+says 'MODE: live'

@@ -139,6 +139,7 @@ impl Decoder<'_> {
             value.value = format!("${{{name}}}");
             value.place.written = Written::Interpolated { unset: true };
             self.unknown.names.extend([&name]);
+            self.unknown.add_whole(value.span(), value.value.clone());
         }
     }
 

@@ -92,6 +92,10 @@ impl Decoder<'_> {
             if written[start..].starts_with(&item.value[..=end]) {
                 name.place.span = span.part(start, start + end);
                 name.place.written = Written::verbatim(span.start() + start);
+            } else if let Some(length) = written.find('=').filter(|_| item.value.contains("${")) {
+                // The variables of the name have values, and the stand-in is in the rest.
+                name.place.span = span.part(start, length);
+                name.place.written = Written::Interpolated { unset: false };
             }
         }
         (name, Some(part(end + 1, item.value.len())))

@@ -22,12 +22,11 @@ pub(super) fn remove(
     let words = stack.services.iter().flat_map(|it| it.entrypoint.iter().chain(&it.command));
     let commands = words.flatten().map(|it| it.value.as_str());
     let scripts: Vec<&str> = commands.chain(scripts.iter().map(String::as_str)).collect();
-    let all_marks = [&stack.unknown.marks[..], &stack.unknown.suspected_marks[..]].concat();
     let mut marked: FxHashMap<SourceId, Vec<Range<usize>>> = FxHashMap::default();
     found.retain(|exposure| {
         let (source, range) = (exposure.span.source, exposure.span.range());
         let text = &sources.get(source).text;
-        let marks = marked.entry(source).or_insert_with(|| marks::find(text, &all_marks));
+        let marks = marked.entry(source).or_insert_with(|| marks::find(text, &stack.unknown.marks));
         let from = marks.partition_point(|it| it.end <= range.start);
         // A mark that is a plain word, such as `latest`, can occur in a password by chance.
         let is_marked = marks[from..].iter().take_while(|it| it.start < range.end).any(|mark| {

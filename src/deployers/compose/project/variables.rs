@@ -8,7 +8,7 @@ use swarm_plan_core::yaml::{Node, Value};
 
 use crate::deployers::compose::project::{Invalid, Project, Renamed};
 use crate::deployers::compose::template::{self, Variables};
-use crate::deployers::env_file::{self, Assignment, Dialect, MAX_VALUE};
+use crate::deployers::env_file::{self, Assignment, MAX_VALUE};
 use crate::deployers::tree;
 
 /// Returns the variables of an env file. Fails at the first line that Compose refuses.
@@ -16,7 +16,7 @@ pub(in crate::deployers::compose) fn assignments(
     sources: &Sources,
     source: SourceId,
 ) -> Result<Vec<Assignment>, Invalid> {
-    let file = env_file::parse(&sources.get(source).text, Dialect::Compose);
+    let file = env_file::parse(&sources.get(source).text);
     match file.given_up.first() {
         Some(it) => Err(Invalid::at(Span::new(source, it.range.start, it.range.start), it.reason)),
         None => Ok(file.assignments),

@@ -1,8 +1,9 @@
 //! The tasks of Ansible that use the module `docker_stack`, and those that write its files.
 
-use swarm_plan_core::yaml::{Map, Node, Value};
+use swarm_plan_core::yaml::{Node, Value};
 
 use crate::deployers::{Flags, InlineMapping, InlineMappings, Method, ResolveImage, Tool};
+use crate::repository::project::marks::without_template_ending;
 use crate::repository::project::path;
 use crate::repository::project::placeholder;
 use crate::repository::project::script::budget::Budget;
@@ -89,17 +90,12 @@ fn has_generated_part(node: &Node) -> bool {
 /// Records the file that a module such as `copy`, `template`, `get_url` or `replace` writes.
 pub(super) fn record_write(
     module: &str,
-    arguments: &Map,
+    written: &dyn Fn(&str) -> Option<String>,
     place: &Place,
     state: &State,
     facts: &mut ScriptFacts,
 ) {
-    let argument = |key: &str| {
-        arguments
-            .get(key)
-            .and_then(scalar)
-            .map(|it| state.resolve(&expressions(&it), &facts.budget))
-    };
+    let argument = |key: &str| written(key).map(|it| state.resolve(&it, &facts.budget));
     let module = module.rsplit('.').next().unwrap_or_default();
     let Some(mut target) = argument("dest").or_else(|| argument("path")) else { return };
     if let Some(pattern) = argument("regexp") {
@@ -119,8 +115,14 @@ pub(super) fn record_write(
     }
     let mut from = Output::default();
     if let Some(source) = argument("src") {
-        if target.ends_with('/') {
-            target.push_str(path::name(&source));
+        let is_looped = |key: &str| {
+            written(key).is_some_and(|it| it.contains(&placeholder::variable("item", None)))
+        };
+        if target.ends_with('/') || is_looped("src") && !is_looped("dest") {
+            target = format!("{}/{}", target.trim_end_matches('/'), path::name(&source));
+        } else if is_looped("dest") && source.starts_with(&path::rooted("")) {
+            // Filters, which are not evaluated, reduce the path of a template to the name of its result.
+            target = target.replace(&source, without_template_ending(path::name(&source)));
         }
         // Ansible looks in these directories of the role or the playbook first.
         let own = if module == "template" { "templates" } else { "files" };
@@ -130,7 +132,7 @@ pub(super) fn record_write(
     if module == "template" {
         from.processing.filters.push(vec![module.to_owned()]);
     }
-    if arguments.get("dest").is_some() {
+    if written("dest").is_some() {
         facts.made(place, state.source(&target), from);
     }
 }

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use swarm_plan_core::source::SourceId;
 use swarm_plan_core::yaml::{self, Node};
 
+use crate::deployers::loaded::Syntax;
 use crate::deployers::{Method, Tool};
 use crate::repository::project::path;
 use crate::repository::project::script::budget::{Budget, COMMAND};
@@ -124,7 +125,7 @@ fn deployment(
     let mut state = State::default();
     for file in paths("env_files").unwrap_or_else(|| vec![path::join(directory, ".env")]) {
         if world.has_file(&file) {
-            state.read_env_file(world, &file, true, budget);
+            state.read_env_file(world, &file, Syntax::Dotenv, budget);
         }
     }
     let entries = |key: &'static str| {

@@ -31,7 +31,7 @@ pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFac
         }
         state.given.extend(after.iter().flat_map(|it| it.given.iter()));
         if let Some(it) = after.first() {
-            state.env_files.clone_from(&it.env_files);
+            state.keep_env_files_of(it);
             state.others |= it.others;
         }
     }

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::deployers::loaded::Syntax;
 use crate::repository::project::path;
 use crate::repository::project::placeholder;
 use crate::repository::project::script::budget::Budget;
@@ -189,7 +190,7 @@ impl Scope<'_> {
         if let Some(name) = name.or_else(|| is_loaded.then(|| ".env".to_owned())) {
             let mut candidates = state.folders.iter().map(|it| path::join(it, &name));
             match candidates.find(|it| world.has_file(it)) {
-                Some(file) => state.read_env_file(world, &file, true, self.budget),
+                Some(file) => state.read_env_file(world, &file, Syntax::Dotenv, self.budget),
                 None => state.miss_env_file(&name),
             }
         }

@@ -4,6 +4,7 @@ use serde::Deserialize;
 use swarm_plan_core::source;
 use toml::Spanned;
 
+use crate::deployers::loaded::Syntax;
 use crate::deployers::{Flags, Method, Removal, Tool};
 use crate::repository::project::path;
 use crate::repository::project::script::{Script, ToolReader};
@@ -113,7 +114,7 @@ fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
         for file in config.additional_env_files.items() {
             let file = path::join(&directory, file);
             if world.has_file(&file) {
-                state.read_env_file(world, &file, true, &facts.budget);
+                state.read_env_file(world, &file, Syntax::Dotenv, &facts.budget);
             }
         }
         let mut generated = String::new();

@@ -3,6 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
+use crate::deployers::loaded::{LoadedFile, Syntax};
+use crate::deployers::shell_file::Formula;
 use crate::repository::project::path;
 use crate::repository::project::placeholder;
 use crate::repository::project::script::budget::{Budget, COMMAND, MAX_VALUE, SEARCH};
@@ -24,8 +26,12 @@ struct Makefile {
     specific: BTreeMap<String, Variables>,
     rules: Vec<Rule>,
     exports_all: bool,
-    /// The included files that are not Makefiles.
-    env_files: Vec<String>,
+    /// The included files that are not Makefiles, each with whether a conditional encloses it.
+    env_files: Vec<(String, bool)>,
+    /// The global values before the last of these files. Later assignments replace those of the files.
+    before_include: BTreeMap<String, String>,
+    /// The variables that are marked `unexport`.
+    unexported: BTreeSet<String>,
 }
 
 #[derive(Default)]
@@ -38,6 +44,16 @@ struct Variables {
     defaulted: BTreeSet<String>,
     /// The variables that are set within a conditional, which is not evaluated.
     conditional: BTreeSet<String>,
+}
+
+/// An assignment in an included env file.
+#[derive(Clone)]
+struct Included {
+    path: String,
+    /// The unexpanded value. Make keeps its quotes, and the spaces before a comment.
+    value: String,
+    is_exact: bool,
+    is_exported: bool,
 }
 
 struct Rule {
@@ -118,8 +134,10 @@ struct Scope<'s, 't> {
     /// The state in which each command starts.
     base: State,
     state: State,
-    /// The variables that included env files set, or `None` if one of these files is missing.
-    included: Option<BTreeSet<String>>,
+    /// The variables that get their values from included env files.
+    included: BTreeMap<String, Included>,
+    /// Whether one of these files is missing.
+    lacks_include: bool,
     /// Cleared when an expansion uses a value that is only approximated.
     is_exact: bool,
     /// Variables that nothing sets. They come from the command line or the environment.
@@ -150,7 +168,8 @@ impl<'s, 't> Scope<'s, 't> {
             automatic: BTreeMap::new(),
             base: State::default(),
             state,
-            included: Some(BTreeSet::new()),
+            included: BTreeMap::new(),
+            lacks_include: false,
             is_exact: true,
             inputs: Vec::new(),
             nesting: 0,
@@ -236,34 +255,70 @@ impl<'s, 't> Scope<'s, 't> {
 
     /// Reads the env files that the Makefile includes.
     fn include(&mut self) {
-        for file in &self.make.env_files {
+        let (make, mut is_missing) = (self.make, false);
+        for (file, is_conditional) in &make.env_files {
             if !self.budget.spend(SEARCH + 64 * file.len()) {
                 return;
             }
             let file = self.expand(file, 0);
             let found = self.world.find(&self.state.folders, &file, Among::Files);
-            let Some(it) = found.first().filter(|_| placeholder::is_known(&file)) else {
-                self.state.others |= self.make.exports_all;
-                self.included = None;
-                continue;
-            };
-            let text =
-                read_script(self.world.tree, &it.path).filter(|it| self.budget.spend(4 * it.len()));
-            for (name, value) in
-                text.iter().flat_map(|it| it.lines()).filter_map(|it| it.split_once('='))
-            {
-                let name = name.trim_start_matches("export ").trim();
-                if is_name(name) {
-                    self.state.variables.insert(name, value.trim());
-                    if let Some(included) = &mut self.included {
-                        included.insert(name.to_owned());
-                    }
-                }
-            }
-            if self.make.exports_all && !self.state.env_files.contains(&it.path) {
-                self.state.env_files.push(it.path.clone());
+            match found.first().filter(|_| placeholder::is_known(&file)) {
+                Some(it) => self.include_file(&it.path, *is_conditional),
+                None => is_missing = true,
             }
         }
+        let inputs = self.inputs.len();
+        for (name, it) in self.included.clone() {
+            let is_exported =
+                it.is_exported || make.exports_all || make.global.exported.contains(&name);
+            if is_exported && !make.unexported.contains(&name) {
+                self.is_exact = true;
+                let value = self.value(&name, 0);
+                let is_known = self.is_exact
+                    && placeholder::is_known(&value)
+                    && !value.contains(&path::rooted(""));
+                self.state.export_from_file(
+                    &name,
+                    &it.path,
+                    is_known.then(|| Formula::literal(&value)).as_ref(),
+                );
+            }
+        }
+        self.inputs.truncate(inputs);
+        self.lacks_include = is_missing;
+        self.state.others |= is_missing && make.exports_all;
+        self.state.is_opaque |= is_missing;
+    }
+
+    fn include_file(&mut self, path: &str, is_conditional: bool) {
+        let Makefile { global, before_include, exports_all, .. } = self.make;
+        let text = read_script(self.world.tree, path)
+            .filter(|it| self.budget.spend(4 * it.len()))
+            .unwrap_or_default();
+        let is_conditional = is_conditional || text.contains("\nendif");
+        for (left, value) in text.lines().filter_map(|it| it.split('#').next()?.split_once('=')) {
+            let name =
+                left.trim_start_matches("export ").trim_end_matches([':', '?', '+', '!']).trim();
+            let is_replaced = global.values.get(name) != before_include.get(name)
+                && !global.defaulted.contains(name)
+                && !global.conditional.contains(name);
+            if !is_name(name) || is_replaced {
+                continue;
+            }
+            let value = value.trim_start().to_owned();
+            let has_rival = self.included.get(name).is_some_and(|it| it.value != value);
+            let is_doubtful = has_rival && is_conditional
+                || left.ends_with(['?', '+', '!'])
+                || value.ends_with('\\');
+            let it = Included {
+                path: path.to_owned(),
+                value,
+                is_exact: !is_doubtful,
+                is_exported: left.starts_with("export "),
+            };
+            self.included.insert(name.to_owned(), it);
+        }
+        self.state.note_file(LoadedFile::new(path, Syntax::Lines), *exports_all);
     }
 
     /// Returns the sets of variables that apply, in order of precedence.
@@ -272,11 +327,13 @@ impl<'s, 't> Scope<'s, 't> {
         [self.arguments].into_iter().chain(specific).chain([&self.make.global]).collect()
     }
 
-    /// Returns the set of variables that decides the value of `name`, or `None` if the environment does.
+    /// Returns the set of variables that decides the value of `name`, or `None` if the environment or an env file does.
     fn layer_of(&self, name: &str) -> Option<&'s Variables> {
         let layer = self.layers().into_iter().find(|it| it.values.contains_key(name))?;
         let is_passed = self.base.given.contains(name) && self.base.variables.get(name).is_some();
-        Some(layer).filter(|it| !is_passed || !it.defaulted.contains(name))
+        let is_included =
+            std::ptr::eq(layer, &raw const self.make.global) && self.included.contains_key(name);
+        Some(layer).filter(|it| !(is_included || is_passed && it.defaulted.contains(name)))
     }
 
     /// Follows one command of a recipe.
@@ -284,7 +341,9 @@ impl<'s, 't> Scope<'s, 't> {
         self.state.clone_from(&self.base);
         let text = self.expand(command.trim_start().trim_start_matches(['@', '-', '+']), 0);
         // Only Docker and the scripts that run it need the environment.
-        if text.contains("stack") || text.contains("compose") || starts(self.world, &text) {
+        if ["stack", "compose", "envsubst"].iter().any(|it| text.contains(it))
+            || starts(self.world, &text)
+        {
             self.export();
         }
         let mut state = std::mem::take(&mut self.state);
@@ -302,7 +361,8 @@ impl<'s, 't> Scope<'s, 't> {
         let exported = layers.iter().flat_map(|layer| {
             layer.exported.iter().chain(layer.values.keys().filter(|_| self.make.exports_all))
         });
-        let exported: BTreeSet<&String> = exported.collect();
+        let exported: BTreeSet<&String> =
+            exported.filter(|it| !self.make.unexported.contains(*it)).collect();
         let defaulted = layers.iter().flat_map(|it| &it.defaulted).cloned();
         if !self
             .budget
@@ -315,13 +375,13 @@ impl<'s, 't> Scope<'s, 't> {
         for name in exported {
             let layer = self.layer_of(name);
             let is_global = layer.is_some_and(|it| std::ptr::eq(it, &raw const self.make.global));
-            let is_included = self.included.as_ref().is_none_or(|it| it.contains(name));
+
             // The environment overrides a value that is set with `?=`.
             let is_open = match layer {
                 Some(it) => it.conditional.contains(name) || it.defaulted.contains(name),
-                None => self.make.exports_all || !is_included || self.included.is_none(),
+                None => self.state.given.contains(name) || !self.included.contains_key(name),
             };
-            if is_open || is_included && is_global {
+            if is_open || self.lacks_include && is_global {
                 self.state.given.insert(name);
                 continue;
             }
@@ -402,10 +462,18 @@ impl<'s, 't> Scope<'s, 't> {
             return it.clone();
         }
         let layer = self.layer_of(name);
-        self.is_exact &= layer.is_none_or(|it| !it.conditional.contains(name))
-            && self.included.as_ref().is_some_and(|it| layer.is_none() || !it.contains(name));
+        self.is_exact &=
+            layer.is_none_or(|it| !it.conditional.contains(name)) && !self.lacks_include;
         if let Some(it) = layer.and_then(|it| it.values.get(name)) {
             return if depth > DEPTH { placeholder::unknown() } else { self.expand(it, depth + 1) };
+        }
+        if let Some(Included { value, is_exact, .. }) = self.included.get(name).cloned() {
+            self.is_exact &= is_exact;
+            return if depth > DEPTH {
+                placeholder::unknown()
+            } else {
+                self.expand(&value, depth + 1)
+            };
         }
         if let Some(it) = self.state.variables.get(name) {
             self.budget.spend(it.len());
@@ -583,16 +651,22 @@ fn read_into(
                             make.rules = rules;
                         }
                         None => {
-                            make.env_files.extend(
-                                file.to_ascii_lowercase().contains("env").then(|| file.to_owned()),
-                            );
+                            if file.to_ascii_lowercase().contains("env")
+                                && budget.spend(64 * make.global.values.len())
+                            {
+                                make.env_files.push((file.to_owned(), conditionals > 0));
+                                make.before_include.clone_from(&make.global.values);
+                            }
                         }
                     }
                 }
             }
             "ifeq" | "ifneq" | "ifdef" | "ifndef" => conditionals += 1,
             "endif" => conditionals = conditionals.saturating_sub(1),
-            "" | "else" | "unexport" => {}
+            "unexport" => {
+                make.unexported.extend(text.split_whitespace().skip(1).map(str::to_owned))
+            }
+            "" | "else" => {}
             _ if word.starts_with('#') => {}
             _ if text == "export" || text.starts_with(".EXPORT_ALL_VARIABLES") => {
                 make.exports_all = true;

@@ -11,6 +11,7 @@ pub(super) mod gitlab;
 mod just;
 mod komodo;
 pub(super) mod make;
+mod matrix;
 mod portainer;
 mod powershell;
 mod reusable;

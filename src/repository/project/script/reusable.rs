@@ -1,10 +1,10 @@
-//! Finds the inputs with which other workflows call a reusable workflow of GitHub.
+//! Finds the inputs with which other workflows call a reusable workflow or a composite action of GitHub.
 
 use swarm_plan_core::source::SourceId;
 use swarm_plan_core::yaml::{self, Node};
 
 use crate::repository::project::script::budget::Budget;
-use crate::repository::project::script::scope::{Scope, expressions, turns};
+use crate::repository::project::script::scope::{Scope, exact, expressions, turns};
 use crate::repository::project::script::{entries, read_script, scalar};
 use crate::repository::project::shell::State;
 use crate::repository::project::world::World;
@@ -26,14 +26,22 @@ pub(super) fn with_inputs(
     budget: &Budget,
 ) -> Vec<State> {
     let call = root.get("on").and_then(|it| it.get("workflow_call"));
-    let Some((call, own)) = call.zip(chain.last()) else { return vec![start.clone()] };
+    let is_action = root.get("runs").is_some_and(|it| it.get("steps").is_some());
+    let Some((call, own)) = call.or(is_action.then_some(root)).zip(chain.last()) else {
+        return vec![start.clone()];
+    };
     let mut defaults = start.clone();
     for input in entries(call.get("inputs")) {
         let name = format!("inputs.{}", input.key.text);
         let default = input.node.get("default").and_then(scalar).map(|it| expressions(&it));
         defaults.variables.insert(&name, &placeholder::variable(&name, default.as_deref()));
     }
-    let (directory, used) = (path::folder(own), format!("./{own}"));
+    let (directory, used) = if is_action {
+        (".github/workflows", path::folder(own))
+    } else {
+        (path::folder(own), *own)
+    };
+    let used = format!("./{used}");
     let siblings = world.below(directory, false).map(|it| path::join(directory, it));
     let siblings = siblings.filter(|it| {
         matches!(it.rsplit_once('.'), Some((_, "yml" | "yaml")))
@@ -49,24 +57,53 @@ pub(super) fn with_inputs(
         }
         let caller = yaml::parse(SourceId::default(), &text).root;
         let outer = with_inputs(world, &[chain, &[file.as_str()]].concat(), &caller, start, budget);
-        let jobs = entries(caller.get("jobs")).iter().filter_map(|it| it.node.as_map());
-        for job in jobs.filter(|it| it.get("uses").and_then(Node::as_text) == Some(&used)) {
+        for levels in calls(&caller, &used) {
             let turns = outer.iter().flat_map(|state| {
                 let mut scope = Scope { state: state.clone(), ..Scope::default() };
-                scope.enter(job, world, budget);
+                for map in levels.iter().filter_map(|it| it.as_map()) {
+                    scope.enter(map, world, budget);
+                }
                 turns(&scope, budget)
             });
             for turn in turns.take(MAX_CALLS - states.len()) {
-                let mut state = defaults.clone();
-                for input in entries(job.get("with")) {
-                    let value =
-                        scalar(&input.node).map(|it| turn.resolve(&expressions(&it), budget));
-                    let value = value.unwrap_or_else(placeholder::unknown);
-                    state.variables.insert(&format!("inputs.{}", input.key.text), &value);
+                // Only an action inherits the variables of its caller.
+                let mut state = if is_action { turn.clone() } else { defaults.clone() };
+                if is_action && text.contains("GITHUB_ENV") {
+                    state.forget_literals();
+                }
+                let unset = entries(call.get("inputs"))
+                    .iter()
+                    .filter_map(|it| Some((&it.key.text, it.node.get("default")?)));
+                let given = entries(levels.last().and_then(|it| it.get("with")))
+                    .iter()
+                    .map(|it| (&it.key.text, &it.node));
+                for (key, node) in unset.chain(given) {
+                    let name = format!("inputs.{key}");
+                    let value = scalar(node).map(|it| turn.resolve(&expressions(&it), budget));
+                    state.variables.insert(&name, &value.unwrap_or_else(placeholder::unknown));
+                    let value = exact(node).map(|it| turn.resolve_exactly(&it));
+                    state.set_literal(
+                        &name,
+                        value.as_deref().filter(|it| placeholder::is_known(it)),
+                    );
                 }
                 states.push(state);
             }
         }
     }
     if states.is_empty() { vec![defaults] } else { states }
+}
+
+/// Returns each job or step of a workflow that uses the path `used`, preceded by the mappings that enclose it.
+fn calls<'n>(workflow: &'n Node, used: &str) -> Vec<Vec<&'n Node>> {
+    let uses = |it: &&Node| {
+        it.get("uses").and_then(Node::as_text).is_some_and(|it| it.trim_end_matches('/') == used)
+    };
+    let mut found = Vec::new();
+    for job in entries(workflow.get("jobs")).iter().map(|it| &it.node) {
+        found.extend(uses(&job).then(|| vec![job]));
+        let steps = job.get("steps").and_then(Node::as_list).unwrap_or_default();
+        found.extend(steps.iter().filter(uses).map(|step| vec![workflow, job, step]));
+    }
+    found
 }

@@ -4,9 +4,11 @@ use std::rc::Rc;
 
 use swarm_plan_core::yaml::{Entry, Map, Node, Value};
 
+use crate::deployers::loaded::Syntax;
 use crate::repository::project::path;
 use crate::repository::project::placeholder;
-use crate::repository::project::script::budget::Budget;
+use crate::repository::project::script::budget::{Budget, SEARCH};
+use crate::repository::project::script::matrix::{self, Row};
 use crate::repository::project::script::scalar;
 use crate::repository::project::script::text::Dialect;
 use crate::repository::project::script::written::Written;
@@ -16,7 +18,7 @@ use crate::repository::project::world::Among;
 use crate::repository::project::world::World;
 
 /// The maximum number of combinations of the values of matrices and loops.
-const TURNS: usize = 300;
+pub(super) const TURNS: usize = 300;
 
 /// The maximum number of directories in which a command can run.
 const MAX_DIRECTORIES: usize = 64;
@@ -25,8 +27,8 @@ const MAX_DIRECTORIES: usize = 64;
 #[derive(Clone, Default)]
 pub(super) struct Scope {
     pub(super) state: State,
-    /// The variables of matrices and loops, each with its values.
-    pub(super) choices: Vec<Rc<(String, Vec<String>)>>,
+    /// The rows of each matrix and loop.
+    pub(super) choices: Vec<Rc<[Row]>>,
     /// The language of the commands.
     pub(super) dialect: Dialect,
     /// Whether variables have the values that the file gives them, as in a Taskfile or a playbook. In a
@@ -54,6 +56,8 @@ impl Scope {
             }
             if entry.key.text == "dotenv" && self.has_final_values {
                 self.read_dotenv(&entry.node, world, budget);
+            } else if entry.key.text == "with_fileglob" {
+                self.choose_files(&entry.node, world, budget);
             } else {
                 surround(&entry.key.text, &entry.node, self, budget);
             }
@@ -99,7 +103,7 @@ impl Scope {
             let file = placeholder::settled(&file).unwrap_or_default();
             let mut candidates = self.state.folders.iter().map(|it| path::join(it, &file));
             match candidates.find(|it| world.has_file(it)) {
-                Some(file) => self.state.read_env_file(world, &file, true, budget),
+                Some(file) => self.state.read_env_file(world, &file, Syntax::Dotenv, budget),
                 None => self.state.miss_env_file(&file),
             }
         }
@@ -132,10 +136,12 @@ impl Scope {
                 Some(value).filter(|it| is_certain && placeholder::is_known(it)),
             );
         }
+        // A filter may remove the quotes, which GitHub would keep.
+        let syntax = if written.is_changed { Syntax::Dotenv } else { Syntax::Lines };
         for source in &written.sources {
             let found = world.find(&source.folders, &source.path, Among::Files);
             match found.first().filter(|_| is_certain && placeholder::is_known(&source.path)) {
-                Some(file) => self.state.read_env_file(world, &file.path, true, budget),
+                Some(file) => self.state.read_env_file(world, &file.path, syntax, budget),
                 None => Written { is_open: true, ..Written::default() }.apply(&mut self.state),
             }
         }
@@ -153,13 +159,49 @@ impl Scope {
         } else {
             self.state.given.insert(name);
             if let Some(value) = scalar(&entry.node) {
-                self.state.variables.insert(name, &expressions(&value));
+                self.state
+                    .variables
+                    .insert(name, &self.state.resolve_exactly(&expressions(&value)));
             }
-            let is_literal =
-                |it: &String| !is_reference && !it.contains(['$', '`']) && !it.contains("{{");
-            self.state.set_literal(name, scalar(&entry.node).filter(is_literal).as_deref());
+            // Other systems than GitHub expand `$NAME` in a value.
+            let is_plain = |it: &String| !is_reference && !it.contains(['$', '`']);
+            let value =
+                exact(&entry.node).filter(is_plain).map(|it| self.state.resolve_exactly(&it));
+            self.state.set_literal(name, value.as_deref());
         }
     }
+
+    /// Adds a loop over the files of Ansible's `with_fileglob`.
+    fn choose_files(&mut self, patterns: &Node, world: &World, budget: &Budget) {
+        let patterns = patterns.as_list().unwrap_or(std::slice::from_ref(patterns)).iter();
+        let folders: Vec<String> = self
+            .state
+            .folders
+            .iter()
+            .flat_map(|it| [path::join(it, "files"), it.clone()])
+            .collect();
+        let patterns = patterns
+            .filter_map(Node::as_text)
+            .take_while(|_| budget.spend(SEARCH + world.search_cost()));
+        let files = patterns.flat_map(|it| {
+            world.find(&folders, &self.state.resolve(&expressions(it), budget), Among::Files)
+        });
+        let rows = files.take(TURNS).map(|it| Row {
+            values: [("item".to_owned(), path::rooted(&it.path))].into(),
+            ..Row::default()
+        });
+        choose(rows.collect(), self);
+    }
+}
+
+/// Returns a scalar with a placeholder for each expression, or `None` if one has an operator or a function.
+pub(super) fn exact(node: &Node) -> Option<String> {
+    let text = scalar(node)?;
+    let is_name =
+        |it: &str| it.trim().chars().all(|it| it.is_ascii_alphanumeric() || "._-".contains(it));
+    let is_plain =
+        text.split("{{").skip(1).all(|it| it.split_once("}}").is_some_and(|it| is_name(it.0)));
+    is_plain.then(|| expressions(&text)).filter(|it| !it.contains(&path::rooted("")))
 }
 
 fn surround(key: &str, node: &Node, scope: &mut Scope, budget: &Budget) {
@@ -215,36 +257,42 @@ fn surround(key: &str, node: &Node, scope: &mut Scope, budget: &Budget) {
                 scope.dialect = Dialect::from_name(shell);
             }
         }
-        "strategy" => {
-            let matrix = node.get("matrix").and_then(Node::as_map);
-            for it in matrix.map_or(&[][..], |it| &it.entries) {
-                choose(format!("matrix.{}", it.key.text), &it.node, scope);
-            }
+        "strategy" => choose(node.get("matrix").map(matrix::rows).unwrap_or_default(), scope),
+        "loop" | "with_items" | "with_list" => {
+            let items = node.as_list().unwrap_or_default().iter().take(TURNS);
+            choose(
+                items
+                    .map(|it| Row { values: matrix::flatten("item", it), ..Row::default() })
+                    .collect(),
+                scope,
+            );
         }
-        "loop" | "with_items" | "with_list" => choose("item".to_owned(), node, scope),
         _ => {}
     }
 }
 
-fn choose(name: String, node: &Node, scope: &mut Scope) {
-    let values: Vec<String> =
-        node.as_list().unwrap_or_default().iter().filter_map(scalar).collect();
-    if !values.is_empty() {
-        scope.choices.push(Rc::new((name, values)));
+fn choose(rows: Vec<Row>, scope: &mut Scope) {
+    if !rows.is_empty() {
+        scope.choices.push(rows.into());
     }
 }
 
 /// Returns a state for each combination of choices.
 pub(super) fn turns(scope: &Scope, budget: &Budget) -> Vec<State> {
     let mut states = vec![scope.state.clone()];
-    for (name, values) in scope.choices.iter().map(Rc::as_ref) {
-        let pairs = states.iter().flat_map(|state| values.iter().map(move |value| (state, value)));
+    for rows in &scope.choices {
+        let pairs = states.iter().flat_map(|state| rows.iter().map(move |row| (state, row)));
+        let size = |row: &Row| row.values.values().map(|it| 64 + it.len()).sum::<usize>();
         let pairs =
-            pairs.take(TURNS).take_while(|(state, value)| budget.spend(state.size() + value.len()));
-        let next = pairs.map(|(state, value)| {
+            pairs.take(TURNS).take_while(|(state, row)| budget.spend(state.size() + size(row)));
+        let next = pairs.map(|(state, row)| {
             let mut state = state.clone();
-            state.variables.insert(name, value);
-            if name.starts_with("matrix.") {
+            for (name, value) in &row.values {
+                state.variables.insert(name, value);
+                state
+                    .set_literal(name, Some(value.as_str()).filter(|it| placeholder::is_known(it)));
+            }
+            for (name, value) in &row.branches {
                 state.trail.take(name, value);
             }
             state
@@ -252,6 +300,7 @@ pub(super) fn turns(scope: &Scope, budget: &Budget) -> Vec<State> {
         states = next.collect();
     }
     for state in &mut states {
+        state.settle(budget);
         let resolve = |it: &Option<String>| it.as_ref().map(|it| state.resolve(it, budget));
         let resolved = (resolve(&state.trail.host), resolve(&state.trail.environment));
         (state.trail.host, state.trail.environment) = resolved;

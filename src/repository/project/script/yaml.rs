@@ -51,6 +51,9 @@ pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFac
     if is_workflow(&script.path) {
         state.folders = vec![String::new()].into();
     }
+    if let Some((role, _)) = script.path.rsplit_once("/tasks/") {
+        state.variables.insert("role_path", &path::rooted(role));
+    }
     let is_taskfile = path::name(&script.path).to_ascii_lowercase().starts_with("taskfile");
     let has_final_values = is_taskfile || document.root.as_list().is_some();
     let states = with_inputs(world, &[script.path.as_str()], &document.root, &state, &facts.budget);
@@ -63,9 +66,14 @@ pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFac
 
 /// Like [`find_deploys`], for a pipeline of GitLab. Each job is a run.
 pub(super) fn find_deploys_in_jobs(world: &World, script: &Script, facts: &mut ScriptFacts) {
-    let Pipeline { sources, jobs } = gitlab::build(world, script, &facts.budget);
-    let mut reader = Reader::new(world, &script.path, &sources, facts);
-    for job in &jobs {
+    for pipeline in gitlab::build(world, script, &facts.budget) {
+        read_jobs(world, script, &pipeline, facts);
+    }
+}
+
+fn read_jobs(world: &World, script: &Script, pipeline: &Pipeline, facts: &mut ScriptFacts) {
+    let mut reader = Reader::new(world, &script.path, &pipeline.sources, facts);
+    for job in &pipeline.jobs {
         reader.facts.begin_run(format!("{} {}", script.path, job.name));
         for (number, variables) in job.variants.iter().enumerate() {
             let mut state = start(&script.path);
@@ -180,8 +188,15 @@ impl<'r, 't> Reader<'r, 't> {
                         Written::by_step(item, self.world, &self.facts.budget)
                             .apply(&mut scope.state);
                     }
-                    for written in std::mem::take(&mut self.facts.handed_on) {
-                        scope.receive(&written, is_certain, self.world, &self.facts.budget);
+                    let handed_on = std::mem::take(&mut self.facts.handed_on);
+                    // The rows of a matrix share the scope, but each can write its own values.
+                    let rows: usize =
+                        scope.choices.iter().map(|it| it.len()).fold(1, usize::saturating_mul);
+                    for written in &handed_on {
+                        let is_certain = is_certain
+                            && (rows == 1
+                                || handed_on.iter().filter(|it| *it == written).count() >= rows);
+                        scope.receive(written, is_certain, self.world, &self.facts.budget);
                     }
                 }
             }
@@ -206,7 +221,36 @@ impl<'r, 't> Reader<'r, 't> {
         }
         if map.get("dest").or_else(|| map.get("regexp")).is_some() {
             for state in self.turns(&scope) {
-                ansible::record_write(name, map, &Place::line_of(self.path, 1), &state, self.facts);
+                let argument = |key: &str| map.get(key).and_then(scalar).map(|it| expressions(&it));
+                ansible::record_write(
+                    name,
+                    &argument,
+                    &Place::line_of(self.path, 1),
+                    &state,
+                    self.facts,
+                );
+            }
+        }
+        // The arguments of a module can also be one string, as in `template: src=a dest=b`.
+        for entry in map
+            .entries
+            .iter()
+            .filter(|it| it.key.text.ends_with("template") || it.key.text.ends_with("copy"))
+        {
+            let Some(text) = entry.node.as_text().map(expressions) else { continue };
+            let argument = |key: &str| {
+                text.split_whitespace()
+                    .find_map(|it| it.strip_prefix(key)?.strip_prefix('='))
+                    .map(|it| it.replace(['"', '\''], ""))
+            };
+            for state in self.turns(&scope) {
+                ansible::record_write(
+                    &entry.key.text,
+                    &argument,
+                    &Place::line_of(self.path, 1),
+                    &state,
+                    self.facts,
+                );
             }
         }
         self.listed(map, &scope, name);
@@ -437,11 +481,14 @@ impl<'r, 't> Reader<'r, 't> {
 /// Returns whether a command can log in, set a variable, choose a context, remove a stack, or render or edit a stack file, for
 /// a deploy in a later step.
 fn prepares_deploy(text: &str) -> bool {
-    ["docker login", "context use", "yq -i", "GITHUB_ENV"].iter().any(|it| text.contains(it))
+    ["docker login", "context use", "yq -i", "GITHUB_ENV", "envsubst", "network create"]
+        .iter()
+        .any(|it| text.contains(it))
         || mentions_removal(text)
         || mentions_build(text)
         || text.contains("service update")
-        || text.contains("compose ") && text.contains(" config")
+        || text.contains("compose ")
+            && (text.contains(" config") || text.contains(" build") || text.contains(" push"))
 }
 
 /// Collects the strings of a list, including those of nested lists, which aliases often create.

@@ -9,7 +9,7 @@ use crate::repository::project::world::has_glob;
 
 const NAMES: [&str; 24] = [
     "xargs", "cd", "pushd", "set", "source", ".", "exit", "return", "continue", "break", "shift",
-    "eval", "echo", "printf", "pwd", "dirname", "basename", "realpath", "readlink", "git", "ls",
+    "unset", "echo", "printf", "pwd", "dirname", "basename", "realpath", "readlink", "git", "ls",
     "find", "true", "mktemp",
 ];
 
@@ -39,11 +39,13 @@ impl Runner<'_, '_> {
                 }
             }
             "shift" => shift(&mut state),
-            "eval" => {
+            "unset" if first != "-f" => {
+                for name in words {
+                    state.unset(name);
+                }
                 if !words.iter().all(|it| placeholder::is_known(it)) {
                     state.forget_literals();
                 }
-                return Some(self.nested(vec![state], &words.join(" ")));
             }
             "echo" | "printf" => {
                 let words: Vec<&str> = words

@@ -2,7 +2,7 @@
 
 use crate::repository::project::kind::{Kind, kind};
 use crate::repository::project::path;
-use crate::repository::project::script::make;
+use crate::repository::project::script::{make, mentions_deploy};
 use crate::repository::project::script_facts::Place;
 use crate::repository::project::shell::docker::{options, positionals};
 use crate::repository::project::shell::run::Runner;
@@ -35,6 +35,16 @@ impl Runner<'_, '_> {
         else {
             return false;
         };
+        // A script that renders the files in its arguments is a filter like any other.
+        let renders = !is_make
+            && ["envsubst", "stack config"].iter().any(|it| text.contains(it))
+            && !text.contains("sed -i");
+        if renders
+            && (self.captures > 0 || arguments.iter().any(|it| it.contains(".y")))
+            && !mentions_deploy(text)
+        {
+            return false;
+        }
         let call = if is_make { format!("{path} {}", arguments.join(" ")) } else { path.clone() };
         if call == self.place.path
             || self.facts.calls.contains(&call)
@@ -44,7 +54,7 @@ impl Runner<'_, '_> {
             return true;
         }
         let mut inner = State { output: Output::default(), ..state.clone() };
-        inner.exports_all = false;
+        inner.start_process();
         inner.variables.retain(|it, _| state.given.contains(it));
         for (name, value) in state.known_values() {
             inner.variables.insert(&name, &value);

@@ -11,6 +11,8 @@ use crate::repository::project::placeholder::{self, Part};
 use crate::repository::project::script::budget::SEARCH;
 use crate::repository::project::script_facts::Wanted;
 use crate::repository::project::shell::client::Client;
+use crate::repository::project::shell::environment::is_name;
+use crate::repository::project::shell::exported::Renderer;
 use crate::repository::project::shell::run::Runner;
 use crate::repository::project::shell::state::{Output, Source, State};
 
@@ -43,15 +45,42 @@ impl Runner<'_, '_> {
         if let Some(at) = subcommand(words, &["stack"], &["config"]) {
             let mut state = state.clone();
             let sources = options(&words[at..], &["-c", "--compose-file"]);
-            let sources = sources.iter().map(|it| state.source(it)).collect();
-            state.output = Output { sources, ..Output::default() };
+            state.output = Output::default();
+            for file in &sources {
+                let read = Output { sources: vec![state.source(file)], ..Output::default() };
+                state.output.add(if file == "-" { Output::clone(&state.input) } else { read });
+            }
             state.output.processing.is_interpolated =
                 !words.iter().any(|it| it.starts_with("--skip-interpolation"));
+            if state.output.processing.is_interpolated {
+                let rendering = self.rendering(&state, Renderer::Docker);
+                state.output.renderings.push(rendering);
+            }
             return Some(vec![state]);
         }
         if let Some(at) = subcommand(words, &["docker"], &["login"]) {
             self.facts.logins.push(login(&words[at..]));
             return Some(vec![state.clone()]);
+        }
+        if let Some(at) = subcommand(words, &["network"], &["create"]) {
+            let with_value = [
+                "-d",
+                "--driver",
+                "-o",
+                "--opt",
+                "--subnet",
+                "--gateway",
+                "--ip-range",
+                "--label",
+                "--scope",
+            ];
+            let is_for_swarm = options(&words[at..], &["-d", "--driver", "--scope"])
+                .iter()
+                .any(|it| it == "overlay" || it == "swarm");
+            let name = positionals(&words[at..], &with_value)
+                .pop()
+                .and_then(|it| placeholder::settled(it));
+            self.facts.networks.extend(name.filter(|_| is_for_swarm).map(Into::into));
         }
         self.record_images(state, words);
         let is_standalone =
@@ -89,8 +118,12 @@ impl Runner<'_, '_> {
             }
             // A command in documentation does not rule out that a tool does the real deploy.
             let tool = (!self.place.is_document).then_some(Tool::Docker);
-            let lost_variables =
-                if self.facts.is_example { Vec::new() } else { self.lost_variables(state, before) };
+            let lost_variables = if self.facts.is_example || state.is_opaque && before[0] != "sudo"
+            {
+                Vec::new()
+            } else {
+                self.lost_variables(state, before)
+            };
             let detach = words
                 .iter()
                 .rev()
@@ -102,7 +135,8 @@ impl Runner<'_, '_> {
             let swarm = client.selection().filter(|_| !self.place.is_document).map(Arc::new);
             let method =
                 Method { tool, flags, swarm, waits_for_tasks, lost_variables, ..Method::default() };
-            self.facts.deploy(self.place, self.at, &client.aimed(), name, files, method);
+            let state = behind_wrappers(client.aimed(), before);
+            self.facts.deploy(self.place, self.at, &state, name, files, method);
         }
         state.clone()
     }
@@ -164,6 +198,9 @@ impl Runner<'_, '_> {
         }
         let sources: Vec<Source> = files.iter().map(|it| state.source(it)).collect();
         if !matches!(command, "config" | "convert") {
+            if command == "build" {
+                self.record_compose_build(&state, &files, &words[at + 1..]);
+            }
             if matches!(command, "up" | "run" | "start") {
                 self.facts.started.extend(sources);
             }
@@ -191,11 +228,14 @@ impl Runner<'_, '_> {
                 pipeline.absent_env_files.extend(state.absent_env_file(&it));
             }
         }
+        if !words.iter().any(|it| it == "--no-interpolate") {
+            printed.renderings.push(self.rendering(&state, Renderer::Compose));
+        }
         printed.processing.compose = Some(Box::new(pipeline));
         state.output = printed;
         if let Some(target) = options(words, &["-o", "--output"]).pop() {
             let printed = std::mem::take(&mut state.output);
-            self.facts.made(self.place, state.source(&target), printed);
+            self.facts.wrote(self.place, &state, &target, printed);
         }
         state
     }
@@ -249,6 +289,25 @@ impl Runner<'_, '_> {
             state.folders.iter().any(|it| self.world.has_file(&path::join(it, &name)))
         })
     }
+}
+
+/// Returns the state of a Docker command that starts with `words`, which can include `sudo`, `ssh` or another wrapper.
+fn behind_wrappers(mut state: State, words: &[String]) -> State {
+    let program = words.first().map_or("", |it| path::name(it));
+    state.is_opaque |=
+        !matches!(program, "docker" | "docker.exe" | "exec" | "time" | "command" | "sudo" | "ssh");
+    if ssh_destination(words).is_some() {
+        for name in state.given.clone().iter() {
+            state.set_literal(name, None);
+        }
+    }
+    for (name, value) in words.iter().filter_map(|it| it.split_once('=')).filter(|it| is_name(it.0))
+    {
+        if state.known_value(name) != Some(value) {
+            state.forget(name);
+        }
+    }
+    state
 }
 
 /// Returns the destination if `words` run `ssh`.

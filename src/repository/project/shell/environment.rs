@@ -1,19 +1,17 @@
-//! Variables that a script sets, exports, and reads from files.
+//! Variables that a script sets and exports.
 
-use crate::deployers::env_file::{self, Dialect};
-use crate::repository::project::placeholder;
+use crate::deployers::shell_file::{Formula, quote};
 use crate::repository::project::script::budget::{Budget, SEARCH};
-use crate::repository::project::script::{gitlab, read_script};
+use crate::repository::project::script::gitlab;
+use crate::repository::project::shell::load::Usage;
 use crate::repository::project::shell::relevant::used;
 use crate::repository::project::shell::run::{Runner, distinct};
-use crate::repository::project::shell::state::{Flow, State};
-use crate::repository::project::world::{Among, Match, World};
+use crate::repository::project::shell::state::{Output, State};
+use crate::repository::project::world::{Among, Match};
+use crate::repository::project::{path, placeholder};
 
 /// The longest path that is looked up, in bytes.
 pub(super) const MAX_PATH: usize = 1024;
-
-/// The most env files of one kind that a state remembers.
-const MAX_NOTED: usize = 16;
 
 impl Runner<'_, '_> {
     /// Runs `NAME=value`, `NAME+=value` or `NAME=(a b)`. Returns the name, or `None` for any other word.
@@ -33,12 +31,23 @@ impl Runner<'_, '_> {
         if !used(right).any(|it| it == name) {
             state.declare(name);
         }
-        let literal = literal(right).filter(|_| !adds && key.is_none());
-        if !self.relevant.contains(name) {
-            if state.exports_all {
-                state.give(name);
-            }
-            state.set_literal(name, literal);
+        let formula =
+            exact(state, &if adds { format!("${{{name}}}{right}") } else { right.to_owned() });
+        let formula = formula.filter(|it| key.is_none() && self.facts.budget.spend(it.0.len()));
+        let literal = formula.as_ref().and_then(Formula::value);
+        if state.exports_all {
+            state.give(name);
+        }
+        // `NAME=${NAME:-value}` leaves the value of an env file as it is.
+        if literal.is_some()
+            && self.env_file.is_none()
+            && state.from_files.get(name).is_some()
+            && state.literal(name) == literal.as_deref()
+        {
+            return Some(name.to_owned());
+        }
+        if self.env_file.is_none() && !self.relevant.contains(name) {
+            state.set_literal(name, literal.as_deref());
             return Some(name.to_owned());
         }
         if let Some(key) = key {
@@ -46,7 +55,9 @@ impl Runner<'_, '_> {
             entry(state, name, &key, &value, &self.facts.budget);
             return Some(name.to_owned());
         }
-        let value = if let Some(list) = right.strip_prefix('(') {
+        let value = if let Some(value) = literal.as_ref().filter(|_| !adds) {
+            value.clone()
+        } else if let Some(list) = right.strip_prefix('(') {
             let list = list.trim_end_matches(')').to_owned();
             self.array(state, name, &list)
         } else {
@@ -59,7 +70,10 @@ impl Runner<'_, '_> {
         };
         if self.facts.budget.allocate(value.len()) {
             state.set(name, &value);
-            state.set_literal(name, literal);
+            match &self.env_file {
+                Some(path) => state.set_from_file(name, path, formula.as_ref()),
+                None => state.set_literal(name, literal.as_deref()),
+            }
         }
         Some(name.to_owned())
     }
@@ -80,10 +94,8 @@ impl Runner<'_, '_> {
         }
         match name {
             "WORKSPACE" | "CI_PROJECT_DIR" | "GITHUB_WORKSPACE" | "CI_WORKSPACE"
-            | "DRONE_WORKSPACE" => crate::repository::project::path::rooted(""),
-            "PWD" => {
-                crate::repository::project::path::rooted(state.folders.first().map_or("", |it| it))
-            }
+            | "DRONE_WORKSPACE" => path::rooted(""),
+            "PWD" => path::rooted(state.folders.first().map_or("", |it| it)),
             _ => placeholder::variable(name, None),
         }
     }
@@ -99,7 +111,7 @@ impl Runner<'_, '_> {
                 rest = comment.find('\n').map_or("", |it| &comment[it..]);
                 continue;
             }
-            let length = super::quote::word(rest);
+            let length = quote::word(rest);
             if length == 0 {
                 break;
             }
@@ -123,59 +135,62 @@ impl Runner<'_, '_> {
 
     /// Interprets `export`, which makes variables visible to programs.
     pub(super) fn export(&mut self, mut state: State, words: &[String]) -> Vec<State> {
-        let mut states = Vec::new();
-        for word in words.iter().filter(|it| !it.starts_with('-')) {
-            if let Some(name) = self.assign(&mut state, word) {
-                state.give(&name);
-                continue;
+        if words.first().is_some_and(|it| it == "-n") {
+            for name in words {
+                state.given.0.remove(name);
             }
-            for it in self.fields(&mut state, word) {
-                match placeholder::parts(&it).as_slice() {
-                    [placeholder::Part::Content(path) | placeholder::Part::Excerpt(path), ..] => {
-                        states.push((*path).to_owned());
-                    }
-                    [placeholder::Part::Known(name)] => {
-                        let assigned = name.split_once('=').map(|it| it.0);
-                        if is_name(assigned.unwrap_or(name)) {
-                            state.give(assigned.unwrap_or(name));
-                        }
-                        state.set_literal(assigned.unwrap_or_default(), None);
-                    }
+            return vec![state];
+        }
+        let mut states = vec![state];
+        let mut assigned: Vec<&str> = Vec::new();
+        for word in words.iter().filter(|it| !it.starts_with('-')) {
+            states =
+                distinct(states.into_iter().flat_map(|it| self.export_word(it, word)).collect());
+            let Some((name, value)) = word.split_once('=') else { continue };
+            // The shell expands all arguments before it assigns the first.
+            if self.facts.budget.spend(assigned.len())
+                && used(value).any(|it| assigned.contains(&it.as_str()))
+            {
+                for state in &mut states {
+                    state.set_literal(name, None);
+                }
+            }
+            assigned.push(name);
+        }
+        states
+    }
+
+    /// Interprets one unexpanded argument of `export` or `env`.
+    fn export_word(&mut self, mut state: State, word: &str) -> Vec<State> {
+        if let Some(name) = self.assign(&mut state, word) {
+            state.give(&name);
+            return vec![state];
+        }
+        for it in self.fields(&mut state, word) {
+            if let Some(output) = self.output_in(&state, &it) {
+                return if word.starts_with('"') {
+                    self.load(state, &output, Usage::Unknown)
+                } else {
+                    self.export_output(state, &output)
+                };
+            }
+            match it.split_once('=') {
+                Some((name, _)) if is_name(name) => state.forget(name),
+                None if is_name(&it) => state.give(&it),
+                _ if placeholder::is_known(&it) => {}
+                // A loop exports the lines of its input.
+                _ if !state.input.sources.is_empty() => {
+                    let input = Output::clone(&std::mem::take(&mut state.input));
+                    return self.load(state, &input, Usage::Unknown);
+                }
+                _ => {
                     // `export $(command)` can set any variable.
-                    [placeholder::Part::Variable("", _)] => {
-                        state.others = true;
-                        state.forget_literals();
-                    }
-                    _ => state.forget_literals(),
+                    state.others |= it == placeholder::unknown();
+                    state.forget_literals();
                 }
             }
         }
-        let mut ways = vec![state];
-        for path in states {
-            ways =
-                distinct(ways.into_iter().flat_map(|it| self.env_file(it, &path, true)).collect());
-        }
-        ways
-    }
-
-    /// Reads a file of `NAME=value` lines. Returns a state for each file that the path can refer to.
-    pub(super) fn env_file(&mut self, mut state: State, path: &str, exports: bool) -> Vec<State> {
-        // The reader of a document fills in a blank such as `<folder>`, so it stands for no file in particular.
-        let has_blank = self.place.is_document && path.contains(&placeholder::unknown());
-        let found = if has_blank { Vec::new() } else { self.find(&state, path) };
-        if found.is_empty() {
-            if exports {
-                state.miss_env_file(path);
-            }
-            state.forget_literals();
-            return vec![state];
-        }
-        let all = found.into_iter().take(16).map(|file| {
-            let mut state = state.bound(&file.values, &self.facts.budget);
-            state.read_env_file(self.world, &file.path, exports, &self.facts.budget);
-            state
-        });
-        all.collect()
+        vec![state]
     }
 
     /// Returns the files of the tree that a path can refer to.
@@ -186,84 +201,20 @@ impl Runner<'_, '_> {
         }
         self.world.find(&state.folders, path, Among::Files)
     }
-
-    /// Interprets `source FILE`, where the file is an env file or another script.
-    pub(super) fn source(&mut self, mut state: State, path: &str) -> Vec<State> {
-        let exports = state.exports_all;
-        let found = self.find(&state, path);
-        let script = found.first().filter(|it| it.values.is_empty() && is_script(&it.path));
-        let text = script.and_then(|it| read_script(self.world.tree, &it.path));
-        let Some(text) = text else {
-            let room = MAX_NOTED.saturating_sub(state.shell_env_files.len());
-            state.shell_env_files.extend(found.into_iter().take(room).map(|it| it.path));
-            return self.env_file(state, path, exports);
-        };
-        let mut states = self.nested(vec![state], &text);
-        for it in &mut states {
-            it.flow = Flow::On;
-        }
-        states
-    }
 }
 
-impl State {
-    /// Returns the path from the root for an env file that the tree lacks, if the path is known.
-    pub(super) fn absent_env_file(&self, path: &str) -> Option<String> {
-        let folder = self.folders.first().map_or("", |it| it);
-        let is_known = placeholder::is_known(path) && (1..=MAX_PATH).contains(&path.len());
-        is_known.then(|| crate::repository::project::path::join(folder, path))
-    }
-
-    /// Records that the deploy exports the variables of a file that the tree lacks.
-    pub(in crate::repository::project) fn miss_env_file(&mut self, path: &str) {
-        self.others = true;
-        if let Some(file) = self.absent_env_file(path)
-            && self.absent_env_files.len() < MAX_NOTED
-        {
-            self.absent_env_files.push(file);
-        }
-    }
-
-    /// Sets the variables of an env file of the tree.
-    pub(in crate::repository::project) fn read_env_file(
-        &mut self,
-        world: &World,
-        path: &str,
-        exports: bool,
-        budget: &Budget,
-    ) {
-        let text = read_script(world.tree, path).unwrap_or_default();
-        if !budget.spend(4 * text.len()) {
-            return;
-        }
-        let is_encrypted = text.contains("ENC[AES256") || text.is_empty();
-        let file = env_file::parse(&text, Dialect::Shell);
-        for (assignment, value) in file.values(|_, earlier| earlier.cloned()) {
-            let (name, is_exported) = (assignment.name.as_str(), assignment.is_exported);
-            if !is_name(name) {
-                continue;
-            }
-            let is_known = !is_encrypted && !value.contains(['$', '`']);
-            let value = if is_known { value } else { placeholder::variable(name, None) };
-            self.variables.insert(name, &value);
-            // The exact value is read from the file, together with the stack.
-            self.set_literal(name, None);
-            if exports || is_exported {
-                self.give(name);
-            }
-            self.declare(name);
-        }
-        if exports && !is_encrypted && self.env_files.iter().all(|it| it != path) {
-            self.env_files.push(path.to_owned());
-        }
-    }
-}
-
-/// Returns the value of a word that contains no expansion.
-fn literal(word: &str) -> Option<&str> {
-    let unquoted = ['"', '\''].into_iter().find_map(|it| word.strip_prefix(it)?.strip_suffix(it));
-    let is_plain = |it: &&str| !it.contains(['$', '`', '\\', '"', '\'', '(', '~']);
-    Some(unquoted.unwrap_or(word)).filter(|it| is_plain(it) && placeholder::is_known(it))
+/// Returns the exact value of the word after `NAME=`, as far as the state has its variables.
+fn exact(state: &State, word: &str) -> Option<Formula> {
+    // A pipeline fills in its expressions before the shell reads the word.
+    let is_of_pipeline = |name: &str| name.starts_with("matrix.") || name.starts_with("inputs.");
+    let word = placeholder::resolve(word, |name| {
+        let value =
+            state.literal(name).filter(|it| is_of_pipeline(name) && quote::word(it) == it.len());
+        value.map(str::to_owned)
+    });
+    // The absolute path of the repository is not known.
+    let is_known = placeholder::is_known(&word) && !word.contains(&path::rooted(""));
+    state.evaluate(&Formula::of_word(&word).filter(|_| is_known)?)
 }
 
 /// Sets an element of an associative array, which is stored as a variable of its own.
@@ -277,12 +228,6 @@ fn entry(state: &mut State, name: &str, key: &str, value: &str, budget: &Budget)
     let keys = if is_listed { keys.to_owned() } else { format!("{keys} {key}") };
     state.variables.insert(&list, keys.trim());
     state.variables.insert(&format!("{name}[{key}]"), value);
-}
-
-fn is_script(path: &str) -> bool {
-    let name = crate::repository::project::path::name(path);
-    !name.contains("env")
-        && ([".sh", ".bash", ".ps1"].iter().any(|it| name.contains(it)) || !name.contains('.'))
 }
 
 pub(in crate::repository::project) fn is_name(name: &str) -> bool {

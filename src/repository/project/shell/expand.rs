@@ -2,11 +2,12 @@
 
 use std::borrow::Cow;
 
+use crate::deployers::shell_file::quote;
 use crate::repository::project::placeholder::{self, Part};
 use crate::repository::project::script::budget::MAX_VALUE;
-use crate::repository::project::shell::quote;
 use crate::repository::project::shell::run::{NESTING, Runner};
 use crate::repository::project::shell::state::{Output, State};
+use crate::repository::project::world::is_specific;
 
 /// The longest word in which braces are expanded, in bytes.
 const MAX_BRACES: usize = 2048;
@@ -228,6 +229,9 @@ impl Runner<'_, '_> {
             return self.or_default(state, &name, set, word);
         }
         if let Some(word) = rest.strip_prefix(":=").or_else(|| rest.strip_prefix('=')) {
+            if let Some(value) = state.literal(&name).filter(|it| !it.is_empty()) {
+                return value.to_owned();
+            }
             let value = self.or_default(state, &name, set, word);
             state.set(&name, &value);
             return value;
@@ -289,11 +293,16 @@ impl Runner<'_, '_> {
         if let Some(text) = printed.text {
             return text.trim_end_matches('\n').to_owned();
         }
-        match printed.sources.first() {
+        let word = match printed.sources.first() {
+            Some(it) if !placeholder::is_known(&it.path) && is_specific(&it.path) => {
+                placeholder::excerpt(&placeholder::shown(&it.path).replace('*', "_"))
+            }
             Some(it) if printed.is_changed => placeholder::excerpt(&it.path),
             Some(it) => placeholder::content(&it.path),
-            None => placeholder::unknown(),
-        }
+            None => return placeholder::unknown(),
+        };
+        self.substitutions.insert(word.clone(), printed);
+        word
     }
 
     /// Interprets a script in a subshell and returns its output.

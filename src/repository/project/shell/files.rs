@@ -5,7 +5,9 @@ use crate::repository::project::placeholder;
 use crate::repository::project::script::budget::SEARCH;
 use crate::repository::project::shell::FileEdit;
 use crate::repository::project::shell::docker::{options, positionals};
+use crate::repository::project::shell::exported::Renderer;
 use crate::repository::project::shell::filter::filtered;
+use crate::repository::project::shell::relevant::used;
 use crate::repository::project::shell::run::Runner;
 use crate::repository::project::shell::state::{Output, Source, State};
 
@@ -29,7 +31,12 @@ impl Runner<'_, '_> {
             self.facts.budget.spend(words.iter().map(|it| SEARCH / 2 + 256 * it.len()).sum());
         }
         let text = printed.text.as_ref().filter(|it| self.facts.budget.spend(16 * it.len()));
-        let known = text.and_then(|it| filtered(program, words, it));
+        // The unknown parts of a text may match a pattern.
+        let selects = program.ends_with("grep")
+            && !words.iter().any(|it| it.starts_with('-') && it.contains('v'));
+        let known = text
+            .filter(|it| !selects || placeholder::is_known(it))
+            .and_then(|it| filtered(program, words, it));
         if let Some(text) = known.filter(|_| program != "tee") {
             state.output = Output { text: Some(text), ..printed };
             return;
@@ -40,6 +47,12 @@ impl Runner<'_, '_> {
         if !is_plain {
             printed.text = None;
             printed.is_changed = true;
+        }
+        if program == "envsubst" {
+            let format = words.iter().find(|it| it.contains('$') && placeholder::is_known(it));
+            printed.renderings.push(
+                self.rendering(state, Renderer::Envsubst(format.map(|it| used(it).collect()))),
+            );
         }
         let mut targets = written_files(program, words);
         // A script of the repository that gets a new temporary file writes it.
@@ -74,7 +87,7 @@ impl Runner<'_, '_> {
             printed.sources.extend(sources);
         }
         for it in targets {
-            self.facts.made(self.place, state.source(&it), printed.clone());
+            self.facts.wrote(self.place, state, &it, printed.clone());
         }
         state.output = printed;
     }

@@ -23,14 +23,16 @@ pub(super) fn filtered(program: &str, words: &[String], text: &str) -> Option<St
             sed(&arguments.join("\n"), letters.contains(['E', 'r']), text)
         }
         "grep" | "egrep"
-            if letters.contains('v') && letters.chars().all(|it| "vEe".contains(it)) =>
+            if !arguments.is_empty() && letters.chars().all(|it| "vEehs".contains(it)) =>
         {
             let is_extended = program == "egrep" || letters.contains('E');
             let count = if letters.contains('e') { MAX_COMMANDS } else { 1 };
             let patterns = arguments.iter().map(|it| regex(it, is_extended));
             let patterns: Vec<Arc<Regex>> =
                 (arguments.len() <= count).then(|| patterns.collect::<Option<_>>())??;
-            Some(keep_lines(text, |_, line| !patterns.iter().any(|it| it.is_match(line))))
+            Some(keep_lines(text, |_, line| {
+                patterns.iter().any(|it| it.is_match(line)) != letters.contains('v')
+            }))
         }
         "tail" => {
             let first: usize =
@@ -61,7 +63,10 @@ pub(super) fn filtered(program: &str, words: &[String], text: &str) -> Option<St
         }
         "cut" => {
             let option = |name: &str| {
-                words.iter().find_map(|it| it.strip_prefix(name)).filter(|it| !it.is_empty())
+                let at = words.iter().position(|it| it.starts_with(name))?;
+                Some(&words[at][name.len()..])
+                    .filter(|it| !it.is_empty())
+                    .or_else(|| words.get(at + 1).map(String::as_str))
             };
             let (sign, field) = (option("-d")?, option("-f")?.parse::<usize>().ok()?);
             let line = |it: &str| it.split(sign).nth(field.checked_sub(1)?).map(str::to_owned);
@@ -69,6 +74,32 @@ pub(super) fn filtered(program: &str, words: &[String], text: &str) -> Option<St
         }
         _ => None,
     }
+}
+
+/// Returns what `xargs` prints without a command: the words of its input, without their quotes.
+pub(super) fn xargs(arguments: &[String], text: &str) -> Option<String> {
+    let arguments = arguments.iter().filter(|it| !matches!(it.as_str(), "-r" | "-a" | "echo"));
+    match arguments.map(String::as_str).collect::<String>().as_str() {
+        "-0" => return Some(text.to_owned()),
+        "-d\\n" | "-d\n" | "-rd\\n" => return Some(text.replace('\n', " ")),
+        "" | "-L1" | "-n1" => {}
+        _ => return None,
+    }
+    let (mut words, mut rest) = (String::new(), text.chars());
+    while let Some(character) = rest.next() {
+        match character {
+            '"' | '\'' => {
+                let (inner, after) =
+                    rest.as_str().split_once(character).filter(|it| !it.0.contains('\n'))?;
+                words.push_str(inner);
+                rest = after.chars();
+            }
+            '\\' => words.push(rest.next()?),
+            '\n' => words.push(' '),
+            it => words.push(it),
+        }
+    }
+    Some(words)
 }
 
 /// Returns the lines for which `keep` holds, given the number of a line, counted from one, and its text.

@@ -1,5 +1,8 @@
 //! Interprets the Docker commands that build an image, or bring it to a service.
 
+use swarm_plan_core::source::SourceId;
+use swarm_plan_core::yaml::{self, Node};
+
 use crate::repository::project::builds::BuildCommand;
 use crate::repository::project::shell::docker::{options, positionals, subcommand};
 use crate::repository::project::shell::run::Runner;
@@ -22,6 +25,40 @@ const SWITCHES: &[&str] = &[
 ];
 
 impl Runner<'_, '_> {
+    /// Records the images that `docker compose build` leaves on this machine. `words` are its arguments.
+    pub(super) fn record_compose_build(
+        &mut self,
+        state: &State,
+        files: &[String],
+        words: &[String],
+    ) {
+        if self.facts.is_example
+            || words.iter().any(|it| it == "--push" || !placeholder::is_known(it))
+        {
+            return;
+        }
+        let wanted = positionals(
+            words,
+            &["--build-arg", "--builder", "--progress", "--ssh", "-m", "--memory"],
+        );
+        for file in files {
+            let text = self.text(state, file).filter(|it| it.contains("build")).unwrap_or_default();
+            let root = yaml::parse(SourceId::default(), &text).root;
+            let services =
+                root.get("services").and_then(Node::as_map).into_iter().flat_map(|it| &it.entries);
+            let built = services.filter(|it| {
+                it.node.get("build").is_some()
+                    && (wanted.is_empty() || wanted.contains(&&it.key.text))
+            });
+            for image in built
+                .filter_map(|it| it.node.get("image")?.as_text())
+                .filter(|it| !it.contains('$'))
+            {
+                self.facts.builds.build_locally(&self.facts.run, image);
+            }
+        }
+    }
+
     /// Records a command that builds or pushes an image, or updates a service.
     pub(super) fn record_images(&mut self, state: &State, words: &[String]) {
         let facts = &mut *self.facts;

@@ -1,7 +1,7 @@
 //! Parses the subset of shell syntax that deploy scripts need, and skips anything else.
 
+use crate::deployers::shell_file::quote;
 use crate::repository::project::shell::command::{Command, Redirect, Simple, fill};
-use crate::repository::project::shell::quote;
 
 /// The maximum nesting depth of commands.
 pub(super) const DEPTH: usize = 60;
@@ -140,7 +140,13 @@ impl Parser<'_> {
             }
             let before = self.at;
             let Some(first) = self.pipe() else { break };
+            let count = commands.len();
             self.chain(first, &mut commands);
+            // A command in the background runs in a subshell.
+            if self.rest().starts_with('&') && !self.rest().starts_with("&&") {
+                let body = commands.split_off(count);
+                commands.push(Command::Group { body, is_subshell: true });
+            }
             if self.at == before {
                 self.at = self.next_at();
             }

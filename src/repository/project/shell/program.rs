@@ -1,14 +1,14 @@
 //! Interprets a simple command: optional assignments, then a program and its arguments.
 
 use crate::repository::project::path;
-use crate::repository::project::placeholder::{self, Part};
+use crate::repository::project::placeholder;
 use crate::repository::project::script::budget::COMMAND;
 use crate::repository::project::shell::command::Simple;
 use crate::repository::project::shell::docker::options;
 use crate::repository::project::shell::docker::ssh_destination;
+use crate::repository::project::shell::environment::is_name;
 use crate::repository::project::shell::run::{Runner, distinct};
 use crate::repository::project::shell::state::{Output, State};
-use crate::repository::project::shell::table::Names;
 
 /// Programs that end at once, unlike `sleep` or a build.
 const INSTANT: [&str; 10] = ["tee", "[", "[[", "test", ":", "cat", "grep", "sed", "envsubst", "cp"];
@@ -40,67 +40,131 @@ impl Runner<'_, '_> {
             }
             return vec![state];
         }
+        let input = state.input.clone();
         let (mut state, made) = self.redirected(state, &command.redirects);
         let assigned = command.words.iter().take_while(|it| is_assignment(it)).count();
         let (before, rest) = command.words.split_at(assigned);
-        if rest.is_empty() {
-            for it in before {
-                self.assign(&mut state, it);
-            }
-            return vec![state];
-        }
-        if matches!(rest[0].as_str(), "export" | "declare" | "typeset" | "readonly" | "local") {
-            let exports = rest[0] == "export"
-                || rest.iter().any(|it| it.starts_with('-') && it.contains('x'));
-            if exports {
-                return self.export(state, &rest[1..]);
-            }
-            for word in &rest[1..] {
-                // The value of a local variable ends with its function.
-                if let Some(name) = self.assign(&mut state, word) {
-                    state.set_literal(&name, None);
+        let mut states = match rest.first().map(String::as_str) {
+            None => {
+                for it in before {
+                    self.assign(&mut state, it);
                 }
+                // `$(< FILE)` is the content of the file.
+                if before.is_empty() && made.is_none() {
+                    let content = Output::clone(&state.input);
+                    self.deliver(&mut state, content, None);
+                }
+                vec![state]
             }
-            return vec![state];
+            Some("export" | "declare" | "typeset" | "readonly" | "local") => {
+                self.declare(state, rest)
+            }
+            Some(_) => self.invoke(&state, before, rest, made.as_deref()),
+        };
+        for it in states.iter_mut().filter(|_| !command.redirects.is_empty()) {
+            it.input.clone_from(&input);
         }
-        // `NAME=value program` gives the variable to the program alone.
+        states
+    }
+
+    /// Interprets a command such as `export` or `local`, whose arguments are assignments.
+    fn declare(&mut self, mut state: State, words: &[String]) -> Vec<State> {
+        let mut options = words.iter().filter(|it| it.starts_with('-'));
+        // The value of a local variable ends with its function, and options such as `-i` change it.
+        let is_exact = words[0] != "local"
+            && options.clone().all(|it| it.chars().all(|it| "-xrg".contains(it)));
+        let mut states = if words[0] == "export" || options.any(|it| it.contains('x')) {
+            self.export(state, &words[1..])
+        } else {
+            for word in &words[1..] {
+                self.assign(&mut state, word);
+            }
+            vec![state]
+        };
+        for (name, _) in words.iter().filter(|_| !is_exact).filter_map(|it| it.split_once('=')) {
+            for state in &mut states {
+                state.set_literal(name, None);
+            }
+        }
+        states
+    }
+
+    /// Interprets the unexpanded `words` of a command whose output goes to the file `made`. Its `assignments`, and those
+    /// of `env`, are for this command alone.
+    fn invoke(
+        &mut self,
+        state: &State,
+        assignments: &[String],
+        words: &[String],
+        made: Option<&str>,
+    ) -> Vec<State> {
         let mut inner = state.clone();
-        for word in before {
+        let saved = std::mem::take(&mut inner.output);
+        for word in assignments {
             if let Some(name) = self.assign(&mut inner, word) {
                 inner.give(&name);
             }
         }
         self.facts.budget.spend(inner.copied_size(state.addresses()) / 4);
-        let mut words = Vec::new();
-        for it in rest {
-            words.extend(self.fields(&mut inner, it));
-        }
-        if words.is_empty() || self.facts.budget.is_exceeded() {
-            return vec![state];
-        }
-        let saved = std::mem::take(&mut inner.output);
-        let has_own = assigned > 0;
+        let (ways, command) = self.env(inner, words);
         self.captures += usize::from(made.is_some());
-        let after = self.program(inner, &words);
-        self.captures -= usize::from(made.is_some());
-        let all = after.into_iter().map(|mut outcome| {
-            let printed = std::mem::replace(&mut outcome.output, saved.clone());
-            let printed = if printed.is_empty() && made.is_some() {
-                Output { sources: Vec::new(), ..Output::default() }
+        let mut after = Vec::new();
+        for mut way in ways {
+            if let [first, arguments @ ..] = command
+                && first == "eval"
+            {
+                after.extend(self.eval(way, arguments));
             } else {
-                printed
-            };
-            self.deliver(&mut outcome, printed, made.as_deref());
-            if has_own {
-                outcome.given.clone_from(&state.given);
-                outcome.variables.clone_from(&state.variables);
-                outcome.literals.clone_from(&state.literals);
-                outcome.unexported.clone_from(&state.unexported);
+                let words: Vec<_> =
+                    command.iter().flat_map(|it| self.fields(&mut way, it)).collect();
+                after.extend(self.program(way, &words));
+            }
+        }
+        self.captures -= usize::from(made.is_some());
+        // A function or a sourced file can set other variables for good.
+        let is_in_shell = matches!(words[0].as_str(), "." | "source" | "eval")
+            || self.functions.contains_key(&words[0]);
+        for outcome in &mut after {
+            let printed = std::mem::replace(&mut outcome.output, saved.clone());
+            self.deliver(outcome, printed, made);
+            if is_in_shell {
+                for (name, _) in assignments.iter().filter_map(|it| it.split_once('=')) {
+                    outcome.restore_variable(name, state);
+                }
+            } else if !assignments.is_empty() || command.len() < words.len() {
+                outcome.restore_environment(state);
             }
             outcome.input.clone_from(&state.input);
-            outcome
-        });
-        all.collect()
+        }
+        after
+    }
+
+    /// Applies the arguments of a leading `env`. Returns the states in which its command runs, and that command.
+    fn env<'c>(&mut self, mut state: State, words: &'c [String]) -> (Vec<State>, &'c [String]) {
+        let Some((_, mut rest)) = words.split_first().filter(|it| path::name(it.0) == "env") else {
+            return (vec![state], words);
+        };
+        loop {
+            rest = match rest {
+                [option, name, rest @ ..] if option == "-u" => {
+                    state.unset(name);
+                    rest
+                }
+                [option, rest @ ..] if option == "-i" || option == "-" => {
+                    state.clear_environment();
+                    rest
+                }
+                _ => break,
+            };
+        }
+        let sets = |it: &&String| {
+            it.contains('=')
+                || it.starts_with('`')
+                || it.starts_with("$(")
+                || **it == placeholder::unknown()
+        };
+        let (settings, command) = rest.split_at(rest.iter().take_while(sets).count());
+        (self.export(state, settings), command)
     }
 
     /// Interprets a program, and stores what it prints in the `output` of the returned states.
@@ -116,28 +180,28 @@ impl Runner<'_, '_> {
         if let Some(states) = self.builtin(&state, program, &words[1..]) {
             return states;
         }
-        // Handle env files that are passed as arguments, as in `env $(cat .env | xargs) docker …`.
-        let files: Vec<String> = words.iter().filter_map(|it| content(it)).collect();
-        if !files.is_empty() && words.iter().any(|it| path::name(it).starts_with("docker")) {
-            let mut ways = vec![state.clone()];
-            for it in &files {
-                ways = distinct(
-                    ways.into_iter().flat_map(|way| self.env_file(way, it, true)).collect(),
-                );
-            }
-            let words: Vec<String> =
-                words.iter().filter(|it| content(it).is_none()).cloned().collect();
-            return ways.into_iter().flat_map(|it| self.program(it, &words)).collect();
+        let command = words.iter().position(|it| self.takes_variables(it));
+        let wrappers = &words[..command.unwrap_or_default()];
+        // Env files can be arguments of a wrapper, as in `sudo $(xargs < .env) docker …`.
+        let mut outputs = wrappers
+            .iter()
+            .enumerate()
+            .filter_map(|(at, it)| Some((at, self.output_in(&state, it)?)));
+        if let Some((at, output)) = outputs.next().filter(|_| wrappers.len() < 64) {
+            let ways = self.export_output(state.clone(), &output);
+            let mut words = words.to_vec();
+            // `sudo` passes the variables that are its arguments.
+            words.splice(at..=at, (program == "sudo").then(|| "-E".to_owned()));
+            return self.with_own_variables(state, ways, &words);
         }
-        let docker = words.iter().position(|it| path::name(it) == "docker");
         if words.iter().take(2).any(|it| ENV_LOADERS.contains(&path::name(it))) {
-            match docker {
+            match command.filter(|it| *it > 0) {
                 Some(at) => return self.with_env_files(&state, &words[..at], &words[at..]),
                 None => state.others = true,
             }
         }
         state.others |= ENV_INJECTORS.contains(&program);
-        if matches!(program, "read" | "unset" | "getopts" | "mapfile") {
+        if matches!(program, "read" | "getopts" | "mapfile") {
             for name in words {
                 state.set_literal(name, None);
             }
@@ -146,7 +210,9 @@ impl Runner<'_, '_> {
         if !matches!(program, "docker" | "docker.exe" | "exec" | "time" | "command")
             && words[1..].iter().any(|it| it.contains("docker ") || path::name(it) == "docker")
         {
+            let is_opaque = state.is_opaque;
             state.forget_literals();
+            state.is_opaque = is_opaque;
         }
         if let Some(states) = self.docker(&state, words) {
             return states;
@@ -183,11 +249,34 @@ impl Runner<'_, '_> {
         files.extend(files.is_empty().then(|| ".env".to_owned()));
         let mut ways = vec![state.clone()];
         for file in &files {
-            ways =
-                distinct(ways.into_iter().flat_map(|it| self.env_file(it, file, true)).collect());
+            ways = distinct(ways.into_iter().flat_map(|it| self.env_file(it, file)).collect());
         }
+        // These tools differ in whether a file replaces a variable that is already set.
+        for way in &mut ways {
+            for name in state.given.iter() {
+                if way.literal(name) != state.literal(name) {
+                    way.set_literal(name, None);
+                }
+            }
+        }
+        self.with_own_variables(state.clone(), ways, command)
+    }
+
+    /// Whether a word names a program whose variables can reach a stack.
+    fn takes_variables(&self, word: &str) -> bool {
+        let name = path::name(word);
+        matches!(name, "docker" | "docker.exe" | "docker-compose" | "envsubst")
+            || self.world.commands.contains(name)
+    }
+
+    /// Interprets a command in each of `ways`, and then continues with the variables of `state`.
+    fn with_own_variables(
+        &mut self,
+        mut state: State,
+        ways: Vec<State>,
+        command: &[String],
+    ) -> Vec<State> {
         let after: Vec<State> = ways.into_iter().flat_map(|it| self.program(it, command)).collect();
-        let mut state = state.clone();
         state.resume(&after);
         state.output = after.into_iter().next().map(|it| it.output).unwrap_or_default();
         vec![state]
@@ -197,19 +286,16 @@ impl Runner<'_, '_> {
     /// `sops exec-env FILE '…'`. `words` are those before it.
     fn within(&mut self, mut state: State, words: &[String], script: &str) -> Vec<State> {
         let mut ways = vec![state.clone()];
+        ways[0].start_process();
         if let Some(host) = ssh_destination(words) {
             let remote = &mut ways[0];
-            remote.given = Names::default();
-            remote.unexported = Names::default();
-            remote.env_files.clear();
-            remote.absent_env_files.clear();
-            remote.others = false;
+            remote.clear_environment();
             remote.trail.host = Some(host);
             remote.trail.context = None;
         } else if let [program, command, file, ..] = words
             && (path::name(program), command.as_str()) == ("sops", "exec-env")
         {
-            ways = self.env_file(State { others: false, ..state.clone() }, file, true);
+            ways = self.env_file(State { others: false, ..state.clone() }, file);
         }
         let after = self.nested(ways, script);
         state.resume(&after);
@@ -218,24 +304,13 @@ impl Runner<'_, '_> {
     }
 }
 
-/// Returns the path if a word is a placeholder for the content of a file.
-fn content(word: &str) -> Option<String> {
-    if placeholder::is_known(word) {
-        return None;
-    }
-    match placeholder::parts(word).as_slice() {
-        [Part::Content(path) | Part::Excerpt(path), ..] => Some((*path).to_owned()),
-        _ => None,
-    }
-}
-
 /// Returns whether a word looks like a script that runs Docker.
 fn is_script(word: &str) -> bool {
-    word.contains(' ') && word.contains("docker")
+    word.contains(' ') && (word.contains("docker") || word.contains("envsubst"))
 }
 
 fn is_assignment(word: &str) -> bool {
     let Some((name, _)) = word.split_once('=') else { return false };
     let name = name.trim_end_matches('+').split('[').next().unwrap_or_default();
-    super::environment::is_name(name)
+    is_name(name)
 }

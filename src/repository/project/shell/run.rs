@@ -17,7 +17,7 @@ use crate::repository::project::world::{World, has_glob};
 const MAX_STATES: usize = 16;
 
 /// The maximum depth of function calls and nested scripts.
-const DEPTH: usize = 24;
+pub(super) const DEPTH: usize = 24;
 
 /// The maximum depth of the compound commands and expansions that are running, including those of callers.
 pub(super) const NESTING: usize = 120;
@@ -33,10 +33,16 @@ pub(in crate::repository::project) struct Runner<'w, 't> {
     /// The byte offset of the current command in the outermost script.
     pub(super) at: usize,
     /// The current depth of embedded scripts, such as those of `$(…)` and `bash -c`.
-    inner: usize,
+    pub(super) inner: usize,
     /// The number of command lists and expansions that are running.
     pub(in crate::repository::project) nesting: usize,
-    depth: usize,
+    pub(super) depth: usize,
+    /// The number of `eval` commands that are running.
+    pub(super) evals: usize,
+    /// The path of the env file whose commands are running.
+    pub(super) env_file: Option<String>,
+    /// The last output of each `$(…)` that reads files, by the placeholder that stands for it.
+    pub(super) substitutions: BTreeMap<String, Output>,
     /// The number of pipes, redirections and substitutions that receive the current output.
     pub(super) captures: usize,
     /// The variables that can affect a deploy.
@@ -64,6 +70,9 @@ impl<'w, 't> Runner<'w, 't> {
             inner: 0,
             nesting: 0,
             depth: 0,
+            evals: 0,
+            env_file: None,
+            substitutions: BTreeMap::new(),
             captures: 0,
             relevant: ["DOCKER_HOST", "DOCKER_CONTEXT"].map(str::to_owned).into(),
             inputs: BTreeSet::new(),
@@ -182,6 +191,7 @@ impl<'w, 't> Runner<'w, 't> {
                 vec![State { output, ..state }]
             }
             Command::Redirected(inner, redirects) => {
+                let input = state.input.clone();
                 let (mut state, made) = self.redirected(state, redirects);
                 let before = std::mem::take(&mut state.output);
                 self.captures += usize::from(made.is_some());
@@ -190,6 +200,7 @@ impl<'w, 't> Runner<'w, 't> {
                 for it in &mut states {
                     let printed = std::mem::replace(&mut it.output, before.clone());
                     self.deliver(it, printed, made.as_deref());
+                    it.input.clone_from(&input);
                 }
                 states
             }
@@ -230,7 +241,7 @@ impl<'w, 't> Runner<'w, 't> {
     /// Records a command's output as the file `made`, or else appends it to the state's output.
     pub(super) fn deliver(&mut self, state: &mut State, printed: Output, made: Option<&str>) {
         match made {
-            Some(path) => self.facts.made(self.place, state.source(path), printed),
+            Some(path) => self.facts.wrote(self.place, state, path, printed),
             None if self.captures > 0 => state.output.add(printed),
             // Messages would keep states apart that are otherwise the same.
             None => {}

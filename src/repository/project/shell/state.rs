@@ -4,11 +4,13 @@ use std::collections::BTreeMap;
 use std::ops::{Deref, DerefMut};
 use std::rc::Rc;
 
+use crate::deployers::loaded::LoadedFile;
+use crate::deployers::shell_file::Formula;
 use crate::repository::project::path;
 use crate::repository::project::placeholder;
 use crate::repository::project::script::budget::Budget;
 use crate::repository::project::shell::table::{ENTRY, Names, Table};
-use crate::repository::project::shell::{Processing, Trail};
+use crate::repository::project::shell::{Processing, Rendering, Trail};
 
 /// The longest value that is recorded as known, in bytes.
 const MAX_LITERAL: usize = 4096;
@@ -34,8 +36,12 @@ pub(in crate::repository::project) struct State {
     pub(in crate::repository::project) others: bool,
     /// Files that were read into the environment.
     pub(in crate::repository::project) env_files: Shared<Vec<String>>,
-    /// The env files that the shell has run with `source`.
-    pub(in crate::repository::project) shell_env_files: Shared<Vec<String>>,
+    /// All files that were read for their variables, even if these are not exported.
+    pub(super) loaded_files: Shared<Vec<LoadedFile>>,
+    /// The variables that env files have set. Each has the path of its file, a NUL, and its [`Formula`].
+    pub(super) from_files: Table,
+    /// Whether a command that was not understood may have set or exported variables.
+    pub(in crate::repository::project) is_opaque: bool,
     /// The env files that were to be read into the environment, but that the repository lacks.
     pub(in crate::repository::project) absent_env_files: Shared<Vec<String>>,
     /// The possible working directories, the most likely first.
@@ -104,6 +110,8 @@ pub(in crate::repository::project) struct Output {
     pub(in crate::repository::project) env_files: Vec<String>,
     /// Whether values may come from an env file that is not in the repository.
     pub(in crate::repository::project) others: bool,
+    /// The commands that replaced its variables, in order.
+    pub(in crate::repository::project) renderings: Vec<Rc<Rendering>>,
     /// The programs that produced it from its sources.
     pub(in crate::repository::project) processing: Processing,
 }
@@ -161,10 +169,99 @@ impl State {
 
     /// Records the exact value of a variable, or that it is not known.
     pub(in crate::repository::project) fn set_literal(&mut self, name: &str, value: Option<&str>) {
+        self.from_files.remove(name);
         match value.filter(|it| (1..=MAX_LITERAL).contains(&it.len())) {
             Some(value) => self.literals.insert(name, value),
             None => self.literals.remove(name),
         }
+    }
+
+    /// Records the value that an env file gives to a variable, or that it is not known.
+    pub(in crate::repository::project) fn set_from_file(
+        &mut self,
+        name: &str,
+        path: &str,
+        formula: Option<&Formula>,
+    ) {
+        self.set_literal(name, None);
+        let Some(formula) = formula else { return };
+        self.from_files.insert(name, &format!("{path}\0{}", formula.0));
+        if let Some(value) = formula.value() {
+            self.literals.insert(name, &value);
+        }
+    }
+
+    /// Returns the exact value of a variable, whether or not it is exported.
+    pub(in crate::repository::project) fn literal(&self, name: &str) -> Option<&str> {
+        self.literals.get(name).filter(|it| placeholder::is_known(it))
+    }
+
+    /// Fills in the exact values that a formula refers to.
+    pub(super) fn evaluate(&self, formula: &Formula) -> Option<Formula> {
+        formula.with(&|name| self.literal(name).map(str::to_owned))
+    }
+
+    /// Fills in the values that a pipeline has set before it chose a row of its matrix.
+    pub(in crate::repository::project) fn settle(&mut self, budget: &Budget) {
+        let before = self.clone();
+        for (name, text) in before.literals.iter().filter(|it| !placeholder::is_known(it.1)) {
+            let value = before.resolve_exactly(text);
+            self.set_literal(name, Some(value.as_str()).filter(|it| placeholder::is_known(it)));
+            let written = before.variables.get(name).unwrap_or(text);
+            self.variables.insert(name, &before.resolve(&before.resolve(written, budget), budget));
+        }
+    }
+
+    /// Like [`Self::resolve`], with exact values only.
+    pub(in crate::repository::project) fn resolve_exactly(&self, text: &str) -> String {
+        if text.len() > MAX_LITERAL {
+            return text.to_owned();
+        }
+        placeholder::resolve(text, |name| self.literals.get(name).map(str::to_owned))
+    }
+
+    /// Removes a variable.
+    pub(super) fn unset(&mut self, name: &str) {
+        self.set_literal(name, None);
+        for table in [&mut self.variables, &mut self.given.0, &mut self.unexported.0] {
+            table.remove(name);
+        }
+    }
+
+    /// Gives one variable back the value that it has in `outer`.
+    pub(super) fn restore_variable(&mut self, name: &str, outer: &Self) {
+        for (own, old) in [
+            (&mut self.variables, &outer.variables),
+            (&mut self.given.0, &outer.given.0),
+            (&mut self.unexported.0, &outer.unexported.0),
+            (&mut self.literals, &outer.literals),
+            (&mut self.from_files, &outer.from_files),
+        ] {
+            match old.get(name) {
+                Some(value) => own.insert(name, value),
+                None => own.remove(name),
+            }
+        }
+    }
+
+    /// Keeps only the exact values that a child process inherits.
+    pub(super) fn start_process(&mut self) {
+        self.exports_all = false;
+        self.literals.retain(|name, _| self.given.contains(name));
+        self.from_files.retain(|name, _| self.given.contains(name));
+    }
+
+    /// Starts with an empty environment, as on another machine.
+    pub(super) fn clear_environment(&mut self) {
+        self.restore_environment(&Self { variables: self.variables.clone(), ..Self::default() });
+    }
+
+    /// Goes back to the variables of `outer`, after a command that had its own.
+    pub(super) fn restore_environment(&mut self, outer: &Self) {
+        let Self { folders, exports_all, input, output, flow, trail, .. } =
+            std::mem::replace(self, outer.clone());
+        (self.folders, self.exports_all, self.flow) = (folders, exports_all, flow);
+        (self.input, self.output, self.trail) = (input, output, trail);
     }
 
     /// Exports a variable whose value is not known.
@@ -172,15 +269,17 @@ impl State {
         self.export(name, "");
     }
 
-    /// Forgets all exact values, after a command that can set or export any variable.
+    /// Forgets the exact values after a command that can set or export any variable. Those of env files stay:
+    /// such a command usually adds the secrets that they lack.
     pub(in crate::repository::project) fn forget_literals(&mut self) {
-        self.literals = Table::default();
+        self.literals.retain(|name, _| self.from_files.get(name).is_some());
+        self.is_opaque = true;
         self.unexported = Names::default();
     }
 
     /// Returns the exact value that programs see for a variable.
     pub(in crate::repository::project) fn known_value(&self, name: &str) -> Option<&str> {
-        self.literals.get(name).filter(|_| self.given.contains(name))
+        self.literal(name).filter(|_| self.given.contains(name))
     }
 
     /// Returns all variables that have a [`Self::known_value`].
@@ -202,7 +301,16 @@ impl State {
     /// Keeps only the literals and the past that another state has too.
     pub(super) fn intersect(&mut self, other: &Self) {
         self.unexported.0.intersect(&other.unexported.0);
-        self.literals.intersect(&other.literals);
+        self.is_opaque |= other.is_opaque;
+        // A path with other env files is another deploy.
+        if self.env_files == other.env_files {
+            self.from_files.intersect(&other.from_files);
+        }
+        if self.literals != other.literals {
+            self.literals.retain(|name, value| {
+                other.literals.get(name) == Some(value) || self.from_files.get(name).is_some()
+            });
+        }
         if self.trail != other.trail {
             self.trail.intersect(&other.trail);
         }
@@ -315,6 +423,7 @@ impl Output {
         self.sources.extend(more.sources);
         self.env_files.extend(more.env_files);
         self.others |= more.others;
+        self.renderings.extend(more.renderings);
         self.processing.then(&more.processing);
         self.is_changed |= more.is_changed;
     }

@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 
 use rustc_hash::FxHashMap;
 use swarm_plan_core::source::Sources;
-use swarm_plan_core::yaml::{self, Map, Node, Value};
+use swarm_plan_core::yaml::{Map, Node, Value};
 
 use crate::repository::project::path;
 use crate::repository::project::script::budget::{Budget, SEARCH};
-use crate::repository::project::script::gitlab::{one_or_more, size};
+use crate::repository::project::script::gitlab::{inputs, one_or_more, size};
 use crate::repository::project::script::read_script;
 use crate::repository::project::world::{Among, World};
 
@@ -29,7 +29,18 @@ impl Files {
     /// Reads the pipeline whose main file has this path and text.
     pub(super) fn read(world: &World, path: &str, text: &str, budget: &Budget) -> Self {
         let mut files = Self::default();
-        if let Value::Map(root) = files.add(world, path, text, budget).value {
+        if let Value::Map(root) =
+            files.add(world, path, &inputs::with_inputs(text, None), budget).value
+        {
+            files.root = root;
+        }
+        files
+    }
+
+    /// Reads the child pipeline that the `include` of a `trigger` describes.
+    pub(super) fn of_child(world: &World, includes: &Node, budget: &Budget) -> Self {
+        let mut files = Self::default();
+        if let Value::Map(root) = files.include(world, Some(includes), budget).value {
             files.root = root;
         }
         files
@@ -37,24 +48,34 @@ impl Files {
 
     /// Returns the tree of a file, merged into those that it includes.
     fn add(&mut self, world: &World, path: &str, text: &str, budget: &Budget) -> Node {
-        let own = yaml::parse(self.sources.add(path, text), text).root;
-        let mut all = Node::default();
+        let own = inputs::parse(self.sources.add(path, text), text);
         if own.as_map().is_none() || !budget.spend(size(&own)) {
-            return all;
+            return Node::default();
         }
-        for include in one_or_more(own.get("include")) {
+        let mut all = self.include(world, own.get("include"), budget);
+        merge(&mut all, own);
+        all
+    }
+
+    /// Returns the merged trees of the local files under an `include`. A file counts once for each set of inputs.
+    fn include(&mut self, world: &World, includes: Option<&Node>, budget: &Budget) -> Node {
+        let mut all = Node::default();
+        for include in one_or_more(includes) {
             let Some(pattern) = include.get("local").unwrap_or(include).as_text() else { continue };
             let pattern = path::join("", pattern.trim_start_matches('/')).replace("**.", "**/*.");
             if pattern.contains('*') && !budget.spend(SEARCH + world.search_cost()) {
                 break;
             }
             for file in world.matching(&pattern, Among::Files) {
-                let is_new = self.sources.all().all(|it| it.1.name != file.path);
                 let has_room = self.sources.all().count() <= MAX_FILES;
-                let text = (is_new && has_room).then(|| read_script(world.tree, &file.path));
+                let text = has_room.then(|| read_script(world.tree, &file.path));
                 let Some(text) = text.flatten().filter(|it| budget.spend(8 * it.len())) else {
                     continue;
                 };
+                let text = inputs::with_inputs(&text, include.get("inputs"));
+                if self.sources.all().any(|it| it.1.name == file.path && *it.1.text == *text) {
+                    continue;
+                }
                 let tree = self.add(world, &file.path, &text, budget);
                 let variables = tree.get("variables").and_then(Node::as_map);
                 if let Some(variables) = variables.filter(|_| include.get("rules").is_some()) {
@@ -65,7 +86,6 @@ impl Files {
                 }
             }
         }
-        merge(&mut all, own);
         all
     }
 

@@ -2,6 +2,7 @@
 //! and defaults. Hidden jobs never run.
 
 mod files;
+mod inputs;
 mod variables;
 
 use swarm_plan_core::source::Sources;
@@ -19,6 +20,9 @@ pub(in crate::repository::project) const PIPELINE: &str = ".gitlab-ci.yml";
 
 /// GitLab's limit for nested `extends` and `!reference`.
 const MAX_DEPTH: usize = 11;
+
+/// GitLab's limit for nested child pipelines.
+const MAX_CHILD_DEPTH: usize = 2;
 
 /// The top-level keys that are not jobs.
 const KEYWORDS: [&str; 11] = [
@@ -57,10 +61,25 @@ pub(super) fn is_pipeline(file: &str) -> bool {
     path::name(file).contains("gitlab-ci") || file.starts_with(".gitlab/")
 }
 
-/// Returns the paths of the files that the project's pipeline includes.
+/// Returns the paths of the files that the project's pipeline includes or triggers.
 pub(in crate::repository::project) fn included_files(world: &World) -> Vec<String> {
-    let Some(files) = main_files(world, &Budget::default()) else { return Vec::new() };
-    files.sources.all().skip(1).map(|it| it.1.name.clone()).collect()
+    let budget = Budget::default();
+    let Some(files) = main_files(world, &budget) else { return Vec::new() };
+    let has_children = files.sources.all().any(|it| it.1.text.contains("trigger"));
+    let sources = if has_children {
+        with_children(world, files, Parent::None, &budget)
+            .into_iter()
+            .map(|it| it.sources)
+            .collect()
+    } else {
+        vec![files.sources]
+    };
+    sources
+        .iter()
+        .flat_map(Sources::all)
+        .map(|it| it.1.name.clone())
+        .filter(|it| it != PIPELINE)
+        .collect()
 }
 
 fn main_files(world: &World, budget: &Budget) -> Option<Files> {
@@ -68,18 +87,41 @@ fn main_files(world: &World, budget: &Budget) -> Option<Files> {
     Some(Files::read(world, PIPELINE, &text, budget))
 }
 
-/// Builds the pipeline that starts in `script`.
-pub(super) fn build(world: &World, script: &Script, budget: &Budget) -> Pipeline {
+/// What starts a pipeline.
+#[derive(Clone, Copy)]
+enum Parent<'a> {
+    None,
+    /// The project's pipeline may, in a way that is not followed.
+    Possible(&'a Map),
+    /// A job with a `trigger` does. `depth` is 1 for a child, and 2 for its child.
+    Job {
+        job: &'a Job,
+        forwards: bool,
+        depth: usize,
+    },
+}
+
+/// Builds the pipeline that starts in `script`, and its child pipelines.
+pub(super) fn build(world: &World, script: &Script, budget: &Budget) -> Vec<Pipeline> {
     let files = Files::read(world, &script.path, &script.text, budget);
+    let main = (script.path != PIPELINE).then(|| main_files(world, budget)).flatten();
+    with_children(
+        world,
+        files,
+        main.as_ref().map_or(Parent::None, |it| Parent::Possible(&it.root)),
+        budget,
+    )
+}
+
+fn with_children(world: &World, files: Files, parent: Parent, budget: &Budget) -> Vec<Pipeline> {
     let mut builder = Builder { files: &files, budget, is_incomplete: false };
     let names = files.root.entries.iter().map(|it| it.key.text.as_str());
     let names = names.filter(|it| !it.starts_with('.') && !KEYWORDS.contains(it));
     let built: Vec<_> =
         names.map(|name| (name, builder.job(name), builder.is_incomplete)).collect();
     let mut overrides = Overrides::of(&files, built.iter().map(|it| &it.1));
-    // Any other pipeline is started by the main one, whose variables then take precedence.
-    if let Some(parent) = (script.path != PIPELINE).then(|| main_files(world, budget)).flatten() {
-        overrides.add_parent(&parent.root);
+    if let Parent::Possible(root) = parent {
+        overrides.add_parent(root);
     }
     let globals = files.root.get("variables").map(|it| builder.resolved(it, 0)).unwrap_or_default();
     let jobs = built.iter().map(|(name, job, is_incomplete)| {
@@ -91,8 +133,34 @@ pub(super) fn build(world: &World, script: &Script, budget: &Budget) -> Pipeline
             variants: variables::of_job(job, &globals, &overrides, *is_incomplete, budget),
         }
     });
-    let jobs = jobs.collect();
-    Pipeline { sources: files.sources, jobs }
+    let (mut jobs, mut pipelines): (Vec<Job>, _) = (jobs.collect(), Vec::new());
+    let depth = if let Parent::Job { depth, .. } = parent { depth } else { 0 };
+    for (job, (_, keys, _)) in jobs.iter_mut().zip(&built) {
+        if let Parent::Job { job: trigger, .. } = parent {
+            job.name = format!("{} > {}", trigger.name, job.name);
+        }
+        if let Some(trigger) = keys.get("trigger").filter(|_| depth < MAX_CHILD_DEPTH)
+            && let Some(includes) = trigger.get("include")
+        {
+            let forwards = trigger
+                .get("forward")
+                .and_then(|it| it.get("yaml_variables")?.as_bool())
+                .unwrap_or(true);
+            let parent = Parent::Job { job, forwards, depth: depth + 1 };
+            pipelines.extend(with_children(
+                world,
+                Files::of_child(world, includes, budget),
+                parent,
+                budget,
+            ));
+        }
+        // By default, these variables are not forwarded a second time.
+        if let Parent::Job { job: trigger, forwards: true, .. } = parent {
+            job.variants = variables::below(&job.variants, &trigger.variants, budget);
+        }
+    }
+    pipelines.insert(0, Pipeline { sources: files.sources, jobs });
+    pipelines
 }
 
 struct Builder<'a> {

@@ -111,6 +111,22 @@ pub(super) fn of_job(
     variants
 }
 
+/// Returns the variables of a job in a child pipeline. Those of the job that triggers it take precedence.
+pub(super) fn below(own: &[Variables], trigger: &[Variables], budget: &Budget) -> Vec<Variables> {
+    let pairs = trigger.iter().flat_map(|outer| own.iter().map(move |it| (it.clone(), outer)));
+    let pairs = pairs
+        .take(MAX_VARIANTS)
+        .take_while(|it| budget.spend(64 * (it.0.values.len() + it.1.values.len())));
+    let all = pairs.map(|(mut it, outer)| {
+        for (name, value) in &outer.values {
+            it.set(name, value.clone());
+        }
+        it.doubtful.extend(outer.doubtful.iter().cloned());
+        it
+    });
+    all.collect()
+}
+
 /// Returns the combinations of `parallel:matrix`, or one that is empty. If they are too many, the values are unknown.
 fn combinations(matrix: Option<&Node>) -> Vec<Vec<(&str, Option<String>)>> {
     let (rows, mut all) = (flattened(matrix), Vec::new());
@@ -146,7 +162,9 @@ impl Variables {
     /// Applies a mapping of `variables`. One with a description is a field that the user fills in.
     fn set_all(&mut self, variables: Option<&Node>) {
         for Entry { key, node } in entries(variables) {
-            self.set(&key.text, scalar(node.get("value").unwrap_or(node)));
+            let is_raw = node.get("expand").and_then(Node::as_bool) == Some(false);
+            let value = scalar(node.get("value").unwrap_or(node));
+            self.set(&key.text, value.map(|it| if is_raw { it.replace('$', "$$") } else { it }));
             self.doubtful.extend(node.get("description").map(|_| key.text.clone()));
         }
     }

@@ -5,7 +5,7 @@ const DEPTH: usize = 30;
 
 /// Returns the length in bytes of the word at the start of `text`, or 0 if `text` does not start
 /// with one.
-pub(super) fn word(text: &str) -> usize {
+pub(crate) fn word(text: &str) -> usize {
     let bytes = text.as_bytes();
     let mut at = 0;
     while at < bytes.len() {
@@ -24,12 +24,12 @@ pub(super) fn word(text: &str) -> usize {
 
 /// Returns the length in bytes of the first unit of `text`: a character, an escape, a quoted string
 /// or a substitution.
-pub(super) fn step(text: &str) -> usize {
+pub(crate) fn step(text: &str) -> usize {
     deep_step(text, 0)
 }
 
 /// Returns the length in bytes up to and including the `)` that closes an already open parenthesis.
-pub(super) fn bracket(text: &str) -> usize {
+pub(crate) fn bracket(text: &str) -> usize {
     until(text, b'(', b')', 0)
 }
 
@@ -86,6 +86,11 @@ fn until(text: &str, open: u8, close: u8, depth: usize) -> usize {
 }
 
 /// Whether a byte can start an escape, a quoted string or an expansion.
-pub(super) fn is_special(byte: u8) -> bool {
+pub(crate) fn is_special(byte: u8) -> bool {
     matches!(byte, b'\\' | b'\'' | b'"' | b'`' | b'$')
+}
+
+/// Whether all quotes and brackets of a word are closed.
+pub(crate) fn is_closed(text: &str) -> bool {
+    word(&format!("{text} ")) == text.len()
 }

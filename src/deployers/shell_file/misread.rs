@@ -1,0 +1,156 @@
+//! Finds the lines of an env file whose values do not arrive as they are meant.
+
+use std::collections::BTreeSet;
+use std::ops::Range;
+
+use swarm_plan_core::secret;
+use swarm_plan_core::source::{Sources, Span};
+use swarm_plan_core::stack::environment::Environment;
+use swarm_plan_core::stack::loader::{MisreadLine, Misreading, ToolEffects};
+
+use crate::deployers::compose::template::is_name;
+use crate::deployers::loaded::{Loaded, Syntax};
+use crate::deployers::shell_file::{Line, lines, unquoted};
+
+/// An env file of a deploy with at least one such line.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct MisreadFile {
+    /// The name under which reports show it.
+    pub(crate) name: String,
+    pub(crate) text: String,
+    pub(crate) syntax: Syntax,
+}
+
+impl MisreadFile {
+    /// Returns those of the `loaded` files that have a misread line, given the variables that Docker gets. `read` returns
+    /// the name and the text for a path from the root.
+    pub(crate) fn among(
+        loaded: &Loaded,
+        environment: &Environment,
+        read: impl Fn(&str) -> Option<(String, String)>,
+    ) -> Vec<Self> {
+        let files = loaded.files.iter().filter_map(|it| {
+            read(&it.path).map(|(name, text)| Self { name, text, syntax: it.syntax })
+        });
+        let mut seen = BTreeSet::new();
+        files
+            .filter(|it| {
+                it.misread(&it.text, environment).next().is_some() && seen.insert(it.name.clone())
+            })
+            .collect()
+    }
+
+    /// Records the misread lines, and the values that no excerpt may show. The text in `sources`, which a fix can have
+    /// edited, takes precedence.
+    pub(in crate::deployers) fn record(
+        &self,
+        sources: &mut Sources,
+        environment: &Environment,
+        tool: &mut ToolEffects,
+    ) {
+        let known = sources.all().find(|it| it.1.name == self.name).map(|it| it.0);
+        let source = known.unwrap_or_else(|| sources.add(&self.name, &self.text));
+        let text = &sources.get(source).text;
+        let span = |range: Range<usize>| Span::new(source, range.start, range.end);
+        let names = text.split('$').skip(1).map(|it| it.trim_start_matches('{'));
+        let referenced: BTreeSet<&str> = names
+            .filter_map(|it| it.split(|it: char| !it.is_ascii_alphanumeric() && it != '_').next())
+            .collect();
+        for (line, cause) in self.misread(text, environment) {
+            let name = text[line.name.clone()].trim_end();
+            let edits = if self.syntax == Syntax::Shell { repair(&line, text) } else { Vec::new() };
+            tool.misread_lines.push(MisreadLine {
+                name: name.to_owned(),
+                span: span(line.name.start..line.name.start + name.len()),
+                cause,
+                affects_others: cause == Misreading::Syntax || referenced.contains(name),
+                edits: edits.into_iter().map(|(range, new)| (span(range), new)).collect(),
+            });
+        }
+        let secrets = lines(text).flatten().filter(|it| may_be_secret(it, text)).map(|it| it.value);
+        tool.hidden.extend(secrets.chain(secret::suspects(text)).map(span));
+    }
+
+    fn misread(
+        &self,
+        text: &str,
+        environment: &Environment,
+    ) -> impl Iterator<Item = (Line, Misreading)> {
+        // The lines of a here-document or of a function are no settings.
+        let settings = lines(text)
+            .take_while(|it| !it.as_ref().is_err_and(|it| text[it.range.clone()].contains("<<")));
+        let settings = settings.flatten().filter(|it| is_name(text[it.name.clone()].trim_end()));
+        settings.filter_map(move |line| {
+            let cause = match self.syntax {
+                Syntax::Shell => line.misreading.filter(|_| !is_indented(&line, text)),
+                Syntax::Words | Syntax::Lines => {
+                    let real = environment.get(text[line.name.clone()].trim_end())?;
+                    difference(text[line.value.clone()].trim_start(), real.trim_end_matches('\r'))
+                }
+                Syntax::Dotenv | Syntax::Compose => None,
+            };
+            Some((line, cause?))
+        })
+    }
+}
+
+fn is_indented(line: &Line, text: &str) -> bool {
+    text[..line.name.start].rsplit('\n').next().is_some_and(|it| it.starts_with([' ', '\t']))
+}
+
+/// Explains why a variable has the value `real`, if that follows from a misreading of the `written` one.
+fn difference(written: &str, real: &str) -> Option<Misreading> {
+    let bare = written.replace(['"', '\''], "");
+    let is_cut =
+        |it: &str| !real.is_empty() && it.split_once([' ', '\t']).is_some_and(|it| it.0 == real);
+    let has_reference = real
+        .split('$')
+        .skip(1)
+        .any(|it| it.starts_with(|it: char| it == '{' || it.is_ascii_uppercase()));
+    if is_cut(written) || is_cut(&bare) {
+        Some(Misreading::Split)
+    } else if real == written && unquoted(written) != written {
+        Some(Misreading::QuotesKept)
+    } else {
+        let is_meant = has_reference
+            && (written.contains("${") || bare.starts_with('$') && bare.matches('$').count() == 1);
+        (is_meant && !written.starts_with('\'') && (real == written || real == bare))
+            .then_some(Misreading::NotExpanded)
+    }
+}
+
+/// Returns the edits after which a shell reads a line as it is meant. They repeat nothing of the value.
+fn repair(line: &Line, text: &str) -> Vec<(Range<usize>, String)> {
+    let value = text[line.value.clone()].trim_start();
+    let (start, end) = (line.value.end - value.len(), line.value.end);
+    let equals = line.name.start + text[line.name.clone()].trim_end().len();
+    if line.misreading == Some(Misreading::SpaceAtEquals)
+        && lines(&format!("A={value}")).flatten().all(|it| it.misreading.is_none())
+    {
+        return vec![(equals..start, "=".to_owned())];
+    }
+    let old = usize::from(unquoted(value) != value);
+    // It is not clear what a quote at only one end was meant to enclose.
+    match line.quote(text).filter(|_| old == 1 || !value.starts_with(['"', '\''])) {
+        Some(quote) => {
+            vec![(equals..start + old, format!("={quote}")), (end - old..end, quote.to_string())]
+        }
+        None => Vec::new(),
+    }
+}
+
+/// Whether a value has a credential. A misread password can look like a reference or a command, so its name suffices.
+fn may_be_secret(line: &Line, text: &str) -> bool {
+    let (name, value) =
+        (text[line.name.clone()].trim_end(), unquoted(text[line.value.clone()].trim_start()));
+    let mut keys = value
+        .split([';', '&', '?', ' ', ','])
+        .filter_map(|it| it.split_once(['=', ':']))
+        .map(|it| it.0);
+    !value.is_empty()
+        && (secret::is_secret_name(name)
+            || keys.any(|it| secret::is_secret_name(it.trim_matches(['{', '"'])))
+            || !secret::shapes(value).is_empty()
+            || value.contains("://") && value.contains('@')
+            || super::has_stray_dollar(value))
+}

@@ -1,0 +1,189 @@
+//! The `NAME=value` lines of a file that is written for a shell, and the ways in which a shell misreads them.
+//!
+//! This module looks at single lines. `repository/project/shell/` runs the files that a deploy sources.
+
+pub(crate) mod misread;
+pub(crate) mod quote;
+mod word;
+
+use std::ops::Range;
+
+use swarm_plan_core::stack::loader::Misreading;
+pub(crate) use word::Formula;
+
+use crate::deployers::compose::template::is_name;
+use crate::deployers::env_file::{Assignment, EnvFile, GivenUp, check_name};
+
+/// A line that starts like an assignment. A quoted value can continue on further lines.
+#[derive(Debug)]
+pub(crate) struct Line {
+    /// Starts at 1.
+    pub(crate) number: usize,
+    /// The byte range of all before the `=`, without `export`.
+    pub(crate) name: Range<usize>,
+    /// The byte range of the value that the author meant, with its quotes.
+    pub(crate) value: Range<usize>,
+    /// Why a shell reads something else.
+    pub(crate) misreading: Option<Misreading>,
+}
+
+/// Returns the assignments of a file, and as errors its other lines, except for comments.
+pub(crate) fn lines(text: &str) -> impl Iterator<Item = Result<Line, GivenUp>> {
+    let newline = if text.trim_end().contains('\n') || !text.contains('\r') { '\n' } else { '\r' };
+    let line_end = move |at: usize| text[at..].find(newline).map_or(text.len(), |it| at + it);
+    let (mut next, mut counted, mut number, mut has_open_quote) = (0, 0, 1, false);
+    std::iter::from_fn(move || {
+        loop {
+            let start =
+                next + text[next..].find(|it: char| !it.is_whitespace() && it != '\u{feff}')?;
+            number += text[counted..start].matches(newline).count();
+            (counted, next) = (start, line_end(start));
+            let line = &text[start..next];
+            if line.starts_with('#') {
+                continue;
+            }
+            let exported = line.strip_prefix("export").filter(|it| it.starts_with([' ', '\t']));
+            let rest = exported.map_or(line, str::trim_start);
+            let Some(length) = rest.find('=') else {
+                return Some(Err(GivenUp {
+                    range: start..next,
+                    line: number,
+                    reason: "expected `NAME=value`",
+                }));
+            };
+            let name = next - rest.len()..next - rest.len() + length;
+            let from = name.end + 1;
+            // Searching the rest of the file again for each open quote would take quadratic time.
+            let limit = if has_open_quote { next } else { text.len() };
+            let end = from + quote::word(&text[from..limit]);
+            let (word, after) = (&text[from..end], without_comment(&text[end..line_end(end)]));
+            let is_stray = end > next
+                && !word.starts_with(['"', '\'', '$', '(', '`'])
+                && !line.trim_end().ends_with('\\');
+            let misreading = if is_stray || !quote::is_closed(word) {
+                has_open_quote = true;
+                Some(Misreading::Syntax)
+            } else if text[name.clone()].ends_with([' ', '\t']) {
+                Some(Misreading::SpaceAtEquals)
+            } else {
+                misreading(word, after)
+            };
+            let value = if misreading == Some(Misreading::Syntax) {
+                from..from + without_comment(&text[from..next]).len()
+            } else {
+                next = line_end(end);
+                from..end + misreading.map_or(0, |_| after.len())
+            };
+            return Some(Ok(Line { number, name, value, misreading }));
+        }
+    })
+}
+
+/// Judges the `word` that a shell assigns, given the rest of its line.
+fn misreading(word: &str, after: &str) -> Option<Misreading> {
+    let is_variable = |it: &str| {
+        it.split_once('=').is_some_and(|it| is_name(it.0) && !it.0.contains(char::is_lowercase))
+    };
+    let rest = after.trim_start();
+    let is_command = |it: &str| {
+        let first = it.split_whitespace().next().unwrap_or(";");
+        matches!(
+            first,
+            ";" | "." | "source" | "export" | "readonly" | "set" | "unset" | "shift" | "echo"
+        ) || is_variable(first) && !word.contains('=')
+    };
+    match after.chars().next() {
+        None if word.trim_start_matches('"').starts_with(['{', '['])
+            && (word.contains("{\"") || word.contains("[\"")) =>
+        {
+            Some(Misreading::QuotesRemoved)
+        }
+        None => has_stray_dollar(word).then_some(Misreading::Dollar),
+        Some('(' | ')') => Some(Misreading::Syntax),
+        Some('<' | '>') if after.ends_with(['<', '>']) => Some(Misreading::Syntax),
+        Some(';') if is_command(&after[1..]) => None,
+        Some(it @ ('&' | ';' | '|' | '<' | '>')) => Some(Misreading::Operator(it)),
+        _ if ["&&", "||", ";", "\\", "2>", ">"].iter().any(|it| rest.starts_with(it)) => None,
+        _ if is_variable(rest) || rest.contains("docker ") => None,
+        _ if word.is_empty() => Some(Misreading::SpaceAtEquals),
+        _ if rest.ends_with('>') || rest.contains('(') && !rest.contains(['$', '"', '\'']) => {
+            Some(Misreading::Syntax)
+        }
+        _ => Some(Misreading::Space),
+    }
+}
+
+/// Whether a `$` looks like a part of a password or a hash, as in `pa$$word` or `$2y$10$…`.
+fn has_stray_dollar(word: &str) -> bool {
+    let is_stray = |(at, _): (usize, &str)| {
+        word[..at].ends_with(|it: char| it.is_ascii_alphanumeric())
+            && word[at + 1..].starts_with(|it: char| {
+                it.is_ascii_lowercase() || it.is_ascii_digit() || "$@#!*?".contains(it)
+            })
+    };
+    !word.contains(['\'', '`', '(', '{', '\\'])
+        && (word.contains("$apr1$") || word.match_indices('$').any(is_stray))
+}
+
+/// Returns a line up to the first `#` after a space or tab, without the spaces at its end.
+fn without_comment(line: &str) -> &str {
+    let follows_space = |(at, _): &(usize, &str)| line[..*at].ends_with([' ', '\t']);
+    line[..line.match_indices('#').find(follows_space).map_or(line.len(), |it| it.0)].trim_end()
+}
+
+/// Returns a text without the quotes around all of it.
+fn unquoted(text: &str) -> &str {
+    ['"', '\''].into_iter().find_map(|it| text.strip_prefix(it)?.strip_suffix(it)).unwrap_or(text)
+}
+
+/// Reads a file that no script runs, such as that of `--env-file`. Each value is the one that a shell gives it
+/// once the missing quotes are added. What only a running shell can expand stays as it is written.
+pub(crate) fn as_meant(text: &str) -> EnvFile {
+    let mut file = EnvFile::default();
+    for line in lines(text) {
+        match line.and_then(|it| it.assignment(text)) {
+            Ok(it) => file.assignments.push(it),
+            Err(it) => file.given_up.push(it),
+        }
+    }
+    file
+}
+
+impl Line {
+    fn assignment(self, text: &str) -> Result<Assignment, GivenUp> {
+        let (name, written) = (&text[self.name.clone()], &text[self.value.clone()]);
+        check_name(name).map_err(|reason| GivenUp {
+            range: self.name.start..self.value.end,
+            line: self.number,
+            reason,
+        })?;
+        let formula = match self.misreading {
+            // This is a path on Windows or a pattern.
+            None if written.contains('\\') && !written.contains(['"', '\'']) => {
+                Formula::of_word(&format!("\"{}\"", written.replace("\\\\", "\\\\\\\\")))
+            }
+            None => Formula::of_word(written),
+            Some(_) => self
+                .quote(text)
+                .and_then(|it| Formula::of_word(&format!("{it}{}{it}", unquoted(written)))),
+        };
+        Ok(Assignment {
+            name: name.to_owned(),
+            range: self.name,
+            line: self.number,
+            text: Some(formula.unwrap_or_else(|| Formula::literal(unquoted(written))).0),
+            ends_with_cr: text[self.value.end..].starts_with("\r\n"),
+        })
+    }
+
+    /// Returns the quote in which a shell reads the value as it is meant, if there is one.
+    fn quote(&self, text: &str) -> Option<char> {
+        let value = unquoted(text[self.value.clone()].trim_start());
+        let is_stray = has_stray_dollar(value);
+        if value.contains('\'') || value.contains('$') && !is_stray {
+            (!is_stray && !value.contains(['"', '`', '\\'])).then_some('"')
+        } else {
+            Some('\'')
+        }
+    }
+}

@@ -1,0 +1,335 @@
+//! The files from which a variable may get a value that is not known, and whether a change alters it there.
+//!
+//! Nothing here interprets a script or knows a tool. A file belongs to a deploy because another one names it, and a
+//! line sets a variable because it has its name. So this also covers the deploys that are only half understood.
+
+mod chain;
+mod parts;
+mod settings;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::PathBuf;
+use std::sync::{Mutex, OnceLock, PoisonError};
+
+pub(crate) use chain::Start;
+use indexmap::IndexSet;
+use swarm_plan_core::source::{self, Files};
+
+use crate::repository::project::evidence::is_test;
+use crate::repository::project::facts::Discovered;
+use crate::repository::project::kind::{Kind, is_vendored, kind};
+use crate::repository::project::script::budget::MAX_VALUE;
+use crate::repository::project::script::calls;
+use crate::repository::project::value_sources::chain::{Chain, Link, command};
+use crate::repository::project::value_sources::parts::{Part, split};
+use crate::repository::project::value_sources::settings::{
+    is_message, references, settings, words,
+};
+use crate::repository::project::world::World;
+use crate::repository::project::{Evidence, deployed_by, path};
+
+/// The most variables that are built from each other in a chain.
+const MAX_REFERENCES: usize = 8;
+
+/// The endings of files that can hold settings, besides scripts and env files.
+const ENDINGS: [&str; 10] =
+    ["cfg", "conf", "config", "ini", "json", "properties", "tfvars", "txt", "vars", "version"];
+
+type Script = Vec<Part>;
+
+/// What a repository has that can give values to its deploys. Files are read only when a change is judged.
+#[derive(Debug, Default)]
+pub(crate) struct ValueSources {
+    root: PathBuf,
+    /// The sorted paths of the files that can hold settings.
+    files: Vec<String>,
+    /// Those that can lead to a deploy.
+    script_paths: BTreeSet<String>,
+    /// The runs of all deploys.
+    runs: BTreeSet<String>,
+    /// The files that have a deploy command.
+    deploying: BTreeSet<String>,
+    /// The env files of the deploys that start with each stack file.
+    env_files: BTreeMap<String, BTreeSet<String>>,
+    scripts: OnceLock<BTreeMap<String, Script>>,
+    chains: Mutex<BTreeMap<Start, Chain>>,
+}
+
+/// The values of one deploy that are not known. Paths are relative to the root.
+#[derive(Debug)]
+pub(crate) struct OpenValues<'a> {
+    pub(crate) start: Start,
+    /// The first stack file.
+    pub(crate) stack_file: String,
+    pub(crate) variables: BTreeSet<String>,
+    /// The placeholders of a template, as they are written.
+    pub(crate) placeholders: Vec<&'a str>,
+    /// The files that the deploy is known to load.
+    pub(crate) env_files: Vec<String>,
+    /// Whether it also loads a file whose name is not known.
+    pub(crate) loads_more: bool,
+}
+
+/// The parts of a file that lead to a deploy, before and after a change.
+struct Versions<'a> {
+    path: &'a str,
+    link: &'a Link,
+    texts: [String; 2],
+}
+
+impl ValueSources {
+    /// Collects the paths. `scripts` are those of the files that discovery has read as scripts.
+    pub(super) fn new<'a>(
+        world: &World,
+        scripts: impl Iterator<Item = &'a String>,
+        stacks: &[Discovered],
+    ) -> Self {
+        let has_settings = |file: &&String| match kind(file) {
+            Some(kind) => kind != Kind::Document && !world.stack_files.contains_key(*file),
+            None => {
+                (file.contains("env")
+                    || ENDINGS.contains(
+                        &path::name(file)
+                            .rsplit('.')
+                            .next()
+                            .unwrap_or_default()
+                            .to_ascii_lowercase()
+                            .as_str(),
+                    ))
+                    && !is_vendored(file)
+            }
+        };
+        let files: Vec<String> = world.tree.files.iter().filter(has_settings).cloned().collect();
+        let near = files.iter().filter(|it| it.matches('/').count() < 2).cloned();
+        let is_script = |it: &String| {
+            !matches!(kind(it), None | Some(Kind::Document))
+                && !is_test(it)
+                && !it.contains("lock.")
+        };
+        let script_paths = scripts.cloned().chain(near).filter(is_script).collect();
+        let mut all =
+            Self { root: world.tree.root.clone(), files, script_paths, ..Self::default() };
+        for Discovered { stack, facts, .. } in
+            stacks.iter().filter(|it| it.facts.evidence == Evidence::Deployed)
+        {
+            all.runs.extend(facts.routes.iter().map(|it| it.run.clone()));
+            all.deploying.extend(deployed_by(&stack.from).map(str::to_owned));
+            let first = stack.files.first().cloned().unwrap_or_default();
+            all.env_files.entry(first).or_default().extend(stack.env_files.iter().cloned());
+        }
+        all
+    }
+
+    /// Returns the absolute paths of the files in which going from `old` to `new` alters one of the open values.
+    pub(crate) fn altered(
+        &self,
+        open: &OpenValues,
+        old: &dyn Files,
+        new: &dyn Files,
+    ) -> Vec<PathBuf> {
+        let chain = self.candidates(open, new);
+        let texts: Vec<_> =
+            chain.keys().map(|it| [old, new].map(|files| self.text(files, it))).collect();
+        if texts.iter().all(|[old, new]| old == new) {
+            return Vec::new();
+        }
+        let files: Vec<_> = chain
+            .iter()
+            .zip(texts)
+            .map(|((path, link), texts)| Versions::of(path, link, texts))
+            .collect();
+        let mut names = open.variables.clone();
+        for it in &open.placeholders {
+            names.extend(references(it).into_iter().map(str::to_owned));
+        }
+        let mut found = Vec::new();
+        for _ in 0..MAX_REFERENCES {
+            found = relevant(&files, &names, &open.placeholders);
+            let count = names.len();
+            names.extend(
+                found.iter().flatten().flatten().flat_map(|it| references(it)).map(str::to_owned),
+            );
+            if names.len() == count {
+                break;
+            }
+        }
+        let altered = files.iter().zip(found).filter(|(_, [old, new])| !old.iter().eq(new));
+        altered.map(|it| self.root.join(it.0.path)).collect()
+    }
+
+    /// Returns the chain of a deploy, with the files that tools load without naming them.
+    fn candidates(&self, open: &OpenValues, files: &dyn Files) -> Chain {
+        let scripts = self.scripts.get_or_init(|| {
+            let read = |it: &String| Some((it.clone(), split(it, &self.text(files, it)?)));
+            self.script_paths.iter().filter_map(read).collect()
+        });
+        // All commands of one job or target have the same chain.
+        let mut start = open.start.clone();
+        let part = scripts
+            .get(&start.place.0)
+            .and_then(|it| it.iter().rfind(|it| it.line <= start.place.1));
+        start.place.1 = part.map_or(start.place.1, |it| it.line);
+        let mut chains = self.chains.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut chain =
+            Chain::clone(chains.entry(start).or_insert_with_key(|it| self.chain(it, scripts)));
+        drop(chains);
+        let is_above = |folder: &str| {
+            [&open.stack_file, &open.start.place.0]
+                .iter()
+                .any(|it| std::path::Path::new(it).starts_with(folder))
+        };
+        let is_of_ansible = open.placeholders.iter().any(|it| it.starts_with("{{"))
+            || chain
+                .keys()
+                .filter_map(|it| scripts.get(it)?.first())
+                .any(|it| it.text.starts_with('-'));
+        let is_implied = |file: &&String| {
+            let (folder, name) = (path::folder(file), path::name(file));
+            (matches!(name, ".envrc" | "mise.toml" | ".mise.toml")
+                || open.loads_more && name.contains("env") && kind(file).is_none())
+                && is_above(folder)
+                || is_of_ansible
+                    && (folder.contains("_vars")
+                        || matches!(path::name(folder), "defaults" | "vars")
+                            && is_above(path::folder(folder)))
+        };
+        for file in self.files.iter().filter(is_implied) {
+            chain.entry(file.clone()).or_default();
+        }
+        let of_others = self.env_files.get(&open.stack_file);
+        chain.retain(|file, _| {
+            let is_sample = kind(file).is_none()
+                && ["example", "sample", "template", "dist"]
+                    .iter()
+                    .any(|it| path::name(file).contains(it));
+            open.env_files.contains(file)
+                || !is_sample && !of_others.is_some_and(|it| it.contains(file))
+        });
+        for file in &open.env_files {
+            chain.entry(file.clone()).or_default();
+        }
+        chain
+    }
+
+    fn text(&self, files: &dyn Files, file: &str) -> Option<String> {
+        let bytes =
+            files.read_hint(&self.root.join(file)).ok().filter(|it| it.len() <= MAX_VALUE)?;
+        Some(
+            source::decode(bytes.clone())
+                .unwrap_or_else(|_| String::from_utf8_lossy(&bytes).into_owned()),
+        )
+    }
+}
+
+impl<'a> Versions<'a> {
+    fn of(path: &'a str, link: &'a Link, [old, new]: [Option<String>; 2]) -> Self {
+        // A new script is another way to deploy, and alters no value of the old one.
+        let old = old.or_else(|| {
+            new.clone().filter(|_| {
+                link.mentions.is_empty() && kind(path).is_some() && !path.contains("vars")
+            })
+        });
+        let [old, new] = [old, new].map(|it| split(path, &it.unwrap_or_default()));
+        let lacks = |parts: &[Part], part: &Part| parts.iter().all(|it| it.name != part.name);
+        let is_renamed = new.iter().any(|it| link.has(it) && lacks(&old, it));
+        let leads = |it: &&Part| link.has(it) || is_renamed && lacks(&new, it);
+        let texts = [&old, &new]
+            .map(|parts| parts.iter().filter(leads).map(|it| it.text.as_str()).collect());
+        Self { path, link, texts }
+    }
+}
+
+/// Returns for each file, before and after the change, the texts that decide the values of `names` and `placeholders`.
+fn relevant(
+    files: &[Versions],
+    names: &BTreeSet<String>,
+    placeholders: &[&str],
+) -> Vec<[IndexSet<String>; 2]> {
+    let own = |text: &String| {
+        let replacing = text.lines().filter(|line| {
+            placeholders
+                .iter()
+                .any(|it| line.contains(it) && (!it.starts_with("{{") || line.contains("sed ")))
+        });
+        settings(text, names).into_iter().chain(replacing.map(|it| it.trim().to_owned())).collect()
+    };
+    let mut found: Vec<[IndexSet<String>; 2]> =
+        files.iter().map(|it| it.texts.each_ref().map(own)).collect();
+    let values: Vec<String> = found
+        .iter()
+        .flat_map(|it| &it[1])
+        .filter(|it| it.contains(['(', '`']) || it.contains("cat ") || it.contains(" < "))
+        .cloned()
+        .collect();
+    let mut callees: BTreeSet<&str> = BTreeSet::new();
+    for (file, found) in files.iter().zip(&mut found) {
+        // A value is an argument of the script or of one of its functions.
+        if found[1]
+            .iter()
+            .flat_map(|it| references(it))
+            .any(|it| it == "OPTARG" || it.parse::<u8>().is_ok())
+        {
+            callees.insert(command(file.path));
+            callees.extend(functions_with(&file.texts[1], &found[1]));
+        }
+        // A command reads a value from the file, as `$(cat VERSION)` or `$(jq .version package.json)` does.
+        for value in values.iter().filter(|value| {
+            file.link.mentions.iter().any(|it| {
+                value.lines().next().is_some_and(|line| line.contains(it))
+                    || value.contains("sh:") && value.contains(it)
+            })
+        }) {
+            let keys = words(value).map(|it| it.1.to_owned()).collect();
+            let parts = file.texts.each_ref().map(|it| settings(it, &keys));
+            let is_whole = parts[1].is_empty() && file.texts[1].lines().count() < 20;
+            for ((found, parts), text) in found.iter_mut().zip(parts).zip(&file.texts) {
+                found.extend(if is_whole { vec![text.clone()] } else { parts });
+            }
+        }
+    }
+    // A script can also alter a value by loading another file.
+    let loaded =
+        files.iter().zip(&found).filter(|it| kind(it.0.path).is_none() && !it.1[1].is_empty());
+    let loaded: Vec<&Versions> = loaded.map(|it| it.0).collect();
+    for (file, found) in files.iter().zip(&mut found) {
+        for (text, found) in file.texts.iter().zip(found) {
+            let named =
+                loaded.iter().filter(|it| it.link.mentions.iter().any(|it| text.contains(it)));
+            found.extend(named.map(|it| it.path.to_owned()));
+            for line in text
+                .lines()
+                .filter(|it| !is_message(it) && !it.contains("docker ") && !it.contains("name:"))
+            {
+                let called = callees
+                    .iter()
+                    .filter(|it| calls(line, it))
+                    .filter_map(|it| line.split_once(it));
+                found.extend(
+                    called
+                        .map(|it| it.1.trim_matches([' ', '"', '\'']).to_owned())
+                        .filter(|it| !it.is_empty()),
+                );
+            }
+        }
+    }
+    found
+}
+
+/// Returns the names of the shell functions that have one of `settings`.
+fn functions_with<'t>(text: &'t str, settings: &IndexSet<String>) -> Vec<&'t str> {
+    let (mut found, mut current) = (Vec::new(), None);
+    for line in text.lines() {
+        if let Some((name, _)) = line.split_once("()") {
+            current = name.split_whitespace().last();
+        } else if line == "}" {
+            current = None;
+        }
+        let sets = || {
+            settings.iter().filter_map(|it| it.lines().next()).any(|it| {
+                line.contains(it) && references(it).iter().any(|it| it.parse::<u8>().is_ok())
+            })
+        };
+        found.extend(current.filter(|_| sets()));
+    }
+    found
+}

@@ -1,0 +1,132 @@
+//! Deploy misreads a line of an env file.
+//!
+//! ## Why
+//!
+//! A shell runs a sourced file as a script. `OPTS=-Xms1g -Xmx2g` starts a command called `-Xmx2g` and sets
+//! nothing, and a URL is lost at its `&`. The deploy goes on without the value.
+//!
+//! ## Example
+//!
+//! ```sh deploy.sh
+//! set -a
+//! . ./production.env
+//! docker stack deploy -c stack.yml shop
+//! ```
+//!
+//! ```yaml stack.yml
+//! services:
+//!   web:
+//!     image: example/web:3.0
+//!     environment: {OPTS: "${OPTS}"}
+//! ```
+//!
+//! ```env production.env bad
+//! OPTS=-Xms1g -Xmx2g
+//! ```
+//!
+//! ## Fix
+//!
+//! ```env production.env good
+//! OPTS='-Xms1g -Xmx2g'
+//! ```
+//!
+//! Quotes do not help with `export $(xargs < FILE)`, which splits each value at its spaces and expands no
+//! variable. Source the file instead. `$(cat FILE)`, Make's `include` and `$GITHUB_ENV` keep quotes in the value.
+//!
+//! ## Source
+//!
+//! Bash 5.2, GNU xargs and GNU Make, with `docker stack config` showing the values.
+
+use std::collections::BTreeSet;
+
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::loader::{MisreadLine, Misreading};
+
+use crate::rules::framework::diagnostic::{Edit, Severity};
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::subject::Subject;
+use crate::rules::words::code;
+
+pub(crate) const RULE: Rule = Rule {
+    id: "env-line-misread",
+    summary: "deploy misreads a line of an env file",
+    group: Group::Variables,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Stack(check),
+    ..Rule::USUAL
+};
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
+
+const QUOTE: &str = "put the value in quotes";
+const SOURCE: &str =
+    "load the file with `set -a; . FILE; set +a`, and quote values that have spaces";
+
+fn check(stack: &Stack, found: &mut Findings) {
+    if stack.tool.misread_lines.is_empty() {
+        return;
+    }
+    let variables = stack.services.iter().flat_map(|it| &it.environment);
+    let passed =
+        variables.filter(|it| it.from_shell || it.value.is_none()).map(|it| &it.name.value);
+    let used: BTreeSet<&String> = stack.variables.iter().map(|it| &it.name).chain(passed).collect();
+    for line in &stack.tool.misread_lines {
+        if !used.contains(&line.name) && (used.is_empty() || !line.affects_others) {
+            continue;
+        }
+        let (message, help) = describe(line);
+        let edits: Vec<_> = line
+            .edits
+            .iter()
+            .map(|(span, text)| Edit { span: *span, replacement: text.clone() })
+            .collect();
+        let patch = (!edits.is_empty()).then(|| Patch { edits, changes: Vec::new() });
+        found
+            .draft()
+            .about(Subject::named(&line.name))
+            .report(line.span, message)
+            .help(help)
+            .fix(Patch::risky(patch, help));
+    }
+}
+
+/// Returns the message and the help. Neither has a part of the value, which may be a secret.
+fn describe(line: &MisreadLine) -> (String, &'static str) {
+    let name = code(&line.name);
+    match line.cause {
+        Misreading::Space => {
+            (format!("the shell does not read the value of {name} past its first space"), QUOTE)
+        }
+        Misreading::SpaceAtEquals => (
+            format!("the shell does not set {name}, because a space is next to the `=`"),
+            "remove the spaces around the `=`",
+        ),
+        Misreading::Operator(sign) => {
+            (format!("the shell takes the `{sign}` in the value of {name} for an operator"), QUOTE)
+        }
+        Misreading::Syntax => (
+            format!("the shell cannot parse the value of {name}, and loses the lines after it too"),
+            QUOTE,
+        ),
+        Misreading::Dollar => (
+            format!("the shell takes a `$` in the value of {name} for a variable"),
+            "put the value in single quotes",
+        ),
+        Misreading::QuotesRemoved => (
+            format!("the shell removes the quotes inside the value of {name}"),
+            "put the value in single quotes",
+        ),
+        Misreading::Split => {
+            (format!("the deploy cuts the value of {name} at its first space"), SOURCE)
+        }
+        Misreading::QuotesKept => (
+            format!("the deploy keeps the quotes as a part of the value of {name}"),
+            "remove the quotes",
+        ),
+        Misreading::NotExpanded => {
+            (format!("the deploy does not replace the variable in the value of {name}"), SOURCE)
+        }
+    }
+}
