@@ -302,10 +302,11 @@ fn size_limits_of_configs_and_secrets_are_exact() {
                 configs: {a: {file: config}}\nsecrets: {a: {file: secret}}\n";
     let dir = folder(&[("stack.yml", text)]);
     let cases: &[(u64, u64, &[&str])] = &[
-        (511_999, 511_999, &[]),
+        (500_000, 511_999, &[]),
+        (500_001, 511_999, &["warning config-too-large"]),
         (1_023_999, 511_999, &["warning config-too-large"]),
         (1_024_000, 511_999, &["error config-too-large"]),
-        (511_999, 512_000, &["error secret-too-large"]),
+        (500_000, 512_000, &["error secret-too-large"]),
         (1_024_001, 512_001, &["error config-too-large", "error secret-too-large"]),
         (0, 1, &["error config-empty"]),
         (1, 0, &["error secret-empty"]),

@@ -71,7 +71,13 @@ pub(super) fn run(
     };
     let view =
         in_swarm.map(|in_swarm| View::new(in_swarm, in_swarm.certain_simulation(), deployment));
+    let before = found.listed.len();
     run(&mut rules::about(Subjects::CLUSTER), deployment, view.as_ref(), found);
+    let is_half_read = context.request.inventory.iter().any(|it| it.kind.loses_value());
+    for finding in found.listed.iter_mut().skip(before).filter(|_| is_half_read) {
+        finding.assumptions.push(Assumption::Likely);
+        finding.note("This rests on the part of the inventory that was understood.");
+    }
     // An error elsewhere in the file must not hide what the rest of it changes.
     let of_rest = diff.is_none().then(|| prepared.compare()).flatten().map(|mut diff| {
         let prefix = format!("{}_", context.request.stack_name);
@@ -94,7 +100,8 @@ pub(super) fn run(
     drop_passing_waits(in_swarm, in_swarm.simulation(), found);
 
     let has_pending = found.listed.iter().any(is_of_pending);
-    let Some((last, is_certain)) = (!has_pending).then(|| in_swarm.deployed_last()).flatten()
+    let Some((last, is_certain)) =
+        (!has_pending && !is_half_read).then(|| in_swarm.deployed_last()).flatten()
     else {
         return;
     };

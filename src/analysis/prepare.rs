@@ -3,6 +3,7 @@
 use std::borrow::Cow;
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
+use std::path::PathBuf;
 use std::sync::{Arc, LazyLock, Mutex, OnceLock};
 
 use swarm_plan_core::cluster::Cluster;
@@ -47,6 +48,8 @@ pub(crate) struct Context<'a> {
     pub method: &'a Method,
     /// The swarm that suggested commands reach. `None` is the default swarm.
     pub swarm: Option<&'a Arc<SwarmSelection>>,
+    /// The env files that the deploy loads, and those that the user names.
+    pub env_files: [&'a [PathBuf]; 2],
     pub flags: Flags,
     pub contents: Contents<'a>,
     /// The stack, if it has been loaded from the same sources. Preparing takes it.
@@ -106,6 +109,13 @@ pub(crate) fn prepare<'a>(sources: &mut Sources, context: Context<'a>) -> Prepar
     }
     if context.depth >= Depth::Secrets {
         stack.exposures = exposure::find(&stack, sources, request.disk);
+        let paths =
+            context.env_files.into_iter().flatten().filter_map(|it| std::path::absolute(it).ok());
+        for path in paths.map(|it| swarm_plan_core::source::clean(&it)).collect::<BTreeSet<_>>() {
+            let found =
+                exposure::in_loaded_file(&path, &stack, request.environment, sources, request.disk);
+            stack.exposures.extend(found);
+        }
     }
     adapt::adapt(&mut specs, &mut facts, &stack, &context);
     let names = &stack.unknown_values.names;
@@ -216,6 +226,7 @@ impl<'a> Context<'a> {
             shared_paths: &DOCKER.1,
             method: &DOCKER.0,
             swarm: None,
+            env_files: [&[]; 2],
             flags: Flags::DOCKER,
             contents: Contents::IfCompared,
             earlier: SpecFacts::NONE,

@@ -12,7 +12,7 @@ use crate::cli::project::{Projects, Reach, indexes_below};
 use crate::deploy::{self, StackDeploy};
 use crate::output::shortened;
 use crate::repository::disk;
-use crate::repository::project::{Deployment, Origin, is_in_label, name_of};
+use crate::repository::project::{Deployment, Inventories, Origin, is_in_label, name_of};
 
 /// The most stacks that a message names.
 const MAX_NAMED: usize = 8;
@@ -59,6 +59,7 @@ pub(super) fn all(
     args: &Stack,
     projects: &mut Projects,
 ) -> Result<Vec<StackDeploy>, Error> {
+    let (words, args) = &with_inventory(words, args, projects);
     let args = &with_stack_name(words, args)?;
     let mut deploys = Vec::new();
     if !args.files.is_empty() {
@@ -82,6 +83,17 @@ pub(super) fn all(
         with_options(deploy, args);
     }
     Ok(deploys)
+}
+
+/// Moves an inventory from the words to the option `-n`, unless that is given. Of several, each stack keeps its own.
+pub(super) fn with_inventory(
+    words: &[PathBuf],
+    args: &Stack,
+    projects: &Projects,
+) -> (Vec<PathBuf>, Stack) {
+    let (words, mut inventories) = Inventories::split(words, &*projects.texts);
+    let only = inventories.pop().filter(|_| inventories.is_empty());
+    (words, Stack { nodes: args.nodes.clone().or(only), ..args.clone() })
 }
 
 fn push_new(deploys: &mut Vec<StackDeploy>, new: StackDeploy) {

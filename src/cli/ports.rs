@@ -262,7 +262,18 @@ fn list(
             (!refused.is_empty()).then_some("the list lacks the stacks that Docker refuses")
         };
         let labels = Some(planned.labels()).filter(|it| *it != names).unwrap_or_default();
-        let extras = PortsExtras { gaps, assumed: source.assumed(), problem, objections, labels };
+        let on_host = services
+            .iter()
+            .filter(|it| it.task_template.networks.iter().any(|it| it.target == "host"));
+        let on_host_network = on_host.map(|it| it.name.as_str()).collect();
+        let extras = PortsExtras {
+            gaps,
+            assumed: source.assumed(),
+            problem,
+            objections,
+            labels,
+            on_host_network,
+        };
         format.write_with(&matrix, &view, &extras, out)?;
     }
     Ok(matrix.is_open() && refused.is_empty() && !has_conflict)

@@ -93,6 +93,13 @@ pub(super) fn check_inventory(inputs: &Inputs) -> bool {
             is_usable &= !matches!(problem.kind, Kind::UnknownKey { .. });
         }
     }
+    if inputs.inventory.iter().any(|it| matches!(it.kind, Kind::UnknownKey { .. })) {
+        terminal::complain("start a key of your own with `x-`");
+    }
+    if inputs.inventory.iter().any(|it| it.kind.loses_value()) {
+        terminal::complain("an inventory looks like this:");
+        rules::inventory::invalid_inventory::EXAMPLE.into_iter().for_each(terminal::tell);
+    }
     is_usable
 }
 

@@ -105,7 +105,8 @@ pub(super) fn nodes(
         ));
     }
     let inputs = StackDeploy { nodes: path.clone(), live, ..StackDeploy::default() }.read()?;
-    let is_usable = refusal::check_inventory(&inputs);
+    let is_usable = refusal::check_inventory(&inputs)
+        && !inputs.inventory.iter().any(|it| it.kind.loses_value());
     let cluster =
         inputs.cluster.filter(|_| is_usable).map(Arc::unwrap_or_clone).ok_or(Error::Told)?;
     let is_snapshot = cluster.running.as_ref().is_some_and(|it| it.is_whole);

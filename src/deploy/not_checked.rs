@@ -1,10 +1,11 @@
 //! Finds the checks that would matter for a deploy, but need an input that is unknown.
 
+use rustc_hash::FxHashSet;
 use swarm_plan_core::source::{Named, Sources};
 use swarm_plan_core::stack::model::{FileObject, is_true, text};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::analysis::not_checked::{GivenUp, Kind, NotChecked};
+use crate::analysis::not_checked::{Gap, GivenUp, Kind, NotChecked};
 use crate::deploy::lookups;
 use crate::deploy::{Inputs, relative};
 use crate::repository::project::SkippedInventory;
@@ -72,7 +73,9 @@ impl Inputs {
         }
         gaps.add(Kind::NewerEngine, engines::beyond_tables(stack).map(|it| it.to_string()));
         if stack.unknown.name {
-            gaps.add(Kind::StackName, [&self.name]);
+            let knows_services = self.cluster.as_ref().is_some_and(|it| it.services.is_some());
+            let is_minor = !knows_services && !depends_on_name(stack, sources);
+            gaps.add(Kind::StackName, [Gap { is_minor, ..Gap::from(&self.name) }]);
         }
         // Listing a variable under `given` says that its value is not meant to be checked.
         let listed = self.deploy.settings.iter().flat_map(|it| &it.settings.given);
@@ -116,6 +119,23 @@ impl Inputs {
             }
         }
     }
+}
+
+/// The longest key that leaves room for any usual name of a stack within the 63 characters of a full name.
+const SHORT_KEY: usize = 40;
+
+/// Whether a stack may spell out the full name of one of its services or networks, or has one that may get too long.
+fn depends_on_name(stack: &Stack, sources: &Sources) -> bool {
+    let keys =
+        stack.services.iter().map(|it| &it.name).chain(stack.networks.iter().map(|it| &it.name));
+    let keys: FxHashSet<&str> = keys.map(|it| it.as_str()).chain(["default"]).collect();
+    let texts = stack.files.iter().map(|it| &sources.get(it.source).text);
+    let mut words =
+        texts.flat_map(|it| it.split(|it: char| !it.is_ascii_alphanumeric() && !"-_".contains(it)));
+    keys.iter().any(|it| it.len() > SHORT_KEY)
+        || words.any(|word| {
+            word.rmatch_indices('_').take(SHORT_KEY).any(|(at, _)| keys.contains(&word[at + 1..]))
+        })
 }
 
 /// Whether a task of the service may find no node although the swarm has one.

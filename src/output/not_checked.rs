@@ -28,14 +28,19 @@ pub(super) fn clause(not_checked: &NotChecked) -> String {
     let words = not_checked.iter().filter_map(|(kind, gaps)| match kind {
         Kind::Images => Some("images not checked".to_owned()),
         Kind::AssumedNodes => {
-            let assumed = gaps.first().and_then(|it| it.reason.as_deref()).unwrap_or_default();
-            let verb = if gaps.len() == 1 { "applies" } else { "apply" };
-            Some(format!(
-                "assumed {assumed}; {} {verb} to several",
-                count(gaps.len(), "more finding")
-            ))
+            let mut reasons = gaps.iter().filter_map(|it| it.reason.as_deref());
+            let assumed = reasons.clone().next().unwrap_or_default();
+            let verb = if gaps.len() == 1 { "matters" } else { "matter" };
+            Some(match reasons.find(|it| it.contains("; ")) {
+                Some(with_effect) => format!("assumed {with_effect}"),
+                None => {
+                    format!("assumed {assumed}; {} of the info {verb} on more nodes", gaps.len())
+                }
+            })
         }
-        Kind::StackName => Some(format!("stack {} guessed", plural(gaps.len(), "name"))),
+        Kind::StackName if gaps.iter().any(|it| !it.is_minor) => {
+            Some(format!("stack {} guessed", plural(gaps.len(), "name")))
+        }
         _ => None,
     });
     let words = words.collect::<Vec<_>>().join(", ");

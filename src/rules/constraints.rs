@@ -32,6 +32,16 @@ pub(super) fn parsed_constraints(service: &Named<Service>) -> Vec<ParsedConstrai
         .collect()
 }
 
+/// The help for a constraint on a resource.
+pub(super) const RESERVE: &str = "ask for memory or CPUs under `deploy.resources.reservations`";
+
+/// Whether a constraint, or its key, asks for the memory or the CPUs of a node.
+pub(super) fn is_resource(constraint: &str) -> bool {
+    let key = constraint.trim_start().to_ascii_lowercase();
+    let key = key.trim_start_matches("node.");
+    ["cores", "cpu", "mem", "ram", "resources"].iter().any(|it| key.starts_with(it))
+}
+
 /// Whether a constraint is unknown, so that it may exclude any of the nodes that the others allow.
 pub(super) fn has_unknown_constraint(service: &Service) -> bool {
     has_unknown(service.constraints())

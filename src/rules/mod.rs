@@ -31,7 +31,7 @@ pub(crate) mod framework;
 
 mod compose;
 mod image;
-mod inventory;
+pub(crate) mod inventory;
 mod network;
 mod placement;
 mod references;
@@ -99,9 +99,10 @@ pub(crate) use security::insecure_admin_interface::admin_ports;
 
 /// The IDs of the rules that code outside of the rules treats in a special way.
 pub(crate) mod id {
-    use crate::rules::{compose, refusals, security, suppressions, swarm, variables};
+    use crate::rules::{compose, refusals, security, storage, suppressions, swarm, variables};
 
     pub(crate) const COMPOSE_ONLY_KEY: &str = refusals::COMPOSE_ONLY_KEY.rule.id;
+    pub(crate) const LOCAL_VOLUME_UNPINNED: &str = storage::local_volume_unpinned::RULE.id;
     pub(crate) const COMPOSE_OUTPUT_REFUSED: &str = compose::compose_output_refused::RULE.id;
     pub(crate) const DEPENDS_ON_LONG_FORM: &str = refusals::DEPENDS_ON_LONG_FORM.rule.id;
     pub(crate) const ENV_FILE_LONG_FORM: &str = refusals::ENV_FILE_LONG_FORM.rule.id;

@@ -16,7 +16,8 @@ fn a_baseline_accepts_only_existing_findings() {
     fs::write(path.join("base.json"), &saved.stdout).unwrap();
     let check = ["check", "--baseline", "base.json", "--format", "human"];
     let output = run(path, &check);
-    let expected = "✓ no problems found in 2 stacks; 2 already in the baseline; images not checked, stack names guessed\n";
+    let expected =
+        "✓ no problems found in 2 stacks; 2 already in the baseline; images not checked\n";
     assert_eq!(
         (code(&output), crate::support::answer(out(&output))),
         (0, expected),

@@ -14,7 +14,7 @@ fn section(report: &str) -> Vec<&str> {
 #[test]
 fn usual_gaps_take_a_few_words_of_the_verdict() {
     let folder = repository(&[("stack.yml", PLAIN)]);
-    let verdict = "✓ no problems found in stack.yml; images not checked, stack name guessed\n";
+    let verdict = "✓ no problems found in stack.yml; images not checked\n";
     assert_eq!(folder.run("check").out, verdict);
     let gaps = folder.json("check")["not_checked"].clone();
     assert_eq!((&gaps[0]["kind"], &gaps[1]["kind"]), (&"images".into(), &"stack-name".into()));

@@ -103,7 +103,7 @@ fn an_unreadable_directory_is_an_error() {
     assert_eq!(err(&output), "swarm-plan: cannot read closed: Permission denied\n");
     assert_eq!(
         out(&output).lines().next(),
-        Some("✓ no problems found in stack.yml; images not checked, stack name guessed")
+        Some("✓ no problems found in stack.yml; images not checked")
     );
 }
 

@@ -58,9 +58,15 @@ struct StackSelection {
 /// Fails if there is no stack (except with `--changed`), or if the settings or a rule id are invalid.
 pub(super) fn select(args: &Arguments, global: &Global) -> Result<Selected, Error> {
     let mut projects = Projects::new(global)?;
-    let options = choose::with_stack_name(&args.paths, &args.stack)?;
+    let (words, options) = if args.changed {
+        (args.paths.clone(), args.stack.clone())
+    } else {
+        projects.read_ahead(&args.paths);
+        choose::with_inventory(&args.paths, &args.stack, &projects)
+    };
+    let options = choose::with_stack_name(&words, &options)?;
     let StackSelection { deploys: mut chosen, mut left_out, given_up, .. } =
-        search(args, &options, global, &mut projects)?;
+        search(args, &words, &options, global, &mut projects)?;
     let failed = !projects.unreadable.is_empty();
     let policies: Vec<_> = chosen.iter().flat_map(|it| it.levels.policy_ids()).collect();
     args.rules.apply_with(&mut [], &policies)?;
@@ -74,7 +80,7 @@ pub(super) fn select(args: &Arguments, global: &Global) -> Result<Selected, Erro
     };
     chosen.iter_mut().for_each(apply);
     let mut stacks = Stacks {
-        others: projects.others(&chosen, args.stack.nodes.as_ref()),
+        others: projects.others(&chosen, options.nodes.as_ref()),
         baselines: Baseline::all(args.baseline.as_deref(), &chosen, &Disk)?,
         workspace: Workspace::of(projects.texts.clone()),
         chosen,
@@ -123,6 +129,7 @@ pub(super) fn select(args: &Arguments, global: &Global) -> Result<Selected, Erro
 /// Finds the stacks that the paths and the `options` name.
 fn search(
     args: &Arguments,
+    words: &[PathBuf],
     options: &Stack,
     global: &Global,
     projects: &mut Projects,
@@ -135,16 +142,15 @@ fn search(
         let here = projects.here.clone();
         let root = projects.around(&here, Reach::Whole)?.root.clone();
         selection.add_directory(&root, None, projects)?;
-    } else if args.paths.is_empty() {
+    } else if words.is_empty() {
         let here = projects.here.clone();
         selection.add_directory(&here, name, projects)?;
     }
-    let paths = if args.changed || !args.stack.files.is_empty() { &[][..] } else { &args.paths };
+    let paths = if args.changed || !args.stack.files.is_empty() { &[][..] } else { words };
     let is_one_folder = paths.iter().all(|it| it.parent() == paths[0].parent());
     // A stack is checked against the others of its repository, so all of these are needed anyway.
     let is_alone = is_one_folder && !paths.first().is_some_and(|it| projects.is_in_repository(it));
     let reach = if is_alone { Reach::Near } else { Reach::Several };
-    projects.read_ahead(paths);
     selection.deploys.reserve(paths.len());
     selection.added.reserve(paths.len());
     for path in paths {

@@ -64,6 +64,12 @@ impl Twice {
 }
 
 impl Kind {
+    /// Whether the inventory says something that was not understood.
+    #[doc(hidden)]
+    pub fn loses_value(&self) -> bool {
+        self.is_unreadable() || matches!(self, Self::UnknownKey { .. })
+    }
+
     /// Whether a value was lost. A plan would assume a default or unlimited resources instead, and
     /// could be wrong.
     pub fn is_unreadable(&self) -> bool {

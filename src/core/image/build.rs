@@ -25,7 +25,7 @@ pub struct Recipe {
     pub arguments: Variables,
 }
 
-/// What the scripts of a repository do with the images of one stack.
+/// What the scripts of a repository prepare for one stack, above all its images.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Builds {
     /// The builds of all scripts.
@@ -34,6 +34,8 @@ pub struct Builds {
     pub unpushed: Vec<String>,
     /// The full names of the services that the deploy also updates by command, with `*` for each unknown part.
     pub updated_services: Vec<String>,
+    /// What any script creates: `secret` or `config`, and the name with `*` for each unknown part.
+    pub created: Arc<Vec<(&'static str, String)>>,
 }
 
 impl Builds {

@@ -47,6 +47,7 @@ pub use deployed::{in_deployed, in_deployed_words};
 pub use dollar::{HASH_PREFIXES, stray_variables};
 pub(crate) use encrypted::is_encrypted;
 pub use leak::{Confidence, Gravity, Leak, LeakKind};
+pub(crate) use named::may_replace_path;
 #[doc(hidden)]
 pub use purpose::takes_value;
 pub(crate) use purpose::{is_plain_setting, looks_like_name};

@@ -90,6 +90,9 @@ fn credential_at_level(
         Level::None if is_file(name) && looks_random(value) => {
             (judge(value, Level::Evidence), Confidence::Low)
         }
+        Level::None if may_replace_path(name, value) => {
+            (judge(value, Level::Password), Confidence::Low)
+        }
         Level::None => return,
         Level::Secret if names_secret(name, value) => return,
         Level::Secret if is_number(value.trim()) && is_amount(name) => return,
@@ -110,6 +113,15 @@ fn credential_at_level(
 /// Whether a value has at most 5 digits, and is no well-known password such as `1234`.
 fn is_small_number(value: &str) -> bool {
     is_number(value) && value.len() <= 5 && !words().weak.contains(value)
+}
+
+/// Whether a variable such as `DB_PASSWORD_FILE` has a value that looks like neither a path nor the name of a secret.
+pub(crate) fn may_replace_path(name: &str, value: &str) -> bool {
+    name.strip_suffix("_FILE").is_some_and(|it| {
+        !value.contains(['/', '\\', '.', '$'])
+            && !super::looks_like_name(value)
+            && level(it.trim_end_matches('_')) >= Level::Secret
+    })
 }
 
 fn trimmed(text: &str, range: Range<usize>) -> Range<usize> {

@@ -64,7 +64,19 @@ impl StackReport {
                 source.name,
                 source.line_of(finding.span.start()) + 1
             );
-            Some(Gap { is_minor: true, name, reason: Some(assumed.to_owned()) })
+            let service = finding
+                .service
+                .as_ref()
+                .filter(|_| finding.rule == crate::rules::id::LOCAL_VOLUME_UNPINNED);
+            let node = if assumed == "one node" { "a second node" } else { "more nodes" };
+            let effect = service.map(|it| {
+                format!("; with {node}, `{}` can start without its data", it.escape_debug())
+            });
+            Some(Gap {
+                is_minor: true,
+                name,
+                reason: Some(assumed.to_owned() + &effect.unwrap_or_default()),
+            })
         });
         not_checked.add(Kind::AssumedNodes, lowered);
         let mut findings = std::mem::take(&mut analysis.report.findings);

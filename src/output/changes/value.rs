@@ -167,6 +167,9 @@ fn plain(value: &Value, depth: usize) -> String {
             let source = if text("Source").is_empty() { "without a name" } else { text("Source") };
             format!("{} {source}{mode}", text("Type"))
         }
+        Value::Object(map) if map.contains_key("Spread") => {
+            format!("spread over {}", plain(&map["Spread"]["SpreadDescriptor"], depth + 1))
+        }
         Value::Object(map) if map.contains_key("File") => {
             let name = map.get("SecretName").or(map.get("ConfigName")).and_then(Value::as_str);
             name.unwrap_or_default().to_owned()

@@ -192,15 +192,24 @@ fn causes(
     Ok(())
 }
 
-/// The file and line of every finding, which a terminal or an editor can open.
+/// The most places in one file that a summary lists for a rule.
+const PLACES_IN_FILE: usize = 3;
+
+/// The first lines with a finding in each file, which a terminal or an editor can open.
 fn locations(report: CheckView, found: &[(usize, &Diagnostic)]) -> String {
     let location = |(index, finding): &(usize, &Diagnostic)| {
         let (sources, span) = (report.stacks[*index].sources, finding.span);
-        format!("{}:{}", sources.get(span.source).name, place(sources, span, span.start()).0)
+        (sources.get(span.source).name.as_str(), place(sources, span, span.start()).0)
     };
     let mut locations: Vec<_> = found.iter().map(location).collect();
     locations.dedup();
-    locations.join(", ")
+    let by_file = locations.chunk_by(|left, right| left.0 == right.0);
+    let first = by_file.flat_map(|it| it.iter().take(PLACES_IN_FILE));
+    let shown: Vec<_> = first.map(|(file, line)| format!("{file}:{line}")).collect();
+    match locations.len() - shown.len() {
+        0 => shown.join(", "),
+        more => format!("{} and {more} more", shown.join(", ")),
+    }
 }
 
 /// Returns a short list of where a rule has findings: stack names, or lines if there is only one

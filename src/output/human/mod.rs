@@ -22,6 +22,7 @@ use crate::output::Novelty;
 use crate::output::mark::ranked;
 use crate::output::{CheckView, Checked, escaped, place};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::inventory::invalid_inventory;
 
 /// The minimum and maximum width to which prose is wrapped.
 const WIDTHS: (usize, usize) = (40, 100);
@@ -89,9 +90,19 @@ pub(super) fn findings(
         Some(FindingGroup { stack: it.stack, diagnostic: it.finding, others, only_in: it.only_in })
     });
     let is_brief = is_brief(report);
+    let mut needs_example = false;
     for group in finding_groups {
         finding::write(report, &group, is_brief, out)?;
         writeln!(out)?;
+        needs_example |= (group.diagnostic.rule, group.diagnostic.severity)
+            == (invalid_inventory::RULE.id, invalid_inventory::RULE.severity);
+    }
+    if needs_example {
+        writeln!(
+            out,
+            "An inventory looks like this:\n  {}\n",
+            invalid_inventory::EXAMPLE.join("\n  ")
+        )?;
     }
     if report.show.info {
         info(report, out)?;

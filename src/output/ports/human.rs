@@ -19,7 +19,7 @@ pub(super) fn write(
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
     let PortsExtras { assumed, problem, .. } = *extras;
-    let is_complete = extras.gaps.iter().next().is_none();
+    let is_complete = extras.gaps.iter().next().is_none() && extras.on_host_network.is_empty();
     let page = &mut Page { out, width: view.width };
     let what = extras.title(matrix);
     let has_firewall = matrix.cluster.nodes.iter().any(|it| it.firewall.is_some());

@@ -66,6 +66,8 @@ pub(crate) struct PortsExtras<'a> {
     pub objections: Objections,
     /// The label of each deploy, if one differs from the name of its stack.
     pub labels: Vec<&'a str>,
+    /// The services whose every port is open on their node, although they publish none.
+    pub on_host_network: Vec<&'a str>,
 }
 
 impl<'a> PortsExtras<'a> {

@@ -54,10 +54,10 @@ fn has_one_node(matrix: &Matrix) -> bool {
 }
 
 /// Returns a row for each port that must be open. With one node, these are the published ones, and their source
-/// and destination go without saying. A node that is only assumed may not be the only one.
+/// and destination go without saying.
 pub(super) fn table(matrix: &Matrix, groups: &[Group], extras: &PortsExtras) -> Table {
     let is_for_later = |it: &Group| has_one_node(matrix) && it.purpose.is_inner();
-    let groups = groups.iter().filter(|it| !is_for_later(it) || extras.assumed.is_some());
+    let groups = groups.iter().filter(|it| !is_for_later(it));
     let is_brief = has_one_node(matrix) && groups.clone().all(|it| !it.to.is_empty());
     let first = if is_brief { 2 } else { 0 };
     let mut table = Table::new(&["FROM", "TO", "PORT", "USED FOR"][first..], &[]);
@@ -69,7 +69,6 @@ pub(super) fn table(matrix: &Matrix, groups: &[Group], extras: &PortsExtras) -> 
         let findings = group.rows.iter().filter_map(|it| extras.objections.to(it));
         let remark = match findings.max_by_key(|it| it.severity) {
             Some(finding) => format!(" ({})", objection::label(finding)),
-            None if is_for_later(group) => ", from the second node on".to_owned(),
             None => String::new(),
         };
         add([from, &place(matrix, group), &group.ports, &(purpose(group.purpose) + &remark)]);
@@ -77,6 +76,10 @@ pub(super) fn table(matrix: &Matrix, groups: &[Group], extras: &PortsExtras) -> 
     if !matrix.unforeseen.is_empty() {
         let names: Vec<&str> = matrix.unforeseen.iter().copied().collect();
         add(["anyone", "its node", "random", &format!("{}, in host mode", few(&names))]);
+    }
+    if !extras.on_host_network.is_empty() {
+        let services = few(&extras.on_host_network);
+        add(["anyone", "its node", "unknown", &format!("{services}, on the network of the host")]);
     }
     table
 }

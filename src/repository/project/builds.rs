@@ -1,4 +1,4 @@
-//! Collects the builds and pushes of images in scripts and workflows.
+//! Collects the builds and pushes of images in scripts and workflows, and the secrets and configs that they create.
 
 use std::sync::Arc;
 
@@ -19,6 +19,7 @@ pub(super) struct BuildFacts {
     /// The runs that build an image under a fixed tag without pushing it, each with that image.
     local: Vec<(String, String)>,
     pushed: Vec<String>,
+    created: Arc<Vec<(&'static str, String)>>,
     /// The runs that update or remove a service by command, each with that service.
     updated: Vec<(String, String)>,
     /// The images of the last steps that computed tags, for each turn of the matrix.
@@ -40,12 +41,12 @@ pub(super) struct BuildCommand {
     pub(super) pushes: bool,
 }
 
-/// Whether a text has a command that builds or pushes an image.
+/// Whether a text has a command that builds or pushes an image, or creates a secret or a config.
 pub(super) fn mentions_build(text: &str) -> bool {
     let mut commands = text.match_indices("docker ").map(|(at, word)| &text[at + word.len()..]);
     commands.any(|it| {
         let it = it.trim_start_matches("image ");
-        it.starts_with("build") || it.starts_with("push")
+        ["build", "config create", "push", "secret create"].iter().any(|word| it.starts_with(word))
     })
 }
 
@@ -81,6 +82,7 @@ impl BuildFacts {
     pub(super) fn extend(&mut self, other: &Self) {
         other.all.iter().for_each(|it| add(Arc::make_mut(&mut self.all), it.clone()));
         other.local.iter().for_each(|it| add(&mut self.local, it.clone()));
+        other.created.iter().for_each(|it| add(Arc::make_mut(&mut self.created), it.clone()));
         other.pushed.iter().for_each(|it| add(&mut self.pushed, it.clone()));
         other.updated.iter().for_each(|it| add(&mut self.updated, it.clone()));
     }
@@ -117,6 +119,10 @@ impl BuildFacts {
         add(&mut self.updated, (run.to_owned(), placeholder::shown(service)));
     }
 
+    pub(super) fn create(&mut self, object: &'static str, name: &str) {
+        add(Arc::make_mut(&mut self.created), (object, placeholder::shown(name)));
+    }
+
     /// Records a step that computes tags. It has a list of images for each turn of its matrix.
     pub(super) fn tag(&mut self, turns: Vec<Vec<String>>) {
         if std::mem::take(&mut self.has_used_tags) {
@@ -145,7 +151,12 @@ impl BuildFacts {
         };
         let mut unpushed = of_deploy(&self.local);
         unpushed.retain(|image| !self.pushed.iter().any(|it| may_equal(it, repository(image))));
-        Builds { all: Arc::clone(&self.all), unpushed, updated_services: of_deploy(&self.updated) }
+        Builds {
+            all: Arc::clone(&self.all),
+            unpushed,
+            updated_services: of_deploy(&self.updated),
+            created: Arc::clone(&self.created),
+        }
     }
 }
 

@@ -9,6 +9,7 @@ use swarm_plan_core::cluster::{Cluster, Kind, Problem, inventory};
 use swarm_plan_core::source::{Files, SourceId};
 
 use crate::repository::disk::decode::decode;
+use crate::repository::disk::{absolute, is_yaml};
 use crate::repository::project::settings::{SettingsFile, is_repository};
 use crate::rules::near;
 
@@ -73,6 +74,20 @@ type Nearest = Option<Result<PathBuf, SkippedInventory>>;
 pub struct Inventories(FxHashMap<OsString, Nearest>);
 
 impl Inventories {
+    /// Splits the arguments of a command into those for stacks, and the inventories. Drops a file that only has the name of one.
+    pub(crate) fn split(words: &[PathBuf], files: &dyn Files) -> (Vec<PathBuf>, Vec<PathBuf>) {
+        let (mut stacks, mut inventories) = (Vec::new(), Vec::new());
+        for word in words {
+            let is_data = is_yaml(word) || word.extension().is_some_and(|it| it == "json");
+            let path = is_data.then(|| absolute(word).ok()).flatten();
+            match path.and_then(|it| among_stacks(&it, files)) {
+                None => stacks.push(word.clone()),
+                Some(found) => inventories.extend(found.is_ok().then(|| word.clone())),
+            }
+        }
+        (stacks, inventories)
+    }
+
     /// Returns the inventory for the stacks in `folder`, given the settings that apply there. Both
     /// `folder` and the result are absolute.
     pub fn of(
@@ -111,6 +126,22 @@ impl Inventories {
         self.0.insert(folder.into(), found.clone());
         found
     }
+}
+
+/// Like [`classify`], for a file that the user passes where stack files are expected. Returns `None` if it may be one.
+fn among_stacks(path: &Path, files: &dyn Files) -> Nearest {
+    let bytes = files.read(path).ok()?;
+    let has_key =
+        |key: &str| bytes.split(|it| *it == b'\n').any(|it| it.starts_with(key.as_bytes()));
+    // An exported inventory lists services too.
+    if memchr::memmem::find(&bytes, b"services").is_some()
+        && !(has_key("nodes:") && (has_key("tasks:") || is_named_inventory(path)))
+    {
+        return None;
+    }
+    let (cluster, _) = inventory::read(SourceId::default(), &decode(bytes).ok()?);
+    classify(path.to_owned(), files)
+        .filter(|it| is_named_inventory(path) || it.is_ok() && !cluster.nodes.is_empty())
 }
 
 /// Decides whether a file is used as an inventory. Returns `None` if it does not exist.
@@ -153,9 +184,14 @@ fn describes_nodes(text: &str, cluster: &Cluster, problems: &[Problem]) -> bool 
     let lines = text.lines().map(|it| it.split('#').next().unwrap_or_default());
     let words = lines.flat_map(|it| it.split(|it: char| !it.is_alphanumeric() && it != '_'));
     let words: Vec<&str> = words.filter(|it| !it.is_empty()).collect();
-    let has_manager = words.windows(2).any(|it| it == ["role", "manager"]);
-    let is_ansible = words.iter().any(|it| *it == "hosts" || it.starts_with("ansible_"));
-    foreign.count() < facts.sum() || has_manager && !is_ansible
+    let is_role = |word: &&str| matches!(word.trim_end_matches('s'), "leader" | "manager");
+    // Ansible lists `hosts`, and Prometheus lists `targets`.
+    let is_of_other =
+        words.iter().any(|it| ["hosts", "targets"].contains(it) || it.starts_with("ansible_"));
+    let (foreign, is_named) = (foreign.count(), words.first() == Some(&"nodes"));
+    foreign < facts.sum()
+        || !is_of_other
+            && (words.iter().any(is_role) || is_named && foreign == 0 && !problems.is_empty())
 }
 
 #[cfg(test)]

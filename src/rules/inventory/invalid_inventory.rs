@@ -2,8 +2,8 @@
 //!
 //! ## Why
 //!
-//! swarm-plan ignores the part with the error. Results about placement and external objects can
-//! then be wrong.
+//! swarm-plan does not know what the part with the error means. Findings that depend on the nodes are
+//! then only warnings, and `plan` refuses the file.
 //!
 //! ## Example
 //!
@@ -44,6 +44,14 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits { suggests_spelling: true, ..Traits::BREAKS };
 
+/// A right inventory, to show next to one that is not understood.
+pub(crate) const EXAMPLE: [&str; 4] = [
+    "nodes:",
+    "  node-1: {role: manager, cpus: 2, memory: 4GiB}",
+    "  node-2: {role: worker, labels: [db=true]}",
+    "  node-3: {role: worker, address: 192.168.1.13}",
+];
+
 fn check(problem: &Problem, found: &mut Findings) {
     let Some(help) = help(&problem.kind) else { return };
     let is_readable = matches!(problem.kind, Kind::LabelNotText { .. });
@@ -72,7 +80,12 @@ fn help(kind: &Kind) -> Option<Sentence> {
             if let Some(meant) = did_you_mean(word, known.clone()) {
                 return Some(meant);
             }
-            format!("use one of {}", listed(known))
+            let own = if matches!(kind, Kind::UnknownKey { .. }) {
+                "; start a key of your own with `x-`"
+            } else {
+                ""
+            };
+            format!("use one of {}{own}", listed(known))
         }
         Kind::WrongType { wanted, .. } => format!("use {wanted}"),
         Kind::BadValue { .. } => {

@@ -3,7 +3,7 @@
 pub(super) mod address_pools_overlap;
 pub(super) mod even_manager_count;
 pub(super) mod every_node_drained;
-pub(super) mod invalid_inventory;
+pub(crate) mod invalid_inventory;
 pub(super) mod inventory_drift;
 pub(super) mod manager_down;
 pub(super) mod managers_in_one_zone;

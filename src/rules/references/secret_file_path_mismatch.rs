@@ -72,7 +72,22 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let is_secret = path.starts_with("/run/secrets/") && !path.ends_with('/');
         let is_one = !path.contains([' ', ':', ',', ';', '{', '*']);
         let is_read = || is_unmounted(&variable.name, path, service, stack);
-        if !is_one || may_exist(service, path) || !is_secret && !is_read() {
+        let is_local = variable.name.ends_with("_FILE") && is_of_client(path, service, stack);
+        if may_exist(service, path) || !(is_local || is_one && (is_secret || is_read())) {
+            continue;
+        }
+        // The value is the password itself, so the message must not repeat it.
+        if stack.exposures.iter().any(|it| variable.place.span.contains(it.span)) {
+            let message = format!(
+                "{} finds no file under the name in {}",
+                named(service),
+                code(&variable.name)
+            );
+            found
+                .draft()
+                .assuming(Assumption::Likely)
+                .report(value, message)
+                .help("use the path of a Docker secret");
             continue;
         }
         let paths: Vec<_> = service.secrets.iter().map(secret_path).collect();
@@ -91,7 +106,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         });
         // A secret that the service has under another path is still the one that is meant.
         let mut sources = service.secrets.iter().map(|it| text(it.source.as_ref())).zip(&paths);
-        let near = sources.find(|it| it.0 == file_name(path)).map(|it| it.1.as_str()).or(near);
+        let meant = made_from(path, stack).unwrap_or(file_name(path));
+        let near = sources.find(|it| it.0 == meant).map(|it| it.1.as_str()).or(near);
         let renamed = near.and_then(|near| {
             let part = value.value.len();
             Patch::part(value.place, &(0..part), near)
@@ -109,6 +125,29 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             .help(help)
             .fix(Patch::risky(renamed, "use the path of the secret that the service has"));
     }
+}
+
+/// Returns the secret whose `file` is this relative path.
+fn made_from<'a>(path: &str, stack: &'a Stack) -> Option<&'a str> {
+    let end = format!("/{}", path.trim_start_matches("./"));
+    let secret = stack.secrets.iter().find(|it| text(it.file.as_ref()).ends_with(&end))?;
+    Some(secret.name.as_str())
+}
+
+/// Whether a path belongs to the machine that deploys.
+fn is_of_client(path: &str, service: &Service, stack: &Stack) -> bool {
+    let is_drive =
+        path.get(1..).is_some_and(|it| it.starts_with(":\\Users\\") || it.starts_with(":/Users/"));
+    let is_source =
+        path.contains('/') && service.volumes.is_empty() && made_from(path, stack).is_some();
+    is_drive || path.starts_with("/Users/") || is_source && !is_mounted_somewhere(path, service)
+}
+
+/// Whether a relative path leads to a mounted file from some working directory.
+fn is_mounted_somewhere(path: &str, service: &Service) -> bool {
+    let end = format!("/{}", path.trim_start_matches("./").trim_start_matches("../"));
+    may_exist(service, &end)
+        || path.contains('/') && service.secrets.iter().any(|it| secret_path(it).ends_with(&end))
 }
 
 fn file_name(path: &str) -> &str {
@@ -130,7 +169,14 @@ fn is_unmounted(variable: &str, path: &str, service: &Service, stack: &Stack) ->
     let is_name = is_official(image)
         && service.working_dir.is_none()
         && service.secrets.iter().any(|it| text(it.source.as_ref()) == path);
-    let is_plain = is_name || path.starts_with('/') && !path.contains("..") && !path.contains("//");
+    // A database has no files of the user in its working directory.
+    let is_relative = !path.starts_with('/')
+        && service.working_dir.is_none()
+        && !is_mounted_somewhere(path, service)
+        && (path.starts_with("~/") || known(image).is_some_and(|it| it.is_stateful()));
+    let is_plain = is_name
+        || is_relative
+        || path.starts_with('/') && !path.contains("..") && !path.contains("//");
     // With both variables, the program ignores the file or stops for that reason.
     let plain_variable = variable.strip_suffix("_FILE").map(|it| it.trim_end_matches('_'));
     let has_both = service.environment.iter().any(|it| Some(it.name.as_str()) == plain_variable);

@@ -5,7 +5,6 @@ use swarm_plan_core::stack::problem::Object;
 use swarm_plan_core::yaml::{Node, Value};
 
 use crate::deployers::command::{Command, SwarmSelection};
-use crate::rules::amounts::bytes;
 use crate::rules::files::is_same_secret;
 use crate::rules::fixes::declare;
 use crate::rules::framework::edit::Patch;
@@ -129,11 +128,11 @@ pub(super) fn absent(
     words(format!("{object} {} does not exist in the swarm", code(name)), help)
 }
 
-/// Describes a secret or config file that is too large, or returns `None` if every Docker version
-/// accepts its size.
+/// Describes a secret or config file that is too large, or returns `None` if it is within the
+/// limit of Docker's manual.
 pub(super) fn size(object: Object, size: u64) -> Option<Words> {
     let word = object.word();
-    let shown = |size: u64| bytes(i64::try_from(size).unwrap_or(i64::MAX));
+    let shown = |size: u64| format!("{} KB", size / 1000);
     let (limit, help) = match object {
         Object::Config => {
             (CONFIG_LIMIT, "make the file smaller, or put the content into the image or a volume")
@@ -149,11 +148,15 @@ pub(super) fn size(object: Object, size: u64) -> Option<Words> {
         };
         return Some(words(message, help));
     }
-    (size >= OLD_LIMIT).then(|| {
+    (object == Object::Config && size > DOCUMENTED_LIMIT).then(|| {
         words(
-            format!("Docker 20.10.14 and older refuse a {word} of {}", shown(size)),
-            "keep the file below 500 KB if a manager runs such a version",
+            format!(
+                "the config file is {} KB, more than the 500 KB that Docker documents",
+                size.div_ceil(1000)
+            ),
+            help,
         )
+        .note("Swarm refuses a config of 1024 KB or more, and up to Docker 20.10.14 one of 512 KB.")
         .mild(true)
     })
 }
@@ -161,5 +164,5 @@ pub(super) fn size(object: Object, size: u64) -> Option<Words> {
 /// The smallest sizes that the manager refuses, in bytes.
 const CONFIG_LIMIT: u64 = 1_024_000;
 const SECRET_LIMIT: u64 = 512_000;
-/// The smallest config size that Docker 20.10.14 and older refuse, in bytes.
-const OLD_LIMIT: u64 = 512_000;
+/// The largest config that Docker's manual allows, in bytes.
+const DOCUMENTED_LIMIT: u64 = 500_000;

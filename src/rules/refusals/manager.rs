@@ -1,13 +1,15 @@
 //! Messages for errors from the swarm manager and from the Engine's API in front of it.
 
-use swarm_plan_core::stack::fact::Other;
+use swarm_plan_core::stack::fact::{Fact, Other};
 use swarm_plan_core::stack::problem::Problem;
 use swarm_plan_core::stack::refused::{
     Misuse, NameFault, Refused, TemplateFault, TemplateFaultKind,
 };
+use swarm_plan_core::stack::{Object, Stack};
 use swarm_plan_core::value::constraint::{self, Reason};
 use swarm_plan_core::value::image;
 
+use crate::rules::constraints::{RESERVE, is_resource};
 use crate::rules::framework::edit::Patch;
 use crate::rules::refusals::client::credentials;
 use crate::rules::refusals::schema::choice;
@@ -18,6 +20,18 @@ use crate::rules::words::code;
 #[expect(clippy::too_many_lines, reason = "a table")]
 pub(super) fn word(reporter: &mut ProblemReporter, reason: &Refused, other: Option<&Other>) {
     let problem = reporter.problem;
+    if let Some(stack) = reporter.found.stack().filter(|it| is_from_stack_name(problem, it)) {
+        let first = stack.problems.iter().find(|it| is_from_stack_name(it, stack));
+        return reporter.emit_with(&table::STACK_NAME_INVALID, |_| {
+            let name = code(&stack.surroundings.stack_name);
+            first.filter(|it| std::ptr::eq(*it, problem)).map(|_| {
+                words(
+                    format!("Swarm refuses the services and networks of a stack called {name}"),
+                    "use only letters, digits, `-` and `_` in the name of the stack",
+                )
+            })
+        });
+    }
     match reason {
         Refused::ServiceName(NameFault::TooLong) => reporter.emit_with(&table::SERVICE_NAME_TOO_LONG, |_| {
             let name = code(problem.service.as_deref().unwrap_or_default());
@@ -35,10 +49,13 @@ pub(super) fn word(reporter: &mut ProblemReporter, reason: &Refused, other: Opti
                 NameFault::TooLong => "is too long after the name of the stack",
                 NameFault::Missing | NameFault::Characters => "is not valid",
             };
+            let allowed = match object {
+                Object::Network => "`-` and `_`, at most 63",
+                _ => "`.`, `-` and `_`, at most 64",
+            };
             words(
                 format!("the {} name {name} {what}", object.word()),
-                "use letters, digits, `.`, `-` and `_`, at most 64 together with the name of the \
-                 stack",
+                format!("use letters, digits, {allowed} together with the name of the stack"),
             )
         }),
         Refused::NameTaken { .. } => reporter.emit(
@@ -145,6 +162,18 @@ pub(super) fn word(reporter: &mut ProblemReporter, reason: &Refused, other: Opti
     }
 }
 
+/// Whether a name is refused for a character in the name of its stack.
+fn is_from_stack_name(problem: &Problem, stack: &Stack) -> bool {
+    let Fact::Refused { reason, .. } = &problem.fact else { return false };
+    matches!(
+        reason,
+        Refused::ServiceName(NameFault::Characters) | Refused::ObjectName(_, NameFault::Characters)
+    ) && stack
+        .surroundings
+        .stack_name
+        .contains(|it: char| !it.is_ascii_alphanumeric() && !"-_".contains(it))
+}
+
 fn service_name(problem: &Problem) -> Words {
     let service = problem.service.as_deref().unwrap_or_default();
     let fits = |c: char| c.is_ascii_alphanumeric() || c == '-' || c == '_';
@@ -170,6 +199,7 @@ fn condition(text: &str, reason: &Reason) -> Words {
             ("has a key that Swarm does not accept", "use a key such as `node.labels.zone`")
         }
     };
+    let help = if is_resource(text) { RESERVE } else { help };
     words(format!("constraint {} {what}", code(text)), help)
 }
 

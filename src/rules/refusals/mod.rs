@@ -5,6 +5,7 @@
 
 mod amounts;
 mod client;
+mod created;
 mod durations;
 mod files;
 mod images;

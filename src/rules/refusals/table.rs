@@ -3,7 +3,7 @@
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::Group::{Compose, References, Swarm, Variables, Yaml};
 use crate::rules::framework::rule::{Check, Group, Mark, Preset, Rule, Traits};
-use crate::rules::refusals::check;
+use crate::rules::refusals::{check, created};
 
 pub(crate) const COMMAND_SYNTAX: Refusal =
     refusal("command-syntax", Compose, "command cannot be split into words");
@@ -84,12 +84,14 @@ pub(crate) const KEY_NEEDS_NEWER_VERSION: Refusal =
     refusal("key-needs-newer-version", Compose, "key needs a newer `version`");
 pub(crate) const MISSING_EXTERNAL_CONFIG: Refusal =
     refusal("missing-external-config", References, "external config does not exist")
+        .reading_scripts()
         .suggesting_spelling();
 pub(crate) const MISSING_EXTERNAL_NETWORK: Refusal =
     refusal("missing-external-network", References, "external network does not exist")
         .suggesting_spelling();
 pub(crate) const MISSING_EXTERNAL_SECRET: Refusal =
     refusal("missing-external-secret", References, "external secret does not exist")
+        .reading_scripts()
         .suggesting_spelling();
 pub(crate) const MISSING_FILE: Refusal =
     refusal("missing-file", References, "file of a secret or config cannot be read")
@@ -183,6 +185,16 @@ const fn refusal(id: &'static str, group: Group, summary: &'static str) -> Refus
 impl Refusal {
     const fn marking_unnecessary(mut self) -> Self {
         self.rule.mark = Mark::Unnecessary;
+        self
+    }
+
+    const fn reading_scripts(mut self) -> Self {
+        const CHECKS: &[Check] = &[
+            Check::Problem(check),
+            Check::Stack(created::check_without_swarm),
+            Check::Cluster(created::check),
+        ];
+        self.rule.check = Check::Several(CHECKS);
         self
     }
 

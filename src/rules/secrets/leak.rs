@@ -161,6 +161,13 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack) -> String {
     let service = exposure.service.as_ref().and_then(|it| stack.service(it));
     let image = service.map_or("", |it| text(it.image.as_ref()));
     let Some(name) = exposure.leak.name.as_ref() else { return GENERAL.to_owned() };
+    if name.ends_with("_FILE") {
+        let value = advice(&secret_reference(image, name, "NAME"));
+        return format!(
+            "create a Docker secret, and set {} to {value}; it takes a file",
+            code(name)
+        );
+    }
     match file_variable(image, name).map(|it| it.name) {
         Some(Some(file)) => format!(
             "create a Docker secret, and replace {} with {}",

@@ -36,15 +36,17 @@
 //! Docker manual, "Manage sensitive data with Docker secrets".
 
 use swarm_plan_core::image::{file_variable, secret_reference};
-use swarm_plan_core::secret::in_variable;
-use swarm_plan_core::stack::Stack;
-use swarm_plan_core::stack::model::text;
+use swarm_plan_core::secret::{self, Context, LeakKind, is_secret_name};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::exposure::Section;
+use swarm_plan_core::stack::model::{Variable, text};
+use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::interpolation::substitute;
 
 use crate::deployers::command::Command;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::secrets::leak::GENERAL;
-use crate::rules::texts::{self, Item};
 use crate::rules::words::{advice, code};
 
 pub(crate) const RULE: Rule = Rule {
@@ -53,63 +55,94 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Secrets,
     severity: Severity::Info,
     preset: Preset::Default,
-    check: Check::Stack(check),
+    check: Check::Service(check),
     ..Rule::USUAL
 };
 
 pub(crate) const TRAITS: Traits = Traits::EXPOSES;
 
-fn check(stack: &Stack, found: &mut Findings) {
-    if !texts::hold(stack, b'$', found) {
-        return;
-    }
-    texts::each(stack, &mut |path, item| {
-        let Item::Text(text_written, node) = item else { return };
-        let (service, name, value) = match path {
-            ["services", service, "environment", name] if *name != "[]" => {
-                (service, *name, text_written)
-            }
-            ["services", service, "environment", "[]"] => match text_written.split_once('=') {
-                Some((name, value)) => (service, name, value),
-                None => return,
-            },
-            _ => return,
-        };
-        let is_variable =
-            value.starts_with('$') && !value.starts_with("$$") && !value.contains(' ');
-        // Test the name with a dummy value to see whether it suggests a credential.
-        // The access key of S3 is the name of an account.
-        let is_account = name.ends_with("ACCESS_KEY") && !name.contains("SECRET");
-        // A default that is a secret has its own finding.
-        let is_exposed = || stack.exposures.iter().any(|it| node.span().contains(it.span));
-        if !is_variable
-            || is_account
-            || name.to_uppercase().ends_with("_FILE")
-            || in_variable(name, "Kx9-vTq27LmW").is_empty()
-            || is_exposed()
-        {
-            return;
+/// A value that is a credential wherever one can be.
+const SAMPLE: &str = "Kx9-vTq27LmW";
+
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    for variable in service.environment.iter().filter(|it| it.env_file.is_none()) {
+        if !is_secret(variable, found) || is_reported(variable, stack, found) {
+            continue;
         }
-        let image = stack.service(service).map_or("", |it| text(it.image.as_ref()));
-        let file = file_variable(image, name).and_then(|it| it.name);
+        let (name, image) = (variable.name.as_str(), text(service.image.as_ref()));
+        let help = match file_variable(image, name).and_then(|it| it.name) {
+            Some(file) => {
+                let value = secret_reference(image, &file, &name.to_lowercase());
+                format!("create a Docker secret, and set {}", advice(&format!("{file}: {value}")))
+            }
+            None => GENERAL.to_owned(),
+        };
         let create = Command::docker(&found.swarm(), "secret create NAME -");
+        // The finding holds for any value, so it is at the name.
         found
-            .report(
-                node.place,
+            .report_known_part(
+                variable.name.span(),
                 format!("`docker service inspect` shows the value of {} in plain text", code(name)),
             )
             .note(format!(
                 "`{create}` reads a secret from standard input. List it under `secrets`."
             ))
-            .help(match file {
-                Some(file) => format!(
-                    "create a Docker secret, and set {}",
-                    advice(&format!(
-                        "{file}: {}",
-                        secret_reference(image, &file, &name.to_lowercase())
-                    ))
-                ),
-                None => GENERAL.to_owned(),
-            });
+            .help(help);
+    }
+}
+
+/// Whether the deploy puts a credential into a variable, as all of its value or as the password of a URL.
+fn is_secret(variable: &Variable, found: &Findings) -> bool {
+    let (name, written) = (variable.name.as_str(), found.text(variable.place.span));
+    let is_passed = variable.from_shell || variable.value.is_none();
+    if !is_passed && !written.contains('$') {
+        return false;
+    }
+    // The access key of S3 is the name of an account.
+    let is_account = name.ends_with("ACCESS_KEY") && !name.contains("SECRET");
+    if is_account
+        || name.to_uppercase().ends_with("_FILE")
+        || text(variable.value.as_ref()).starts_with("/run/secrets/")
+    {
+        return false;
+    }
+    if is_passed {
+        return is_secret_name(name);
+    }
+    let written = written.trim_matches(['"', '\'']);
+    let written = written.strip_prefix(name).and_then(|it| it.strip_prefix('=')).unwrap_or(written);
+    let uses = substitute(written, &|_| None).uses;
+    let (mut sample, mut end) = (String::new(), 0);
+    for it in &uses {
+        let before = written.get(end..it.range.start).unwrap_or_default();
+        // Only a number can follow the host of a URL.
+        let is_port = it.written.ends_with("PORT");
+        sample.extend([before, if is_port { "1" } else { SAMPLE }]);
+        end = end.max(it.range.end);
+    }
+    sample.push_str(written.get(end..).unwrap_or_default());
+    // `password-as-name` reports a password in the name of a user.
+    let is_alias = sample == SAMPLE
+        && !name.contains("USER")
+        && uses.iter().any(|it| it.written.ends_with("PASSWORD"));
+    let leaks = secret::find(&secret::Text {
+        name: Some(name),
+        value: &sample,
+        context: Context::Environment,
     });
+    is_alias
+        || leaks.iter().any(|it| {
+            (it.kind != LeakKind::Named || is_secret_name(name))
+                && sample.get(it.range.clone()).is_some_and(|it| it.contains(SAMPLE))
+        })
+}
+
+/// Whether another rule reports the secret itself, in a default or in an env file of the deploy.
+fn is_reported(variable: &Variable, stack: &Stack, found: &Findings) -> bool {
+    let span = variable.place.span;
+    stack.exposures.iter().any(|it| {
+        span.contains(it.span)
+            || it.section == Section::EnvFile
+                && it.leak.name.as_ref().is_some_and(|it| found.text(span).contains(it.as_str()))
+    })
 }

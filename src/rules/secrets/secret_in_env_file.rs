@@ -3,7 +3,8 @@
 //! ## Why
 //!
 //! Docker reads the file during the deploy and stores its variables with the service. Everyone who
-//! can run `docker service inspect` can read the secret.
+//! can run `docker service inspect` can read the secret. The same holds for a committed file that the
+//! deploy loads, if the environment of a service uses the variable.
 //!
 //! ## Example
 //!

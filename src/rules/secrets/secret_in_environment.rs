@@ -79,7 +79,7 @@ const LONGEST_NAME: usize = 64;
 /// Replaces the variable with its `_FILE` variable and an external secret, which the user creates
 /// before the deploy.
 fn as_secret(exposure: &Exposure, stack: &Stack, found: &Findings) -> Option<Patch> {
-    let name = exposure.leak.name.as_ref()?;
+    let name = exposure.leak.name.as_ref().filter(|it| !it.ends_with("_FILE"))?;
     let service = stack.service(exposure.service.as_ref()?)?;
     let row = file_variable(&image(service)?.value, name).filter(|it| it.verified)?;
     let file = row.name.filter(|_| row.modes.is_empty() && row.uid.is_none())?;

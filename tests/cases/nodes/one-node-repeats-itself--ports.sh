@@ -1,8 +1,7 @@
-# A single node needs only its published ports. Opening those of the swarm would only expose them. An assumed node may not
-# be the only one.
+# A single node needs only its published ports. Opening those of the swarm would only expose them.
 . "$LIB/lib.sh"
 echo 'services: {web: {image: "example/web:1.0", ports: ["8080:80"], deploy: {replicas: 2}}}' | put stack.yml
-run ports; exits 0; says '4789/udp overlay network traffic, from the second node on 8080/tcp shop_web !'
+run ports; exits 0; says 'USED FOR 8080/tcp shop_web !'
 says 'With one node, keep 2377/tcp, 7946/tcp\+udp and 4789/udp closed'
 echo 'nodes: {oak: {role: manager}}' | put nodes.yml
 for format in human markdown; do

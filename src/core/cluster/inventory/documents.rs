@@ -11,8 +11,18 @@ use crate::yaml::{self, Key, Map, Node, Value};
 use rustc_hash::FxHashMap;
 
 /// The top-level keys whose entries add up over documents.
-const COLLECTIONS: [&str; 8] =
-    ["nodes", "shared-paths", "secrets", "configs", "volumes", "networks", "services", "tasks"];
+const COLLECTIONS: [&str; 10] = [
+    "nodes",
+    "managers",
+    "workers",
+    "shared-paths",
+    "secrets",
+    "configs",
+    "volumes",
+    "networks",
+    "services",
+    "tasks",
+];
 
 /// The merged documents of a file. All spans refer to the whole file.
 #[derive(Default)]

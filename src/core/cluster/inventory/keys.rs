@@ -22,7 +22,7 @@ pub(super) enum Shape {
     Memory,
     Word(&'static [&'static str]),
     Texts,
-    /// A mapping from user-defined names to strings.
+    /// A mapping from user-defined names to strings, or a list of `name=value`.
     Labels,
     /// A mapping from resource kinds to a count or a list of names.
     Generic,
@@ -30,11 +30,17 @@ pub(super) enum Shape {
     ListOfLabels,
     Record(&'static [Key]),
     List(&'static [Key]),
-    /// A mapping from user-defined names to records.
-    Map(&'static [Key]),
-    /// Like `Map`, or a list of names.
+    /// A mapping from names to nodes, or a list of nodes.
+    Nodes,
+    /// A record with [`FIREWALL`], or only its `Rules`.
+    Firewall,
+    /// A list of ports, and of records with [`ALLOW`].
+    Rules,
+    /// A list of ports.
+    Ports,
+    /// A mapping from user-defined names to records, or a list of names.
     MapOrTexts(&'static [Key]),
-    /// Like `Map`, or services in the format of the Engine API.
+    /// A mapping from user-defined names to records, or services in the format of the Engine API.
     Services(&'static [Key]),
 }
 
@@ -47,10 +53,12 @@ const MTU: Shape = Shape::Number(68, 65535);
 const COUNT: Shape = Shape::Number(0, i64::MAX as u64);
 
 /// The top-level keys.
-pub(super) static ROOT: [Key; 10] = [
+pub(super) static ROOT: [Key; 12] = [
     key("cluster", Shape::Record(&CLUSTER), "Settings of the whole swarm."),
     key("defaults", Shape::Record(&DEFAULTS), "Default values for all nodes."),
-    key("nodes", Shape::Map(&NODE), "The nodes of the swarm, each with a name of your choice."),
+    key("nodes", Shape::Nodes, "The nodes of the swarm, each with a name of your choice."),
+    key("managers", Shape::Nodes, "Like `nodes`, for nodes that are managers."),
+    key("workers", Shape::Nodes, "Like `nodes`, for nodes that are workers."),
     key(
         "shared-paths",
         Shape::Texts,
@@ -101,7 +109,7 @@ pub(super) static DEFAULTS: [Key; 3] = [
     key("mtu", MTU, "The MTU of the network between the nodes."),
 ];
 
-pub(super) static NODE: [Key; 23] = [
+pub(super) static NODE: [Key; 24] = [
     key("id", Shape::Text, "The ID of the node (default: its name)."),
     key("hostname", Shape::Text, "The host name of the node (default: its name)."),
     key("role", Shape::Word(&["worker", "manager"]), "The role of the node (default: worker)."),
@@ -123,6 +131,7 @@ pub(super) static NODE: [Key; 23] = [
     key("nano_cpus", COUNT, "The number of CPUs in billionths."),
     key("memory", Shape::Memory, "The memory, such as 8GiB. If missing, the node has enough."),
     key("memory_bytes", COUNT, "The memory in bytes."),
+    key("resources", Shape::Record(&RESERVED), "Another place for `cpus` and `memory`."),
     key("labels", Shape::Labels, "The labels for constraints with `node.labels.NAME`."),
     key("engine_labels", Shape::Labels, "The labels for constraints with `engine.labels.NAME`."),
     key(
@@ -149,7 +158,7 @@ pub(super) static NODE: [Key; 23] = [
     ),
     key(
         "firewall",
-        Shape::Record(&FIREWALL),
+        Shape::Firewall,
         "What the firewall of the node allows. Swarm does not know it.",
     ),
     key("mtu", MTU, "The MTU of the node's network."),
@@ -171,7 +180,7 @@ pub(super) static FIREWALL: [Key; 2] = [
         Shape::Word(&["deny", "allow"]),
         "What happens to all other traffic (default: deny).",
     ),
-    key("allow", Shape::List(&ALLOW), "The traffic that the firewall allows."),
+    key("allow", Shape::Rules, "The traffic that the firewall allows."),
 ];
 
 pub(super) static ALLOW: [Key; 2] = [
@@ -180,7 +189,7 @@ pub(super) static ALLOW: [Key; 2] = [
         Shape::Text,
         "`any`, `cluster`, an address, a subnet, or the name of a node (default: any).",
     ),
-    key("ports", Shape::Texts, "The ports, such as 2377/tcp, 30000-32767/udp, esp or all."),
+    key("ports", Shape::Ports, "The ports, such as 2377/tcp, 30000-32767/udp, esp or all."),
 ];
 
 pub(super) static NETWORK: [Key; 5] = [

@@ -2,6 +2,7 @@
 //! snapshot or the output of `docker node inspect`.
 
 mod documents;
+mod firewall;
 mod keys;
 mod node;
 mod object;
@@ -44,7 +45,10 @@ pub fn read_with_shared_paths(
     }
     let document = Documents::read(source, text);
     let mut reader = Reader { text, problems: document.errors.clone() };
-    let cluster = if matches!(document.root.value, Value::List(_)) {
+    let cluster = if has_only_nodes(&document.root) {
+        let nodes = node::all(&mut reader, "nodes", Some(&document.root), &Defaults::default());
+        Cluster { nodes, ..Cluster::default() }
+    } else if matches!(document.root.value, Value::List(_)) {
         let (cluster, problems) = inspect::nodes(&document.root);
         reader.problems.extend(problems);
         cluster
@@ -79,11 +83,41 @@ pub fn read_with_shared_paths(
     (cluster, problems)
 }
 
+/// Whether a file has what belongs under `nodes`, without that key.
+fn has_only_nodes(root: &yaml::Node) -> bool {
+    let is_inspected =
+        |item: &yaml::Node| ["ID", "Spec", "Description"].iter().any(|it| item.get(it).is_some());
+    let is_section = |key: &str| {
+        key.starts_with("x-") || keys::ROOT.iter().any(|it| spelling::is_key(key, it.name))
+    };
+    match &root.value {
+        Value::List(items) => !items.iter().any(is_inspected),
+        Value::Map(map) => {
+            map.entries.iter().any(|it| it.key.text != "role" && node::has_role(&it.node))
+                && !map.entries.iter().any(|it| is_section(&it.key.text))
+        }
+        _ => false,
+    }
+}
+
+/// Reads a list of existing objects. Returns `None` if it is absent, or was not understood.
+fn existing<T>(
+    reader: &mut Reader,
+    root: Record,
+    key: &str,
+    read: impl FnOnce(&mut Reader, Option<&yaml::Node>) -> T,
+) -> Option<T> {
+    let node = root.raw(key)?;
+    reader.whole(|reader| read(reader, Some(node)))
+}
+
 fn root(reader: &mut Reader, node: &yaml::Node, shared: &mut SharedPaths) -> Cluster {
     let root = reader.record("the inventory", node, &keys::ROOT);
     let mut cluster = Cluster { settings: settings(reader, root), ..Cluster::default() };
     cluster.defaults = defaults(reader, root);
-    cluster.nodes = node::all(reader, root.get("nodes"), &cluster.defaults);
+    for key in std::iter::once("nodes").chain(node::GROUPS.map(|it| it.0)) {
+        cluster.nodes.extend(node::all(reader, key, root.get(key), &cluster.defaults));
+    }
     for path in reader.texts("shared-paths", root.get("shared-paths")) {
         if path.value.starts_with('/') {
             shared.add(&path.value);
@@ -93,12 +127,10 @@ fn root(reader: &mut Reader, node: &yaml::Node, shared: &mut SharedPaths) -> Clu
             reader.problems.push(Problem::new(kind, path.place.span).with_message(message));
         }
     }
-    let names =
-        |reader: &mut Reader, key: &str| root.has(key).then(|| reader.texts(key, root.raw(key)));
-    cluster.secrets = names(reader, "secrets");
-    cluster.configs = names(reader, "configs");
-    cluster.volumes = root.has("volumes").then(|| object::volumes(reader, root.raw("volumes")));
-    cluster.networks = root.has("networks").then(|| object::networks(reader, root.raw("networks")));
+    cluster.secrets = existing(reader, root, "secrets", |reader, it| reader.texts("secrets", it));
+    cluster.configs = existing(reader, root, "configs", |reader, it| reader.texts("configs", it));
+    cluster.volumes = existing(reader, root, "volumes", object::volumes);
+    cluster.networks = existing(reader, root, "networks", object::networks);
     cluster.services = root.has("services").then(|| service::all(reader, root.raw("services")));
     let tasks = root.has("tasks").then(|| task::all(reader, root.raw("tasks"), &cluster));
     cluster.tasks = tasks;

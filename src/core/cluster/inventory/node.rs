@@ -1,11 +1,10 @@
 //! Reads the `nodes` section of an inventory.
 
-use crate::cluster::firewall::{Allow, Peer, Policy, Ports};
-use crate::cluster::inventory::keys::{ALLOW, CSI, FIREWALL, NODE, RESERVED};
+use crate::cluster::inventory::keys::{CSI, NODE, RESERVED};
 use crate::cluster::inventory::reader::{Reader, Record};
+use crate::cluster::inventory::{firewall, spelling};
 use crate::cluster::{
-    Amount, Availability, Csi, Defaults, Firewall, Generic, Kind, Node, NodeStatus, Platform,
-    Plugin,
+    Amount, Availability, Csi, Defaults, Generic, Kind, Node, NodeStatus, Platform, Plugin,
 };
 use crate::source::{Named, Place, Spanned};
 use crate::value::constraint::Role;
@@ -13,30 +12,81 @@ use crate::yaml::{self, Entry, Value};
 use std::collections::BTreeMap;
 use std::net::IpAddr;
 
+/// The keys whose nodes have a role without saying so.
+pub(super) const GROUPS: [(&str, Role); 2] =
+    [("managers", Role::Manager), ("workers", Role::Worker)];
+
+/// Reads a list of nodes, or a mapping from their names.
 pub(super) fn all(
     reader: &mut Reader,
+    key: &str,
     nodes: Option<&yaml::Node>,
     defaults: &Defaults,
 ) -> Vec<Named<Node>> {
-    if let Some(items) = nodes.and_then(yaml::Node::as_list) {
-        return items.iter().filter_map(|it| listed(reader, it, defaults)).collect();
-    }
-    let mut found = Vec::new();
-    for entry in reader.entries("nodes", nodes) {
-        let name = Spanned::new(entry.key.text.clone(), Place::at(entry.key.span));
-        let record = reader.record(&name.value, &entry.node, &NODE);
-        found.push(one(reader, name, record, defaults));
+    let mut found: Vec<_> = if let Some(items) = nodes.and_then(yaml::Node::as_list) {
+        items.iter().filter_map(|it| listed(reader, it, defaults)).collect()
+    } else {
+        let entries = reader.entries(key, nodes).iter();
+        entries.flat_map(|it| of_entry(reader, it, defaults)).collect()
+    };
+    let role_of = |node: &Node| {
+        let written = reader.text.get(node.role.span().range()).unwrap_or_default();
+        written.trim_matches(['"', '\'']).to_ascii_lowercase()
+    };
+    let of_group = GROUPS.iter().find(|it| it.0 == key);
+    // Next to workers, `follower` is Raft's word for a manager that does not lead.
+    let has_workers = found.iter().any(|it| role_of(it) == "worker");
+    for node in &mut found {
+        match (role_of(node).as_str(), of_group) {
+            ("" | "follower", Some((_, role))) => {
+                node.value.role = Spanned::new(*role, node.name.place)
+            }
+            ("follower", None) if has_workers => node.value.role.value = Role::Manager,
+            _ => {}
+        }
     }
     found
 }
 
-/// Reads a list item, which is either a name or a mapping with a `name` key.
+/// Reads a node under its name, or the list of a group such as `managers`.
+fn of_entry(reader: &mut Reader, entry: &Entry, defaults: &Defaults) -> Vec<Named<Node>> {
+    if entry.node.as_list().is_some() && GROUPS.iter().any(|it| it.0 == entry.key.text) {
+        return all(reader, &entry.key.text, Some(&entry.node), defaults);
+    }
+    vec![keyed(reader, entry, defaults)]
+}
+
+/// Reads a name with the mapping of its node, or with only its role.
+fn keyed(reader: &mut Reader, entry: &Entry, defaults: &Defaults) -> Named<Node> {
+    let name = Spanned::new(entry.key.text.clone(), Place::at(entry.key.span));
+    if entry.node.as_text().is_none() {
+        let record = reader.record(&name.value, &entry.node, &NODE);
+        return one(reader, name, record, defaults);
+    }
+    let mut node = one(reader, name, Record::default(), defaults);
+    node.value.role = role(reader, &entry.node).unwrap_or_default();
+    node
+}
+
+/// Whether a value is a role, or a mapping that has one.
+pub(super) fn has_role(node: &yaml::Node) -> bool {
+    let word = node.get("role").unwrap_or(node).as_text().unwrap_or_default().to_ascii_lowercase();
+    matches!(spelling::word(&word).unwrap_or(&word), "manager" | "worker")
+}
+
+/// Reads a list item, which is a name, a mapping with a `name` key, or a mapping from one name.
 fn listed(reader: &mut Reader, node: &yaml::Node, defaults: &Defaults) -> Option<Named<Node>> {
+    if let Some([only]) = node.as_map().map(|it| &it.entries[..])
+        && (only.node.as_map().is_some() || has_role(&only.node))
+        && !NODE.iter().any(|it| spelling::is_key(&only.key.text, it.name))
+    {
+        return Some(keyed(reader, only, defaults));
+    }
     let (record, name) = if node.as_text().is_some() {
         (Record::default(), Some(node))
     } else {
         let record = reader.record("a node", node, &NODE);
-        (record, record.get("hostname"))
+        (record, ["hostname", "id", "host"].into_iter().find_map(|it| record.get(it)))
     };
     let Some(name) = name else {
         reader.report(Kind::MissingKey { key: "name" }, node.span());
@@ -67,7 +117,7 @@ fn one(
     let mut node = Node {
         id: reader.text(record, "id").unwrap_or_else(|| name.clone()),
         hostname: reader.text(record, "hostname").unwrap_or_else(|| name.clone()),
-        role: role(reader, record).unwrap_or_default(),
+        role: record.get("role").and_then(|it| role(reader, it)).unwrap_or_default(),
         availability: reader
             .word(record, "availability", &Availability::WORDS, Availability::read)
             .unwrap_or_default(),
@@ -82,11 +132,15 @@ fn one(
         host: reader.text(record, "host"),
         mtu: super::mtu(reader, record).or_else(|| defaults.mtu.clone()),
         generic_resources: generic(reader, record.get("generic_resources")),
-        firewall: record.get("firewall").map(|it| firewall(reader, it)),
+        firewall: record
+            .get("firewall")
+            .and_then(|it| reader.whole(|reader| firewall::read(reader, it))),
         ..Node::default()
     };
-    node.nano_cpus = cpus(reader, record);
-    node.memory_bytes = memory(reader, record);
+    let resources = record.get("resources").map(|it| reader.record("resources", it, &RESERVED));
+    let resources = resources.unwrap_or_default();
+    node.nano_cpus = cpus(reader, record).or(reader.cpus(resources, "cpus"));
+    node.memory_bytes = memory(reader, record).or(reader.memory(resources, "memory"));
     if let Some(reserved) = record.get("reserved") {
         let record = reader.record("reserved", reserved, &RESERVED);
         node.reserved_nano_cpus = reader.cpus(record, "cpus");
@@ -99,16 +153,18 @@ fn one(
             node.label_places.push(Named { name: Spanned::new(name, place), value });
         }
     }
-    let plugins = reader.texts("plugins", record.get("plugins"));
-    let plugins = plugins.into_iter().filter_map(|it| plugin(reader, &it)).collect();
-    node.plugins = record.get("plugins").map(|_| plugins);
+    let plugins = reader.whole(|reader| {
+        let texts = reader.texts("plugins", record.get("plugins"));
+        texts.into_iter().filter_map(|it| plugin(reader, &it)).collect()
+    });
+    node.plugins = record.get("plugins").and(plugins);
     let csi = reader.items("csi", record.get("csi"));
     node.csi = csi.iter().map(|it| driver(reader, it)).collect();
     Named { name, value: node }
 }
 
-fn role(reader: &mut Reader, record: Record) -> Option<Spanned<Role>> {
-    reader.word(record, "role", &["worker", "manager"], |word| match word {
+fn role(reader: &mut Reader, node: &yaml::Node) -> Option<Spanned<Role>> {
+    reader.word_of("role", node, &["worker", "manager"], |word| match word {
         "worker" => Some(Role::Worker),
         "manager" => Some(Role::Manager),
         _ => None,
@@ -189,29 +245,4 @@ fn driver(reader: &mut Reader, node: &yaml::Node) -> Csi {
 
 pub(super) fn plain(labels: Vec<(Place, String, Spanned<String>)>) -> BTreeMap<String, String> {
     labels.into_iter().map(|(_, name, value)| (name, value.value)).collect()
-}
-
-fn firewall(reader: &mut Reader, node: &yaml::Node) -> Firewall {
-    let record = reader.record("firewall", node, &FIREWALL);
-    let default = reader.word(record, "default", &["deny", "allow"], |word| match word {
-        "deny" => Some(Policy::Deny),
-        "allow" => Some(Policy::Allow),
-        _ => None,
-    });
-    let rules = reader.items("allow", record.get("allow"));
-    let allow = rules.iter().map(|it| allow(reader, it)).collect();
-    Firewall { default: default.unwrap_or_default(), allow }
-}
-
-fn allow(reader: &mut Reader, node: &yaml::Node) -> Allow {
-    let record = reader.record("allow", node, &ALLOW);
-    let from = reader.text(record, "from").map(|it| it.map(|it| Peer::read(&it)));
-    let mut ports = Vec::new();
-    for text in reader.texts("ports", record.get("ports")) {
-        match Ports::read(&text.value) {
-            Some(it) => ports.push(Spanned::new(it, text.place)),
-            None => reader.bad("ports", text.value, text.place.span),
-        }
-    }
-    Allow { from: from.unwrap_or_default(), ports, span: node.span() }
 }

@@ -27,6 +27,13 @@ impl Reader<'_> {
         self.problems.push(Problem::new(kind, span));
     }
 
+    /// Returns the result of `read`, or `None` if it has lost a part. Such a value is unknown, and not shorter.
+    pub(super) fn whole<T>(&mut self, read: impl FnOnce(&mut Self) -> T) -> Option<T> {
+        let before = self.problems.len();
+        let value = read(self);
+        self.problems[before..].iter().all(|it| !it.kind.loses_value()).then_some(value)
+    }
+
     fn wrong(&mut self, key: &str, wanted: &'static str, node: &Node) {
         let found = type_of(&node.value);
         self.report(Kind::WrongType { key: key.to_owned(), wanted, found }, node.span());
@@ -126,7 +133,17 @@ impl Reader<'_> {
         known: &[&'static str],
         read: impl Fn(&str) -> Option<T>,
     ) -> Option<Spanned<T>> {
-        let text = self.text(record, key)?;
+        self.word_of(key, record.get(key)?, known, read)
+    }
+
+    pub(super) fn word_of<T>(
+        &mut self,
+        key: &str,
+        node: &Node,
+        known: &[&'static str],
+        read: impl Fn(&str) -> Option<T>,
+    ) -> Option<Spanned<T>> {
+        let text = self.text_of(key, node)?;
         let word = text.value.trim().to_lowercase();
         if let Some(value) = read(&word).or_else(|| read(spelling::word(&word)?)) {
             return Some(Spanned::new(value, text.place));
@@ -199,8 +216,28 @@ impl Reader<'_> {
     }
 
     /// Reads labels in the order of the file. Numbers, booleans and dates keep their spelling, but are
-    /// reported.
+    /// reported. A list has them as `docker node update --label-add` takes them.
     pub(super) fn labels(&mut self, key: &str, node: Option<&Node>) -> Vec<(Place, String, Label)> {
+        let items = node.map_or(&[][..], |it| it.as_list().unwrap_or(std::slice::from_ref(it)));
+        let mut labels = Vec::new();
+        for item in items {
+            let Some(text) = item.as_text() else {
+                labels.extend(self.mapped_labels(key, Some(item)));
+                continue;
+            };
+            let (name, value) = text.split_once('=').unwrap_or((text, ""));
+            // Such a text is a constraint, or several labels.
+            if name.is_empty() || name.contains([' ', ',', ':']) || value.contains('=') {
+                self.bad(key, text, item.span());
+            } else {
+                let value = Spanned::new(value.to_owned(), item.place);
+                labels.push((item.place, name.to_owned(), value));
+            }
+        }
+        labels
+    }
+
+    fn mapped_labels(&mut self, key: &str, node: Option<&Node>) -> Vec<(Place, String, Label)> {
         let mut labels = Vec::new();
         for entry in self.entries(key, node) {
             let text = match &entry.node.value {

@@ -1,6 +1,6 @@
 //! Generates the JSON Schema that editors use to complete and validate inventories.
 
-use crate::cluster::inventory::keys::{Key, ROOT, Shape};
+use crate::cluster::inventory::keys::{ALLOW, FIREWALL, Key, NODE, ROOT, Shape};
 use serde_json::{Map, Value, json};
 
 /// An approximate pattern for the memory sizes that Docker accepts.
@@ -16,9 +16,17 @@ pub fn json_schema() -> Value {
         "description": "Docker's own JSON of nodes (docker node inspect) is taken in its place.",
     });
     let inventory = record(&ROOT);
-    let inspected = json!({ "type": "array", "items": { "type": "object" } });
+    let inspected = json!({ "type": "array", "items": { "type": ["object", "string"] } });
+    schema["definitions"] = json!({ "node": node() });
     schema["anyOf"] = json!([inventory, inspected]);
     schema
+}
+
+fn node() -> Value {
+    let mut node = record(&NODE);
+    node["properties"]["name"] =
+        json!({ "type": "string", "description": "The name of a node in a list." });
+    node
 }
 
 fn record(keys: &'static [Key]) -> Value {
@@ -40,6 +48,7 @@ fn shape(shape: &'static Shape) -> Value {
     let texts = json!({ "type": ["array", "null"], "items": { "type": "string" } });
     let map = |value: Value| json!({ "type": ["object", "null"], "additionalProperties": value });
     let labels = map(json!({ "type": "string" }));
+    let port = json!({ "type": ["string", "integer"] });
     match shape {
         Shape::Text => json!({ "type": ["string", "null"] }),
         Shape::Flag => json!({ "type": ["boolean", "null"] }),
@@ -54,12 +63,20 @@ fn shape(shape: &'static Shape) -> Value {
         }
         Shape::Word(words) => json!({ "enum": words }),
         Shape::Texts => texts,
-        Shape::Labels => labels,
+        Shape::Labels => json!({ "anyOf": [labels, texts] }),
         Shape::ListOfLabels => json!({ "type": ["array", "null"], "items": labels }),
         Shape::Generic => map(json!({ "anyOf": [{ "type": "integer", "minimum": 0 }, texts] })),
         Shape::Record(keys) => record(keys),
         Shape::List(keys) => json!({ "type": ["array", "null"], "items": record(keys) }),
-        Shape::Map(keys) => map(record(keys)),
+        Shape::Nodes => {
+            let node = json!({ "anyOf": [{ "$ref": "#/definitions/node" }, { "type": "string" }] });
+            json!({ "type": ["object", "array", "null"], "additionalProperties": node, "items": node })
+        }
+        Shape::Firewall => json!({ "anyOf": [record(&FIREWALL), self::shape(&Shape::Rules)] }),
+        Shape::Rules => {
+            json!({ "type": ["array", "null"], "items": { "anyOf": [record(&ALLOW), port] } })
+        }
+        Shape::Ports => json!({ "type": ["array", "null"], "items": port }),
         Shape::MapOrTexts(keys) => json!({ "anyOf": [map(record(keys)), texts] }),
         Shape::Services(keys) => {
             let full = json!({ "type": "object", "required": ["Spec"] });

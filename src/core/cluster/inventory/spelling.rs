@@ -1,7 +1,11 @@
 //! The alternative spellings of keys, keywords and units that an inventory accepts.
 
 /// Aliases of keys, each with its canonical name.
-const KEYS: [(&str, &str); 7] = [
+const KEYS: [(&str, &str); 11] = [
+    ("architecture", "arch"),
+    ("open_ports", "firewall"),
+    ("status", "state"),
+    ("vcpus", "cpus"),
     ("ip", "address"),
     ("cpu", "cpus"),
     ("cores", "cpus"),
@@ -12,7 +16,8 @@ const KEYS: [(&str, &str); 7] = [
 ];
 
 /// Aliases of states, availabilities and roles, including those that `docker node ls` prints.
-const WORDS: [(&str, &str); 6] = [
+const WORDS: [(&str, &str); 7] = [
+    ("follower", "worker"),
     ("drained", "drain"),
     ("draining", "drain"),
     ("paused", "pause"),

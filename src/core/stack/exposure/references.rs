@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use rustc_hash::FxHashSet;
 
 use super::{Exposure, Section, has_shape, in_document};
-use crate::image::file_variable;
+use crate::image::{file_variable, reads_file, takes_secret_name};
 use crate::secret::{self, Confidence, LeakKind};
 use crate::source::{Files, Sources};
 use crate::stack::Stack;
@@ -64,6 +64,14 @@ pub(super) fn remove(
         if is_address(exposure, value, stack) {
             return false;
         }
+        if exposure
+            .leak
+            .name
+            .as_ref()
+            .is_some_and(|it| !has_shape && secret::may_replace_path(it, value))
+        {
+            return !is_secret_name(value) && !may_be_file(exposure, value, stack);
+        }
         let is_like_name = secret::looks_like_name(value);
         if !(is_secret_name(value) || is_like_name && is_declared_elsewhere(value)) {
             return true;
@@ -82,6 +90,15 @@ fn is_address(exposure: &Exposure, value: &str, stack: &Stack) -> bool {
         _ => return false,
     };
     stack.service(host.strip_prefix("tasks.").unwrap_or(host)).is_some()
+}
+
+/// Whether the word in a `_FILE` variable can be a file that an image brings along.
+fn may_be_file(exposure: &Exposure, value: &str, stack: &Stack) -> bool {
+    let name = exposure.leak.name.as_deref().unwrap_or_default();
+    let service = exposure.service.as_ref().and_then(|it| stack.service(it));
+    let image = service.map_or("", |it| text(it.image.as_ref()));
+    let needs_path = reads_file(image, name) && !takes_secret_name(image, name);
+    !needs_path && value.bytes().all(|it| it.is_ascii_alphabetic() || b"_-".contains(&it))
 }
 
 /// Returns the names of the secrets of a stack.

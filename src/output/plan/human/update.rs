@@ -3,6 +3,7 @@
 use std::io;
 
 use swarm_plan_core::plan::{Plan, Track, Update};
+use swarm_plan_core::rollout::Place;
 
 use crate::output::escaped;
 use crate::output::plan::PlanExtras;
@@ -90,7 +91,7 @@ fn draw(plan: &Plan, update: &Update, done: u64, page: &mut Page) -> io::Result<
     let stays = |it: &&Track| it.runs.iter().any(|it| it.2 || it.1 >= done);
     let tracks: Vec<&Track> = update.tracks.iter().filter(stays).collect();
     let shown = &tracks[..tracks.len().min(TRACKS)];
-    let names = shown.iter().map(|track| words::place(plan, update, track.place));
+    let names = shown.iter().map(|track| task_name(plan, update, track.place));
     let names: Vec<String> = names.map(|it| escaped(&it).into_owned()).collect();
     let width = names.iter().map(|it| it.chars().count()).max().unwrap_or_default();
     let room = page.width.saturating_sub(width + 4).clamp(10, DRAWN);
@@ -111,6 +112,17 @@ fn draw(plan: &Plan, update: &Update, done: u64, page: &mut Page) -> io::Result<
     }
     let none = if has_gap { "  · no task" } else { "" };
     writeln!(page.out, "  ▒ old task{none}  █ new task")
+}
+
+/// Names a task, with the node that the plan gives it if there are several.
+fn task_name(plan: &Plan, update: &Update, place: Place) -> String {
+    let name = words::place(plan, update, place);
+    let mut tasks = plan.services[update.service].tasks.iter();
+    let node = tasks.find(|it| it.slot.map(Place::Slot) == Some(place)).and_then(|it| it.node);
+    match node.filter(|_| plan.cluster.nodes.len() > 1) {
+        Some(node) => format!("{name} on {}", plan.node(node)),
+        None => name,
+    }
 }
 
 fn drawn(track: &Track, done: u64, room: usize) -> String {

@@ -1,6 +1,7 @@
 //! Interprets the Docker commands that build an image, or bring it to a service.
 
 use swarm_plan_core::source::SourceId;
+use swarm_plan_core::stack::Object;
 use swarm_plan_core::yaml::{self, Node};
 
 use crate::repository::project::builds::BuildCommand;
@@ -59,9 +60,16 @@ impl Runner<'_, '_> {
         }
     }
 
-    /// Records a command that builds or pushes an image, or updates a service.
+    /// Records a command that builds or pushes an image, updates a service, or creates a secret or a config.
     pub(super) fn record_images(&mut self, state: &State, words: &[String]) {
         let facts = &mut *self.facts;
+        for object in [Object::Config, Object::Secret] {
+            let Some(at) = subcommand(words, &[object.word()], &["create"]) else { continue };
+            let with_value = ["-d", "--driver", "-l", "--label", "--template-driver"];
+            if let Some(name) = positionals(&words[at..], &with_value).first() {
+                facts.builds.create(object.word(), name);
+            }
+        }
         if let Some(at) = subcommand(words, &["docker", "buildx", "image"], &["build"]) {
             let run = (!facts.is_example).then_some(facts.run.as_str());
             facts.builds.build(&build_command(&words[at..]), self.world, &state.folders, run);

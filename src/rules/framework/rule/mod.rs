@@ -261,6 +261,11 @@ impl<'a> Findings<'a> {
         self.table().map_or(&[], |it| it.of(&service.name))
     }
 
+    /// Returns the stack, unless the rule checks the inventory or suppression comments.
+    pub(crate) fn stack(&self) -> Option<&'a Stack> {
+        self.calls.map(|it| it.0)
+    }
+
     fn table(&self) -> Option<&'a Calls> {
         self.calls.map(|(stack, calls)| calls.get_or_init(|| Calls::new(stack, self.sources)))
     }

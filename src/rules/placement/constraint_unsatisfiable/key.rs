@@ -4,7 +4,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::constraint::{KEYS, Key};
 
-use crate::rules::constraints::parsed_constraints;
+use crate::rules::constraints::{RESERVE, is_resource, parsed_constraints};
 use crate::rules::engines::closed_list;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
@@ -27,6 +27,7 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
         finding.fix(Patch::risky(patch, change_to(meant.as_deref())));
         match meant {
             Some(meant) => finding.help(guess(&meant)),
+            None if is_resource(&key.text) => finding.help(RESERVE),
             None => finding.help(
                 "use `node.id`, `node.hostname`, `node.ip`, `node.role`, `node.platform.os`, \
                  `node.platform.arch`, `node.labels.NAME` or `engine.labels.NAME`",

@@ -78,6 +78,7 @@
 mod address;
 mod arch;
 mod contradiction;
+mod id;
 mod key;
 mod label;
 mod nodes;
@@ -103,6 +104,8 @@ pub(crate) const RULE: Rule = Rule {
         Check::Service(address::check),
         Check::Service(role::check),
         Check::Service(key::check),
+        Check::Service(id::check),
+        Check::Placement(id::check_on_nodes),
         Check::Placement(label::check),
         Check::Placement(nodes::check),
     ]),

@@ -1,0 +1,58 @@
+//! Secrets that reach the environment of a service from an env file that the deploy loads.
+
+use std::path::Path;
+
+use rustc_hash::FxHashSet;
+
+use super::{Exposure, Section, in_file};
+use crate::source::{Files, SourceId, Sources, decode};
+use crate::stack::Stack;
+use crate::stack::environment::Environment;
+
+/// Returns the secrets in the env file at the absolute `path`, if Git tracks it, and a service gets them as variables.
+/// A file with such a secret is added to `sources`.
+pub fn in_loaded_file(
+    path: &Path,
+    stack: &Stack,
+    environment: &Environment,
+    sources: &mut Sources,
+    disk: &dyn Files,
+) -> Vec<Exposure> {
+    let name = path.to_string_lossy();
+    // An `env_file` has been searched as a whole.
+    if stack.env_files.iter().any(|it| sources.get(*it).name == name) {
+        return Vec::new();
+    }
+    let used = used_variables(stack);
+    let Ok(Ok(text)) = disk.read(path).map(decode) else { return Vec::new() };
+    let mut found = in_file(SourceId::default(), &text, Section::EnvFile);
+    found.retain(|exposure| {
+        let line = text[..exposure.span.start()].rsplit('\n').next().unwrap_or_default();
+        let variable =
+            line.split('=').next().unwrap_or_default().trim_start_matches('\u{feff}').trim();
+        let variable = variable.strip_prefix("export ").unwrap_or(variable).trim_start();
+        let secret = &text[exposure.span.range()];
+        // A later file can replace the value, and a shell can compute it.
+        used.contains(variable)
+            && !environment.assumed().contains(variable)
+            && environment.get(variable).is_some_and(|it| it.contains(secret))
+    });
+    if found.is_empty() || !disk.is_tracked(path) {
+        return Vec::new();
+    }
+    let source = sources.add(name, text);
+    for exposure in &mut found {
+        exposure.span.source = source;
+    }
+    super::references::remove(&mut found, stack, sources, disk);
+    found
+}
+
+/// Returns the variables of the deploy that the `environment` of a service takes.
+fn used_variables(stack: &Stack) -> FxHashSet<&str> {
+    let all = || stack.services.iter().flat_map(|it| &it.environment);
+    let values: FxHashSet<_> = all().map(|it| it.place.span).collect();
+    let uses = stack.variables.iter().filter(|it| values.contains(&it.place.span));
+    let passed = all().filter(|it| it.from_shell).map(|it| it.name.as_str());
+    uses.map(|it| it.name.as_str()).chain(passed).collect()
+}

@@ -1,0 +1,58 @@
+//! A placement constraint compares `node.id` with a name.
+
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::nodes::Nodes;
+use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::constraint::Key;
+
+use crate::rules::constraints::{ParsedConstraint, parsed_constraints};
+use crate::rules::framework::assumption::Assumption;
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::{Deployment, Findings};
+use crate::rules::placement::constraint_unsatisfiable::pattern::has_wildcard;
+use crate::rules::words::code;
+
+/// Swarm generates IDs of 25 letters and digits. Docker's manual has one of this length.
+const SHORTEST_ID: usize = 13;
+
+pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    if !matches!(stack.surroundings.nodes, Nodes::Known { .. }) {
+        parsed_constraints(service)
+            .into_iter()
+            .filter(is_name)
+            .for_each(|it| report(&it, None, found));
+    }
+}
+
+/// Reports a name that matches only because it stands in for the `id` that the inventory lacks.
+pub(super) fn check_on_nodes(
+    service: &Named<Service>,
+    deployment: &Deployment,
+    found: &mut Findings,
+) {
+    for it in parsed_constraints(service).into_iter().filter(is_name) {
+        let mut without_id =
+            deployment.cluster.nodes.iter().filter(|it| it.id.span() == it.name.span());
+        if without_id.any(|node| node.name.eq_ignore_ascii_case(&it.constraint.value.text)) {
+            report(&it, Some(Assumption::Likely), found);
+        }
+    }
+}
+
+fn is_name(it: &ParsedConstraint) -> bool {
+    let value = &it.constraint.value.text;
+    let is_id = value.len() >= SHORTEST_ID && value.bytes().all(|it| it.is_ascii_alphanumeric());
+    it.constraint.key == Key::Id && !it.text.contains("!=") && !is_id && !has_wildcard(value)
+}
+
+fn report(it: &ParsedConstraint, doubt: Option<Assumption>, found: &mut Findings) {
+    let value = &it.constraint.value;
+    let patch = Patch::part(it.text.place, &it.constraint.key_part.range, "node.hostname");
+    found
+        .draft()
+        .assuming(doubt)
+        .report(it.part(value), format!("no node has the ID {}", code(&value.text)))
+        .note("Swarm gives each node an ID of 25 random letters and digits.")
+        .help("use `node.hostname` for the name of a node")
+        .fix(Patch::risky(patch, "use `node.hostname`"));
+}

@@ -1,0 +1,94 @@
+//! External secrets and configs that a script creates under a slightly different name.
+
+use swarm_plan_core::image::build::may_equal;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::{FileObject, Text, is_true};
+use swarm_plan_core::stack::nodes::Nodes;
+use swarm_plan_core::stack::{Object, Stack};
+
+use crate::rules::framework::assumption::Assumption;
+use crate::rules::framework::rule::{Deployment, Findings};
+use crate::rules::refusals::table;
+use crate::rules::words::code;
+
+pub(super) fn check_without_swarm(stack: &Stack, found: &mut Findings) {
+    if !matches!(stack.surroundings.nodes, Nodes::Known { .. }) {
+        report(stack, found);
+    }
+}
+
+/// If the swarm lists its objects, that list decides instead.
+pub(super) fn check(deployment: &Deployment, found: &mut Findings) {
+    let cluster = deployment.cluster;
+    let listed = if object(found) == Object::Secret { &cluster.secrets } else { &cluster.configs };
+    if listed.is_none() {
+        report(deployment.stack, found);
+    }
+}
+
+/// Returns the kind of object that the running rule is about.
+fn object(found: &Findings) -> Object {
+    if found.rule() == table::MISSING_EXTERNAL_SECRET.rule.id {
+        Object::Secret
+    } else {
+        Object::Config
+    }
+}
+
+fn name_in_swarm(object: &Named<FileObject>) -> &Text {
+    object.value.name.as_ref().unwrap_or(&object.name)
+}
+
+fn report(stack: &Stack, found: &mut Findings) {
+    let object = object(found);
+    let declared = if object == Object::Secret { &stack.secrets } else { &stack.configs };
+    let created = stack
+        .surroundings
+        .builds
+        .created
+        .iter()
+        .filter(|it| it.0 == object.word())
+        .map(|it| it.1.as_str());
+    let is_spare = |name: &str| declared.iter().all(|it| name_in_swarm(it).value != name);
+    for external in declared.iter().filter(|it| is_true(&it.external)) {
+        let wanted = name_in_swarm(external);
+        if created.clone().any(|it| may_equal(it, wanted)) {
+            continue;
+        }
+        let Some(near) = created.clone().find(|it| is_typo(it, wanted) && is_spare(it)) else {
+            continue;
+        };
+        let message = format!(
+            "a script creates the {} {}, but not {}",
+            object.word(),
+            code(near),
+            code(wanted)
+        );
+        found
+            .draft()
+            .assuming(Assumption::Likely)
+            .report(&external.name, message)
+            .help("use the same name in the script and in the stack file");
+    }
+}
+
+/// Whether two names differ by a slip. `app_key` and `api_key`, or `key` and `key2`, are different objects.
+fn is_typo(one: &str, other: &str) -> bool {
+    let letters = |name: &str| {
+        let mut letters: Vec<_> = name.bytes().filter(u8::is_ascii_alphabetic).collect();
+        letters.sort_unstable();
+        letters
+    };
+    if one.len().abs_diff(other.len()) > 1
+        || !one.matches(char::is_numeric).eq(other.matches(char::is_numeric))
+    {
+        return false;
+    }
+    one.replace('-', "_").eq_ignore_ascii_case(&other.replace('-', "_"))
+        || (one.len() != other.len() || letters(one) == letters(other))
+            && one.len() <= LONGEST_NAME
+            && strsim::osa_distance(one, other) == 1
+}
+
+/// The longest name of a secret or a config that Swarm accepts.
+const LONGEST_NAME: usize = 64;

@@ -1,0 +1,18 @@
+# What was not understood may be the label, or the secret.
+. "$LIB/lib.sh"
+put stack.yml <<'END'
+services:
+  app:
+    image: example.org/app:1
+    secrets: [key]
+    deploy: {placement: {constraints: [node.labels.db == true]}}
+secrets: {key: {external: true}}
+END
+for inventory in 'nodes: {a: {role: manager, tags: [db]}}' '{nodes: {a: manager}, secrets: {key: {}}}' 'nodes: 3'; do
+    echo "$inventory" > nodes.yml
+    run check --format short; exits 1; lacks 'stack.yml:[0-9:]+ error'
+    run check; says 'looks like this: nodes: node-1'
+    run plan; exits 2; lacks ✓
+done
+tail -4 <<< "$out" > nodes.yml
+run plan; exits 0
