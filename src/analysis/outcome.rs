@@ -1,11 +1,12 @@
 //! The result of judging a deploy, and the one function that gives its sign.
 
 use rustc_hash::FxHashSet;
-use swarm_plan_core::plan::Plan;
 use swarm_plan_core::plan::diff::{self, Change, Diff, Object, Remark, ServiceNote};
+use swarm_plan_core::plan::{Cause, Plan};
 
 use crate::analysis::not_checked::{Kind, NotChecked};
 use crate::rules;
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, Origin};
 use crate::rules::framework::found::Unlisted;
@@ -81,6 +82,29 @@ pub(crate) fn sign(
     let problems =
         problems.map(|it| if it.cause.is_fatal() { DeploySign::Fails } else { DeploySign::Risk });
     changes.chain(problems).chain(concerns).max().unwrap_or_default()
+}
+
+/// Returns the key of the service for which a finding says that tasks find no node, if that rests on a default or
+/// a placeholder.
+pub(crate) fn doubted_service(finding: &Finding) -> Option<&str> {
+    let is_of_placement =
+        rules::find(finding.rule).is_some_and(|it| it.rule.group == Group::Placement);
+    let is_doubted = is_of_placement
+        && finding.stops == Stops::Tasks
+        && finding.assumptions.iter().any(Assumption::doubts_text);
+    finding.service.as_deref().filter(|_| is_doubted)
+}
+
+/// Whether a plan fails only for [`doubted_service`]s. It is then no more certain than their findings.
+pub(crate) fn fails_only_for<'a>(plan: &Plan, doubted: impl IntoIterator<Item = &'a str>) -> bool {
+    let doubted: FxHashSet<&str> = doubted.into_iter().collect();
+    let is_doubted = |at: usize| plan.services[at].key.is_some_and(|it| doubted.contains(it));
+    !doubted.is_empty()
+        && plan.problems().iter().all(|it| match it.cause {
+            Cause::Pending | Cause::Rejected => is_doubted(it.at),
+            Cause::UpdateStuck | Cause::NextUpdateStuck => is_doubted(plan.updates[it.at].service),
+            cause => !cause.is_fatal(),
+        })
 }
 
 /// The facts besides the simulation that decide the sign of a plan.
@@ -184,7 +208,7 @@ fn sign_of_finding(finding: &Finding, is_idle: bool) -> DeploySign {
         _ if finding.severity < Severity::Warning => DeploySign::Works,
         // The deploy starts none of the tasks that have this problem.
         Stops::Tasks if is_idle && !finding.is_new => {
-            if fails || breaks_policy {
+            if fails || breaks_policy || doubted_service(finding).is_some() {
                 DeploySign::Risk
             } else {
                 DeploySign::Works

@@ -248,11 +248,15 @@ fn of_swarm(
     drop(bar);
     let unknown = planned.unknown_placement();
     let recovery_varies = !plan.left_to_chance().is_empty();
+    let concerns = planned.concerns();
+    let doubted = concerns.iter().filter_map(|it| it.doubted_service.as_deref());
     let basis = PlanBasis {
         stacks: planned.accepted.iter().map(|it| it.sign).max().unwrap_or_default(),
         has_refused: !refused.is_empty(),
         has_unknown: !unknown.is_empty() || recovery_varies,
-        is_certain: is_certain && source.assumed().is_none(),
+        is_certain: is_certain
+            && source.assumed().is_none()
+            && !outcome::fails_only_for(&plan, doubted),
     };
     let sign = outcome::sign_of_plan(&plan, basis);
     let succeeds = sign < DeploySign::Fails;
@@ -276,7 +280,7 @@ fn of_swarm(
             is_certain: basis.is_certain,
             assumed_nodes: source.assumed(),
             assumed: &unknown,
-            concerns: &planned.concerns(),
+            concerns: &concerns,
             broken: &planned.broken(),
             recovery_varies,
             is_followed: matches!(target, Target::Stream { is_followed: true, .. }),

@@ -56,6 +56,9 @@ pub(crate) struct ShownConcern {
     /// Whether another stack has the same conflict at a better place.
     #[serde(skip)]
     pub is_other_side: bool,
+    /// Its [`outcome::doubted_service`].
+    #[serde(skip)]
+    pub doubted_service: Option<String>,
 }
 
 /// The part of a service's row in a plan that an error disproves, from least to most.

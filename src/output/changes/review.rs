@@ -67,9 +67,10 @@ impl<'a> Deref for Reviewed<'a> {
 impl Reviewed<'_> {
     pub(crate) fn sign(&self) -> DeploySign {
         let concerns = self.review.concerns.iter().map(ShownConcern::sign);
+        let doubted = self.review.concerns.iter().filter_map(|it| it.doubted_service.as_deref());
         outcome::sign(
             Some(self.diff),
-            self.plan,
+            self.plan.filter(|it| !outcome::fails_only_for(it, doubted)),
             concerns.chain([DeploySign::of_gaps(&self.review.not_checked)]),
         )
     }

@@ -47,6 +47,8 @@ pub(super) fn describe(
             column,
             breaks: concern.sign == DeploySign::Fails,
             is_new: concern.finding.is_new,
+            doubted_service: crate::analysis::outcome::doubted_service(concern.finding)
+                .map(str::to_owned),
             stops: concern.finding.stops,
             copies: concern.finding.copies(&sources),
             is_other_side: concern.finding.origin == Origin::OtherSide,

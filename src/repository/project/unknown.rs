@@ -191,6 +191,7 @@ fn files_in_other_directory(world: &World, stack: &Deployment) -> Vec<PathBuf> {
         // A tool may have its own sign for the root of the project, such as `@/`.
         let is_sign = |it: &str| {
             it.starts_with(['@', '%', '<'])
+                || marks::marks(it).next().is_some()
                 || !it.contains(|it: char| it.is_alphanumeric() || it == '.')
         };
         let relative = written.split_once('/').filter(|it| is_sign(it.0));

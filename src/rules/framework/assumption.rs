@@ -93,7 +93,7 @@ impl Assumption {
     }
 
     /// Whether it is about the values in the files, so that a fix could be wrong.
-    fn doubts_text(&self) -> bool {
+    pub(crate) fn doubts_text(&self) -> bool {
         matches!(self, Self::Default { .. } | Self::WholeStack { .. })
     }
 

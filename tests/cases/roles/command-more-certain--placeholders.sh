@@ -2,10 +2,12 @@
 . "$LIB/lib.sh"
 put apps/web/stack.yml <<'END'
 services:
-  web: {image: "example/web:1.4", secrets: [key], environment: {DOMAIN: "{{ domain }}"}}
+  web: {image: "example/web:1.4", secrets: [key], configs: [site], environment: {DOMAIN: "{{ domain }}"}}
   api:
     image: REGISTRY/API:1.4
     deploy: {replicas: __COUNT__}
+configs:
+  site: {file: __ROOT__/site.conf}
 secrets:
   key: {file: "~~/secrets/key.txt"}
 END

@@ -19,3 +19,4 @@ volumes: {data: {}}
 END
 rules='{"restart-conflict", "stop-grace-over-minute", "service-without-healthcheck", "restart-max-attempts", "secret-in-label", "image-moved"}'
 run check --format json; holds "$rules <= {it['rule'] for it in findings if it['severity'] == 'info'}"
+run check --new --format json; holds "$rules <= {it['rule'] for it in warnings}"
