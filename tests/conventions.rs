@@ -237,8 +237,8 @@ fn tables_about_images_have_a_date() {
         "table.rs",
         "official.txt",
         "file_variables.tsv",
-        "traefik_options.txt",
-        "traefik_other_options.txt",
+        "offered.rs",
+        "traefik.rs",
         "upgrade.rs",
     ]);
     let others: Vec<_> = others.map(|it| root().join("src/core/image").join(it)).collect();

@@ -76,6 +76,8 @@ mod suppression;
 #[cfg(unix)]
 mod swarm;
 #[cfg(unix)]
+mod traefik;
+#[cfg(unix)]
 mod unknown_values;
 #[cfg(unix)]
 mod unused;

@@ -190,6 +190,8 @@ fn convert(
 fn read_surroundings(stack: &mut Stack, context: &Context) {
     let request = &context.request;
     stack.beside = beside::read(stack, request.disk);
+    stack.surroundings.routing = rules::traefik::read(stack, &context.method.builds, request.disk);
+    stack.surroundings.config_targets = rules::traefik::files(stack);
     let (config_contents, unread_configs, marked_configs) =
         calls::config::contents(stack, request.disk);
     let lacks_variable = stack.variables.iter().any(|it| !it.is_set);
@@ -204,6 +206,8 @@ fn read_surroundings(stack: &mut Stack, context: &Context) {
         builds: context.method.builds.clone(),
         engine: super::engine::newest(request.cluster, request.levels.engine),
         marked_configs,
+        config_targets: stack.surroundings.config_targets.clone(),
+        routing: stack.surroundings.routing.clone(),
 
         neighborhood: context.neighbors.clone().into(),
         ..beside::StackContext::read(stack, request.stack_name, request.disk)

@@ -1,9 +1,10 @@
 //! Finds the published ports that `check` objects to, for `ports`.
 
 use swarm_plan_core::cluster::firewall::{Ports, Transport};
-use swarm_plan_core::stack::Service;
+use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::model::Port;
+use swarm_plan_core::stack::{Service, Stack};
 
 use crate::analysis::{self, Scope};
 use crate::deploy::chosen::JudgedStack;
@@ -48,7 +49,7 @@ pub(crate) fn exposed_ports(judged: &JudgedStack) -> Vec<ExposedPort> {
         let Some(service) = finding.service.as_ref().and_then(|it| stack.service(it)) else {
             continue;
         };
-        for port in ports_of(finding, service) {
+        for port in ports_of(finding, service, stack) {
             let published = match Field::of(&port.published) {
                 Field::Known(it) => u16::try_from(it.value).ok().filter(|it| *it > 0),
                 Field::Absent => None,
@@ -71,7 +72,7 @@ pub(crate) fn exposed_ports(judged: &JudgedStack) -> Vec<ExposedPort> {
 }
 
 /// Returns the ports that a finding points at, or that the setting at which it points opens.
-fn ports_of<'a>(finding: &Finding, service: &'a Service) -> Vec<&'a Port> {
+fn ports_of<'a>(finding: &Finding, service: &'a Named<Service>, stack: &Stack) -> Vec<&'a Port> {
     let is_pointed_at = |port: &&Port| {
         let numbers = [&port.published, &port.target].into_iter().flatten().map(|it| it.place.span);
         numbers.chain([port.place.span]).any(|it| it.contains(finding.span))
@@ -80,7 +81,7 @@ fn ports_of<'a>(finding: &Finding, service: &'a Service) -> Vec<&'a Port> {
     if !pointed_at.is_empty() || finding.rule != rules::id::INSECURE_ADMIN_INTERFACE {
         return pointed_at;
     }
-    let open = rules::admin_ports(service);
+    let open = rules::admin_ports(service, stack);
     let is_open = |port: &&Port| port.target.as_ref().is_some_and(|it| open.contains(&it.value));
     service.ports.iter().filter(is_open).collect()
 }

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex};
 
 use swarm_plan_core::source::{Named, Sources};
+use swarm_plan_core::stack::derived::Derived;
 use swarm_plan_core::stack::model::{Text, is_true, text};
 use swarm_plan_core::stack::neighbors::{NeighborStack, of_stack};
 use swarm_plan_core::stack::{FileObject, Stack};
@@ -14,6 +15,7 @@ use crate::analysis::swarm::Member;
 use crate::analysis::{Context, prepare};
 use crate::deploy::{Inputs, StackDeploy, Workspace, is_stdin};
 use crate::repository::disk::is_handed_over;
+use crate::rules::traefik;
 
 /// The size of the largest stack that is kept in memory after it was loaded for its neighbors.
 pub(super) const MAX_KEPT_BYTES: usize = 32 << 10;
@@ -85,6 +87,8 @@ impl Created {
 #[derive(Default)]
 pub(super) struct Footprint {
     pub stack: Arc<NeighborStack>,
+    /// Its proxies with their files.
+    pub routing: Derived,
     pub created: Created,
     pub needed: Created,
     /// Its part in the simulation of its swarm, if it was loaded for [`Purpose::Simulation`].
@@ -175,9 +179,10 @@ impl Footprint {
         // An editor has absolute paths, which are too long for a message.
         let file = last.file_name().filter(|_| inputs.in_editor).unwrap_or(last.as_os_str());
         let [created, needed] = [false, true].map(|it| Created::of(stack, &inputs.name, it));
+        let routing = traefik::read(stack, &inputs.deploy.method.builds, &*inputs.disk.0);
         let is_small = inputs.size() < MAX_KEPT_BYTES;
         let stack = Arc::new(of_stack(stack, &inputs.name, &file.to_string_lossy()));
-        let footprint = Self { stack, created, needed, member: None };
+        let footprint = Self { stack, routing, created, needed, member: None };
         match purpose {
             Purpose::Simulation => {
                 let member = member(&loaded.inputs, loaded.sources, loaded.stack);

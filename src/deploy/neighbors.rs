@@ -139,6 +139,7 @@ fn relate(
     });
     for (at, (deploy, neighbors)) in deploys.iter_mut().zip(related.neighbors).enumerate() {
         deploy.created_earlier = Arc::new(objects.created(at));
+        neighbors.set_routing(footprints.iter().map(|(at, it)| (*at, it.routing.clone())));
         deploy.neighbors = neighbors;
     }
     footprints.extend(reloaded);

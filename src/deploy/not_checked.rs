@@ -9,6 +9,7 @@ use crate::analysis::not_checked::{Gap, GivenUp, Kind, NotChecked};
 use crate::deploy::lookups;
 use crate::deploy::{Inputs, relative};
 use crate::repository::project::SkippedInventory;
+use crate::rules::traefik;
 use crate::rules::{calls, engines};
 use std::path::PathBuf;
 
@@ -63,6 +64,13 @@ impl Inputs {
             );
         }
         gaps.add(Kind::Files, stack.files_elsewhere.iter().map(|it| self.shown_path(it.into())));
+        let proxies = stack.services.iter().filter_map(|it| traefik::proxy_of(it, stack));
+        let unread = proxies.flat_map(|it| &it.unread).map(|path| GivenUp {
+            path: self.shown_path(format!("Traefik's {path}").into()),
+            line: None,
+            reason: "cannot be read from the repository",
+        });
+        gaps.add(Kind::UnreadParts, unread);
         let configs = calls::config::given_up(stack).into_iter();
         gaps.add(
             Kind::ConfigCalls,

@@ -10,6 +10,7 @@ use swarm_plan_core::hidden::Hidden;
 use swarm_plan_core::source::Files;
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::derived::Derived;
 use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::swarm::facts::SpecFacts;
 use swarm_plan_core::swarm::spec::Specs;
@@ -42,6 +43,8 @@ pub(crate) struct OldStack {
     pub hidden: Hidden,
     /// Whether Docker refuses the files, so that they were never deployed.
     pub is_refused: bool,
+    /// Its proxies with their files.
+    pub routing: Derived,
     specs: Specs,
     facts: SpecFacts,
     /// `None` if the stack did not exist.
@@ -118,10 +121,11 @@ impl OldState {
         } else {
             Hidden::default()
         };
+        let routing = prepared.stack.surroundings.routing.clone();
         let (specs, facts, inputs) = (prepared.specs, prepared.facts, Some(inputs.clone()));
         Ok(Self::of_files(
             name,
-            OldStack { sources, hidden, specs, facts, inputs, ..OldStack::default() },
+            OldStack { sources, hidden, routing, specs, facts, inputs, ..OldStack::default() },
         ))
     }
 

@@ -4,6 +4,7 @@ use std::ops::Range;
 use std::path::{Path, PathBuf};
 
 use swarm_plan_core::source::Span;
+use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::neighborhood::StackName;
 
 use crate::analysis;
@@ -76,6 +77,26 @@ impl Stacks {
     pub(super) fn files_of(&self, stack: &str) -> Vec<PathBuf> {
         let named = self.own.iter().chain(&self.around).filter(|it| it.stack_name() == stack);
         named.flat_map(|it| it.files.iter().cloned()).collect()
+    }
+
+    /// Prepares the stacks that include the file, or else those around it with this `name`, and collects what `read`
+    /// finds in them. It also gets a function that returns the file of a span.
+    pub(super) fn read<T>(
+        &self,
+        name: Option<&str>,
+        mut read: impl FnMut(&Stack, &dyn Fn(Span) -> PathBuf) -> Option<T>,
+    ) -> Vec<T> {
+        let deploys = if name.is_some() { &self.around } else { &self.own };
+        let deploys = deploys.iter().filter(|it| name.is_none_or(|name| it.stack_name() == name));
+        let found = deploys.filter_map(|deploy| {
+            let inputs = deploy.clone().read_from(&self.workspace).ok()?;
+            let mut sources = inputs.sources.clone();
+            let prepared = analysis::prepare(&mut sources, inputs.context());
+            read(&prepared.stack, &|it| {
+                clean(&inputs.working_dir.join(&sources.get(it.source).name))
+            })
+        });
+        found.collect()
     }
 
     /// Returns the hosts of the stacks that include the file.

@@ -37,6 +37,7 @@ mod sync;
 mod target;
 mod tokens;
 mod toml;
+mod traefik;
 mod transport;
 mod trees;
 mod typing;

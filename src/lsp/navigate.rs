@@ -19,6 +19,7 @@ use crate::lsp::edits;
 use crate::lsp::hosts::{Host, Stacks};
 use crate::lsp::server::{RequestError, Server};
 use crate::lsp::symbols::{self, Kind, Symbol};
+use crate::lsp::traefik;
 use crate::lsp::trees::Tree;
 use crate::output::few;
 use crate::rules::calls::ServiceId;
@@ -124,6 +125,10 @@ pub(super) fn definition(server: &mut Server, params: &DefinitionParams) -> Vec<
     let Some(cursor) = Cursor::at(server, &params.text_document_position_params) else {
         return Vec::new();
     };
+    if let Some(found) = traefik::definitions(server, &cursor.path, cursor.offset) {
+        let mut locator = Locator::new(server);
+        return found.iter().filter_map(|it| locator.locate(&it.0, &it.1)).collect();
+    }
     let all = if let Some(symbol) = &cursor.symbol {
         symbols::all(&cursor.trees, symbol)
     } else {

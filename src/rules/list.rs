@@ -348,6 +348,7 @@ pub(super) const LIST: &[Entry] = &[
     entry!(network::traefik_router_without_rule),
     entry!(network::traefik_rule_invalid),
     entry!(network::traefik_service_not_read),
+    entry!(network::traefik_value_invalid),
     entry!(network::traefik_without_docker),
     entry!(network::traefik_without_swarm_mode),
     entry!(resources::ulimit_soft_above_hard),

@@ -69,10 +69,9 @@ mod node_agent;
 mod part;
 pub(crate) mod reach;
 mod refusals;
-mod routing;
 mod services;
 mod texts;
-mod traefik;
+pub(crate) mod traefik;
 pub(crate) mod words;
 
 use std::sync::LazyLock;

@@ -39,12 +39,6 @@ impl Proxy {
             Self::Nginx => image(service).is_some_and(|it| has_role(it, Role::NginxProxy)),
         }
     }
-
-    /// Returns the proxies of this kind in a stack, followed by those in the other stacks.
-    pub(crate) fn around(self, stack: &Stack) -> Vec<&Named<Service>> {
-        let others = stack.neighborhood().services(self).map(|it| &it.service.service);
-        stack.services.iter().filter(|it| self.runs_in(it)).chain(others).collect()
-    }
 }
 
 impl Key for Proxy {

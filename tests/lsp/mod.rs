@@ -13,6 +13,7 @@ mod lens;
 mod lifecycle;
 mod names;
 mod rename;
+mod traefik;
 mod typing;
 mod value_completion;
 mod workspace;

@@ -22,8 +22,8 @@ pub mod program;
 pub mod quirks;
 mod settings;
 mod table;
-mod traefik;
-mod traefik_install;
+#[doc(hidden)]
+pub mod traefik;
 mod unchecked;
 #[doc(hidden)]
 pub mod upgrade;
@@ -41,7 +41,7 @@ pub use file_variable::{Both, FileVariable, file_variable, file_variables};
 pub use file_variable::{reads_file, secret_reference, takes_secret_name};
 #[doc(hidden)]
 pub use mirror::upstream;
-pub use offered::{names, traefik_options, variables, versions};
+pub use offered::{names, variables, versions};
 pub use official::is_official;
 #[doc(hidden)]
 pub use open::page_port;
@@ -52,11 +52,7 @@ pub use product::{has_role, program};
 #[doc(hidden)]
 pub use settings::config_location;
 pub use settings::{Unread, unread, wants_executable, writes_settings};
-#[doc(hidden)]
-pub use traefik::{NEWEST_TRAEFIK, option_since};
-pub use traefik::{Unknown, labels as traefik_labels, unknown_option};
-#[doc(hidden)]
-pub use traefik_install::{MissingOption, missing_install_option, unknown_install_option};
+pub use traefik::{Unknown, labels as traefik_labels, options as traefik_options, unknown_option};
 pub use unchecked::accepts_any_certificate;
 pub use version::version;
 

@@ -1,4 +1,4 @@
-//! Completion candidates: image names, versions, variables and options.
+//! Completion candidates: image names, versions and variables.
 
 use crate::image::product::Kind;
 use crate::image::{end_of_life, newest, program, table};
@@ -30,25 +30,10 @@ pub fn variables(image: &str) -> impl Iterator<Item = &'static str> {
     program(image).into_iter().flat_map(|it| &it.variables).map(String::as_str)
 }
 
-/// The options that Traefik reads on its command line, without `--`, as far as they matter in a swarm. A
-/// `*` is a name that the user chooses.
-///
-/// Checked on 2026-07-24 against Traefik's reference of install configuration.
-pub fn traefik_options() -> impl Iterator<Item = String> {
-    option_paths(include_str!("traefik_options.txt"))
-}
-
-/// Expands lines of the form `SECTION: OPTION...`.
-pub(super) fn option_paths(table: &'static str) -> impl Iterator<Item = String> {
-    table.lines().filter_map(|it| it.split_once(": ")).flat_map(|(section, options)| {
-        let dot = if section.is_empty() { "" } else { "." };
-        options.split(' ').map(move |it| format!("{section}{dot}{it}"))
-    })
-}
-
 #[cfg(test)]
 mod tests {
-    use super::{names, traefik_options, variables, versions};
+    use super::{names, variables, versions};
+    use crate::image::traefik_options;
 
     #[test]
     fn tables_are_read() {

@@ -1,215 +1,231 @@
-//! The label options of Traefik 2 to 3.7. Checked on 2026-12-23 against its reference of dynamic
-//! configuration with labels.
+//! The keys of Traefik's options, labels and files of routes, with their types and releases. They are in
+//! `traefik_keys.txt`.
 
+use std::iter::Peekable;
 use std::ops::Range;
-use std::sync::{LazyLock, OnceLock};
+use std::sync::LazyLock;
 
-use rustc_hash::FxHashMap;
+/// The major, minor and patch number of a release. `u32::MAX` stands for the newest.
+pub type Release = [u32; 3];
 
-/// A section and its options. A `*` is a name that the user chooses.
-const OPTIONS: &[(&str, &str)] = &[
-    ("http.middlewares.*", "compress contenttype"),
-    ("http.middlewares.*.addprefix", "prefix"),
-    ("http.middlewares.*.basicauth", "headerfield realm removeheader users usersfile"),
-    (
-        "http.middlewares.*.buffering",
-        "maxrequestbodybytes maxresponsebodybytes memrequestbodybytes memresponsebodybytes \
-         retryexpression",
-    ),
-    ("http.middlewares.*.chain", "middlewares"),
-    (
-        "http.middlewares.*.circuitbreaker",
-        "checkperiod expression fallbackduration recoveryduration responsecode",
-    ),
-    (
-        "http.middlewares.*.compress",
-        "defaultencoding encodings excludedcontenttypes includedcontenttypes \
-         minresponsebodybytes",
-    ),
-    ("http.middlewares.*.contenttype", "autodetect"),
-    ("http.middlewares.*.digestauth", "headerfield realm removeheader users usersfile"),
-    (
-        "http.middlewares.*.encodedcharacters",
-        "allowencodedbackslash allowencodedhash allowencodednullcharacter allowencodedpercent \
-         allowencodedquestionmark allowencodedsemicolon allowencodedslash",
-    ),
-    ("http.middlewares.*.errors", "errorrequestheaders query service status"),
-    ("http.middlewares.*.errors.statusrewrites", "*"),
-    (
-        "http.middlewares.*.forwardauth",
-        "addauthcookiestoresponse address authrequestheaders authresponseheaders \
-         authresponseheadersregex authsigninurl forwardbody headerfield maxbodysize \
-         maxresponsebodysize preservelocationheader preserverequestmethod trustforwardheader",
-    ),
-    ("http.middlewares.*.forwardauth.tls", "ca caoptional cert insecureskipverify key"),
-    ("http.middlewares.*.grpcweb", "alloworigins"),
-    (
-        "http.middlewares.*.headers",
-        "accesscontrolallowcredentials accesscontrolallowheaders accesscontrolallowmethods \
-         accesscontrolalloworigin accesscontrolalloworiginlist \
-         accesscontrolalloworiginlistregex accesscontrolexposeheaders accesscontrolmaxage \
-         addvaryheader allowedhosts browserxssfilter contentsecuritypolicy \
-         contentsecuritypolicyreportonly contenttypenosniff custombrowserxssvalue \
-         customframeoptionsvalue featurepolicy forcestsheader framedeny hostsproxyheaders \
-         isdevelopment permissionspolicy publickey referrerpolicy sslforcehost sslhost \
-         sslredirect ssltemporaryredirect stsincludesubdomains stspreload stsseconds",
-    ),
-    ("http.middlewares.*.headers.customrequestheaders", "*"),
-    ("http.middlewares.*.headers.customresponseheaders", "*"),
-    ("http.middlewares.*.headers.sslproxyheaders", "*"),
-    ("http.middlewares.*.inflightreq", "amount"),
-    ("http.middlewares.*.inflightreq.sourcecriterion", "requestheadername requesthost"),
-    ("http.middlewares.*.inflightreq.sourcecriterion.ipstrategy", "depth excludedips ipv6subnet"),
-    ("http.middlewares.*.ipallowlist", "ipstrategy rejectstatuscode sourcerange"),
-    ("http.middlewares.*.ipallowlist.ipstrategy", "depth excludedips ipv6subnet"),
-    ("http.middlewares.*.ipwhitelist", "ipstrategy sourcerange"),
-    ("http.middlewares.*.ipwhitelist.ipstrategy", "depth excludedips ipv6subnet"),
-    ("http.middlewares.*.passtlsclientcert", "pem"),
-    ("http.middlewares.*.passtlsclientcert.info", "notafter notbefore sans serialnumber"),
-    (
-        "http.middlewares.*.passtlsclientcert.info.issuer",
-        "commonname country domaincomponent locality organization province serialnumber",
-    ),
-    (
-        "http.middlewares.*.passtlsclientcert.info.subject",
-        "commonname country domaincomponent locality organization organizationalunit province \
-         serialnumber",
-    ),
-    ("http.middlewares.*.plugin", "*"),
-    ("http.middlewares.*.ratelimit", "average burst period"),
-    (
-        "http.middlewares.*.ratelimit.redis",
-        "db dialtimeout endpoints maxactiveconns minidleconns password poolsize readtimeout \
-         username writetimeout",
-    ),
-    ("http.middlewares.*.ratelimit.redis.tls", "ca caoptional cert insecureskipverify key"),
-    ("http.middlewares.*.ratelimit.sourcecriterion", "requestheadername requesthost"),
-    ("http.middlewares.*.ratelimit.sourcecriterion.ipstrategy", "depth excludedips ipv6subnet"),
-    ("http.middlewares.*.redirectregex", "permanent regex replacement"),
-    ("http.middlewares.*.redirectscheme", "permanent port scheme"),
-    ("http.middlewares.*.replacepath", "path"),
-    ("http.middlewares.*.replacepathregex", "regex replacement"),
-    (
-        "http.middlewares.*.retry",
-        "attempts disableretryonnetworkerror initialinterval maxrequestbodybytes \
-         retrynonidempotentmethod status timeout",
-    ),
-    ("http.middlewares.*.stripprefix", "forceslash prefixes"),
-    ("http.middlewares.*.stripprefixregex", "regex"),
-    ("http.routers.*", "entrypoints middlewares priority rule rulesyntax service tls"),
-    ("http.routers.*.observability", "accesslogs metrics traceverbosity tracing"),
-    ("http.routers.*.tls", "certresolver options"),
-    ("http.routers.*.tls.domains", "main sans"),
-    ("http.services.*", "middlewares"),
-    ("http.services.*.loadbalancer", "passhostheader serverstransport sticky strategy"),
-    (
-        "http.services.*.loadbalancer.healthcheck",
-        "followredirects hostname interval method mode path port scheme status timeout \
-         unhealthyinterval",
-    ),
-    ("http.services.*.loadbalancer.healthcheck.headers", "*"),
-    ("http.services.*.loadbalancer.passivehealthcheck", "failurewindow maxfailedattempts"),
-    ("http.services.*.loadbalancer.responseforwarding", "flushinterval"),
-    ("http.services.*.loadbalancer.server", "port preservepath scheme url weight"),
-    ("http.services.*.loadbalancer.sticky", "cookie"),
-    (
-        "http.services.*.loadbalancer.sticky.cookie",
-        "domain httponly maxage name path samesite secure",
-    ),
-    ("tcp.middlewares.*.inflightconn", "amount"),
-    ("tcp.middlewares.*.ipallowlist", "sourcerange"),
-    ("tcp.middlewares.*.ipwhitelist", "sourcerange"),
-    ("tcp.routers.*", "entrypoints middlewares priority rule rulesyntax service tls"),
-    ("tcp.routers.*.tls", "certresolver options passthrough"),
-    ("tcp.routers.*.tls.domains", "main sans"),
-    ("tcp.services.*.loadbalancer", "proxyprotocol serverstransport terminationdelay"),
-    (
-        "tcp.services.*.loadbalancer.healthcheck",
-        "expect interval port send timeout unhealthyinterval",
-    ),
-    ("tcp.services.*.loadbalancer.proxyprotocol", "version"),
-    ("tcp.services.*.loadbalancer.server", "port tls"),
-    ("tls.stores.*.defaultgeneratedcert", "resolver"),
-    ("tls.stores.*.defaultgeneratedcert.domain", "main sans"),
-    ("udp.routers.*", "entrypoints service"),
-    ("udp.services.*.loadbalancer.server", "port"),
-];
+/// The last release in the table of each series that still gets patches, which can add keys. The newest is last.
+pub const CHECKED: [Release; 3] = [[2, 11, 51], [3, 6, 22], [3, 7, 9]];
 
-/// The newest version of Traefik whose options are in the table.
-pub const NEWEST_TRAEFIK: [u32; 2] = [3, 7];
-
-/// The recent options and sections, and the first version that has each.
-const SINCE: &[(&str, [u32; 2])] = &[
-    ("http.middlewares.*.compress.encodings", [3, 2]),
-    ("http.middlewares.*.encodedcharacters", [3, 7]),
-    ("http.middlewares.*.errors.statusrewrites", [3, 4]),
-    ("http.middlewares.*.forwardauth.authsigninurl", [3, 7]),
-    ("http.middlewares.*.grpcweb", [3, 0]),
-    ("http.middlewares.*.ipallowlist", [2, 11]),
-    ("http.middlewares.*.ratelimit.redis", [3, 4]),
-    ("http.middlewares.*.retry.disableretryonnetworkerror", [3, 7]),
-    ("http.middlewares.*.retry.maxrequestbodybytes", [3, 7]),
-    ("http.middlewares.*.retry.retrynonidempotentmethod", [3, 7]),
-    ("http.middlewares.*.retry.status", [3, 7]),
-    ("http.middlewares.*.retry.timeout", [3, 7]),
-    ("http.routers.*.observability", [3, 3]),
-    ("http.routers.*.rulesyntax", [3, 0]),
-    ("http.services.*.loadbalancer.passivehealthcheck", [3, 6]),
-    ("http.services.*.loadbalancer.strategy", [3, 4]),
-    ("http.services.*.middlewares", [3, 7]),
-    ("tcp.middlewares.*.ipallowlist", [2, 11]),
-    ("tcp.services.*.loadbalancer.healthcheck", [3, 6]),
-];
-
-/// Returns the name and the first version of a recent option. `label` is in lower case.
-pub fn option_since(label: &str) -> Option<(&'static str, [u32; 2])> {
-    static PARTS: LazyLock<Vec<Vec<&str>>> =
-        LazyLock::new(|| SINCE.iter().map(|it| it.0.split('.').collect()).collect());
-    let words: Vec<&str> = label.split('.').skip(1).collect();
-    let matches = |parts: &Vec<&str>| {
-        parts.len() <= words.len()
-            && parts.iter().zip(&words).all(|it| *it.0 == "*" || it.0 == it.1)
-    };
-    let (option, version) = &SINCE[PARTS.iter().position(matches)?];
-    Some((option.rsplit('.').next()?, *version))
+/// The type of a key.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Type {
+    /// It has keys, and no value.
+    #[default]
+    Section,
+    /// A section that can also stand alone. Any value but `true` or an empty one turns it off.
+    Switch,
+    /// A list of sections.
+    Items,
+    Text,
+    /// Texts, which commas separate.
+    List,
+    Boolean,
+    Integer,
+    Number,
+    Duration,
 }
 
-/// The section of a plugin, below which any option is allowed.
-const PLUGIN: &str = "http.middlewares.*.plugin.*";
+/// What a text, or each item of a list, stands for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Meaning {
+    EntryPoint,
+    Middleware,
+    Service,
+    Transport,
+    TlsOptions,
+    Resolver,
+    Rule,
+    /// An IP address, or a range in CIDR notation.
+    Range,
+    Regex,
+    /// The address of an entry point.
+    Address,
+    Port,
+    Url,
+    /// An HTTP status, or a range of them.
+    Status,
+    /// A condition with functions, such as `Attempts() < 2`.
+    Formula,
+    /// One of these words, which `|` separates.
+    OneOf(&'static str),
+}
 
-/// The words that can follow each section.
-type Tree = FxHashMap<String, Vec<&'static str>>;
+/// Where a key can be written.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Scope {
+    #[default]
+    Anywhere,
+    /// `in-labels`: files do not have it.
+    Labels,
+    /// `not-in-labels`: labels do not have it.
+    NotLabels,
+    /// `in-files`: Traefik ignores it in labels.
+    Files,
+}
 
-fn tree() -> &'static Tree {
-    static TREE: OnceLock<Tree> = OnceLock::new();
-    TREE.get_or_init(|| {
-        let mut tree = Tree::default();
-        let mut add = |section: &str, word| {
-            let words = tree.entry(section.to_owned()).or_default();
-            if !words.contains(&word) {
-                words.push(word);
-            }
-        };
-        for (section, options) in OPTIONS {
-            options.split(' ').for_each(|it| add(section, it));
-            let mut whole = *section;
-            while let Some((before, last)) = whole.rsplit_once('.') {
-                add(before, last);
-                whole = before;
-            }
-            add("", whole);
+/// A key, with the keys below it.
+#[derive(Debug, Default)]
+pub struct Key {
+    /// The name in lowercase, or `*` if the user chooses it.
+    pub name: &'static str,
+    pub kind: Type,
+    pub meaning: Option<Meaning>,
+    pub scope: Scope,
+    /// The first and last release of each range that has it. Empty if all releases have it.
+    pub releases: Vec<[Release; 2]>,
+    /// `~`: it may have come later than its range starts.
+    pub is_start_vague: bool,
+    /// `open`: it has more keys than the table lists.
+    pub is_open: bool,
+    /// `required`: its section does not work without a value for it.
+    pub is_required: bool,
+    /// `has-default`: leaving it out differs from an empty value, `0` and `false`.
+    pub has_default: bool,
+    /// `text-in-2`: Traefik 2 decodes any text, and parses it later.
+    pub is_text_in_2: bool,
+    /// `offered`: it is an option that matters in a swarm.
+    is_offered: bool,
+    pub children: Vec<Key>,
+    /// The names of the children that are not only for files.
+    pub names: Vec<&'static str>,
+}
+
+static ROOTS: LazyLock<Vec<Key>> = LazyLock::new(|| {
+    let lines = include_str!("traefik_keys.txt").lines().filter(|it| !it.starts_with('#'));
+    read_keys(&mut lines.peekable(), 0)
+});
+
+fn read_keys(lines: &mut Peekable<impl Iterator<Item = &'static str>>, indent: usize) -> Vec<Key> {
+    let mut keys = Vec::new();
+    while let Some(line) = lines.next_if(|it| it.len() - it.trim_ascii_start().len() == indent) {
+        let mut words = line[indent..].split_ascii_whitespace();
+        let mut key = Key { name: words.next().unwrap_or_default(), ..Key::default() };
+        words.for_each(|it| key.read_word(it));
+        key.children = read_keys(lines, indent + 2);
+        key.names = key.children.iter().filter(|it| !it.is_for_files()).map(|it| it.name).collect();
+        keys.push(key);
+    }
+    keys
+}
+
+/// Completes the numbers of a release with `missing`.
+pub fn release(numbers: &[u32], missing: u32) -> Release {
+    std::array::from_fn(|at| numbers.get(at).copied().unwrap_or(missing))
+}
+
+impl Meaning {
+    fn read(word: &'static str) -> Self {
+        match word {
+            "entry-point" => Self::EntryPoint,
+            "middleware" => Self::Middleware,
+            "service" => Self::Service,
+            "transport" => Self::Transport,
+            "tls-options" => Self::TlsOptions,
+            "resolver" => Self::Resolver,
+            "rule" => Self::Rule,
+            "range" => Self::Range,
+            "regex" => Self::Regex,
+            "address" => Self::Address,
+            "port" => Self::Port,
+            "url" => Self::Url,
+            "status" => Self::Status,
+            "formula" => Self::Formula,
+            words => Self::OneOf(words),
         }
-        tree
-    })
+    }
+}
+
+impl Key {
+    /// The root of Traefik's own options.
+    pub fn options() -> &'static Self {
+        &ROOTS[0]
+    }
+
+    /// The root of a file of routes, and of the labels after `traefik.`.
+    pub fn routes() -> &'static Self {
+        &ROOTS[1]
+    }
+
+    /// Returns the key below this one for a word in any letter case, which may end with an index.
+    pub fn child(&self, word: &str) -> Option<&Self> {
+        let word = &word[..word.bytes().position(|it| it == b'[').unwrap_or(word.len())];
+        self.children.iter().find(|it| it.name.eq_ignore_ascii_case(word) || it.name == "*")
+    }
+
+    /// Like [`Self::child`], for several words with dots between them.
+    pub fn find(&self, path: &str) -> Option<&Self> {
+        path.split('.').try_fold(self, Self::child)
+    }
+
+    /// Whether it takes a value, and has no keys.
+    pub fn is_value(&self) -> bool {
+        !matches!(self.kind, Type::Section | Type::Switch | Type::Items)
+    }
+
+    fn is_for_files(&self) -> bool {
+        matches!(self.scope, Scope::Files | Scope::NotLabels)
+    }
+
+    fn read_word(&mut self, word: &'static str) {
+        match word {
+            "section" => self.kind = Type::Section,
+            "switch" => self.kind = Type::Switch,
+            "items" => self.kind = Type::Items,
+            "text" => self.kind = Type::Text,
+            "list" => self.kind = Type::List,
+            "boolean" => self.kind = Type::Boolean,
+            "integer" => self.kind = Type::Integer,
+            "number" => self.kind = Type::Number,
+            "duration" => self.kind = Type::Duration,
+            "in-labels" => self.scope = Scope::Labels,
+            "not-in-labels" => self.scope = Scope::NotLabels,
+            "in-files" => self.scope = Scope::Files,
+            "open" => self.is_open = true,
+            "required" => self.is_required = true,
+            "has-default" => self.has_default = true,
+            "text-in-2" => self.is_text_in_2 = true,
+            "offered" => self.is_offered = true,
+            _ if word.starts_with('=') => self.meaning = Some(Meaning::read(&word[1..])),
+            _ => {
+                debug_assert!(word.starts_with('@'), "unknown word `{word}` in the table");
+                self.is_start_vague = word.starts_with("@~");
+                let ranges = word.trim_start_matches(['@', '~']).split(',');
+                let read = |text, missing| release(&super::version(text), missing);
+                let ends = ranges.filter_map(|it| it.split_once('-'));
+                self.releases = ends.map(|it| [read(it.0, 0), read(it.1, u32::MAX)]).collect();
+            }
+        }
+    }
+
+    /// Returns the paths of the wanted keys below this one, without those that only files have.
+    fn paths(&self, is_wanted: fn(&Self) -> bool) -> Vec<String> {
+        let mut paths = Vec::new();
+        for key in self.children.iter().filter(|it| !it.is_for_files()) {
+            let index = if key.kind == Type::Items { "[0]" } else { "" };
+            paths.extend(is_wanted(key).then(|| key.name.to_owned()));
+            paths.extend(key.paths(is_wanted).iter().map(|it| format!("{}{index}.{it}", key.name)));
+        }
+        paths
+    }
 }
 
 /// Returns every label that Traefik reads, without the `traefik.` prefix. A `*` is a name that the
 /// user chooses.
 pub fn labels() -> impl Iterator<Item = String> {
-    OPTIONS.iter().flat_map(|(section, options)| {
-        let options = options.split_ascii_whitespace().filter(|it| *it != "*");
-        options.map(move |it| format!("{section}.{it}"))
-    })
+    Key::routes()
+        .paths(|it| it.name != "*" && (it.is_value() || it.kind == Type::Switch))
+        .into_iter()
+}
+
+/// The options that Traefik reads on its command line, without `--`, as far as they matter in a swarm. A
+/// `*` is a name that the user chooses.
+pub fn options() -> impl Iterator<Item = String> {
+    Key::options().paths(|it| it.is_offered).into_iter()
 }
 
 /// An option that Traefik does not have.
@@ -228,23 +244,13 @@ pub fn unknown_option(label: &str) -> Option<Unknown> {
     if !["http.", "tcp.", "udp."].iter().any(|it| rest.starts_with(it)) {
         return None;
     }
-    let mut section = String::new();
-    let mut start = root.len() + 1;
+    let (mut key, mut start) = (Key::routes(), root.len() + 1);
     for word in rest.split('.') {
-        if section == PLUGIN {
-            return None;
-        }
-        let known = tree().get(&section).map_or(&[][..], Vec::as_slice);
-        let plain = word.split('[').next().unwrap_or(word);
-        let step = known.iter().find(|it| **it == plain || **it == "*");
-        let Some(step) = step else {
-            return Some(Unknown { range: start..start + word.len(), known });
+        let Some(child) = key.child(word).filter(|it| !it.is_for_files()) else {
+            let unknown = Unknown { range: start..start + word.len(), known: &key.names };
+            return (!key.is_open).then_some(unknown);
         };
-        start += word.len() + 1;
-        if !section.is_empty() {
-            section.push('.');
-        }
-        section.push_str(step);
+        (key, start) = (child, start + word.len() + 1);
     }
     None
 }

@@ -10,6 +10,7 @@ use indexmap::IndexSet;
 use crate::image::build::Builds;
 use crate::image::quirks::keeps_newline;
 use crate::source::{Files, Named};
+use crate::stack::derived::Derived;
 use crate::stack::exposure::secret_file;
 use crate::stack::field::{has_unknown, known_items};
 use crate::stack::model::{FileObject, Mount, is_true, text};
@@ -73,6 +74,10 @@ pub struct StackContext {
     pub reads_secret_paths: Option<bool>,
     /// The other stacks of the swarm. If it is not set, it follows from [`Stack::neighbors`].
     pub neighborhood: OnceLock<Neighborhood>,
+    /// The paths in containers of the configuration files that options name.
+    pub config_targets: Vec<String>,
+    /// The proxies of the stack with their files, and its routing table.
+    pub routing: Derived,
 }
 
 impl StackContext {

@@ -7,6 +7,8 @@ pub mod assumed_nodes;
 pub mod beside;
 pub mod check;
 mod decode;
+#[doc(hidden)]
+pub mod derived;
 pub mod environment;
 pub mod exposure;
 pub mod fact;

@@ -12,6 +12,7 @@ use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use rustc_hash::FxHashMap;
 
 use crate::stack::Stack;
+use crate::stack::derived::Derived;
 use crate::stack::neighbors::{Neighbor, NeighborService, NeighborStack, Neighbors, Tie};
 
 /// Something that a stack or a service has, and by which other stacks find it.
@@ -51,6 +52,8 @@ pub struct Directory {
     /// For each of `stacks`, whether the commands that deploy most stacks leave it out.
     left_out: Vec<bool>,
     relate: Relate,
+    /// The proxies of the stacks with their files, by the indexes of the stacks.
+    routing: OnceLock<FxHashMap<usize, Derived>>,
     /// An [`Index`] for each type of key.
     indexes: Mutex<FxHashMap<TypeId, Box<dyn Any + Send>>>,
 }
@@ -60,7 +63,14 @@ impl Directory {
     /// `left_out` by the deploy commands are found last.
     pub fn new(stacks: Vec<Arc<NeighborStack>>, left_out: Vec<bool>, relate: Relate) -> Arc<Self> {
         let copies = stacks.iter().map(|_| OnceLock::new()).collect();
-        Arc::new(Self { stacks, copies, left_out, relate, indexes: Mutex::default() })
+        Arc::new(Self {
+            stacks,
+            copies,
+            left_out,
+            relate,
+            routing: OnceLock::new(),
+            indexes: Mutex::default(),
+        })
     }
 
     /// Returns the neighbors of the stack at this index.
@@ -172,6 +182,32 @@ impl Neighborhood {
             let resident = Resident { stack, service, tie, order };
             (!is_copy || K::of_service(stack, service).contains(&key)).then_some(resident)
         })
+    }
+
+    /// Returns the services with a key in the stacks of the run that are not known to be neighbors, or are
+    /// taken for copies.
+    pub fn strangers<'a, K: Key>(
+        &'a self,
+        key: &K,
+    ) -> impl Iterator<Item = &'a NeighborService> + use<'a, K> {
+        let others = self
+            .owners(key)
+            .filter(|it| it.0 != self.own && self.view(it.0).is_none_or(|it| it.1.is_copy));
+        others.filter_map(|(at, position)| {
+            self.directory.as_ref()?.stacks[at].services.get(position?)
+        })
+    }
+
+    /// Gives all stacks of the run their proxies, by their indexes, unless they have them already.
+    pub fn set_routing(&self, all: impl Iterator<Item = (usize, Derived)>) {
+        if let Some(directory) = &self.directory {
+            directory.routing.get_or_init(|| all.collect());
+        }
+    }
+
+    /// Returns the proxies of the stack at this index.
+    pub fn routing(&self, at: usize) -> Option<&Derived> {
+        self.directory.as_ref()?.routing.get()?.get(&at)
     }
 
     /// Returns the services that have one of the keys, each once and in order.

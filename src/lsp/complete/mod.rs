@@ -143,6 +143,10 @@ fn items(
         Role::Nothing => return None,
     }
     let place = cursor::place(&document.text, offset)?;
+    if let Some((word, found)) = traefik::values(server, path, &document.text, offset) {
+        let place = Place { typed: word.start..offset, end: word.end, ..place };
+        return Some(write(server, &place, found));
+    }
     let (own, trees) = server.completion_trees(path, offset)?;
     // The last snapshot is recent enough, because nodes rarely change.
     let snapshot = server.last_snapshot(path);

@@ -1,11 +1,17 @@
-//! Completes the labels that Traefik reads, and the options of its command.
+//! Completes the labels that Traefik reads, the options of its command, and their values.
+
+use std::ops::Range;
+use std::path::Path;
 
 use gen_lsp_types::CompletionItemKind;
 use swarm_plan_core::image;
+use swarm_plan_core::image::program::Role;
 
 use crate::lsp::complete::Context;
 use crate::lsp::complete::item::Item;
 use crate::lsp::cursor::Slot;
+use crate::lsp::server::Server;
+use crate::lsp::traefik::{Choice, Setting};
 
 /// Labels that nearly every service behind Traefik has, with their usual values.
 const USUAL: &[(&str, &str)] = &[
@@ -26,6 +32,28 @@ pub(super) fn of(context: &Context) -> Vec<Item> {
     let is_label =
         context.is_at("services.*.labels.*") || context.is_at("services.*.deploy.labels.*");
     if is_label && context.place.slot == Slot::Item { labels(context, "=") } else { Vec::new() }
+}
+
+/// Returns the values that fit at an offset in a label or an option, and the bytes that they replace.
+pub(super) fn values(
+    server: &Server,
+    path: &Path,
+    text: &str,
+    offset: usize,
+) -> Option<(Range<usize>, Vec<Item>)> {
+    let setting = Setting::at(text, offset)?;
+    let item = |Choice { name, noun, values }| {
+        let item = Item::word(&name)
+            .of_kind(CompletionItemKind::Value)
+            .detail(format!("{noun} of Traefik"));
+        match values {
+            0 => item,
+            _ if text[setting.word.end..].starts_with('(') => item,
+            1 => item.snippet(format!("{name}(`${{1:value}}`)")),
+            _ => item.snippet(format!("{name}(`${{1:name}}`, `${{2:value}}`)")),
+        }
+    };
+    Some((setting.word.clone(), setting.choices(server, path)?.into_iter().map(item).collect()))
 }
 
 /// Labels as keys of a mapping.
@@ -64,9 +92,11 @@ fn labels(context: &Context, sign: &str) -> Vec<Item> {
 
 fn options(context: &Context) -> Vec<Item> {
     let typed = context.typed();
-    let name = context.image().map(image::repository).unwrap_or_default();
+    let is_traefik = |it: &str| {
+        image::has_role(it, Role::Traefik) || image::repository(it).ends_with("/traefik")
+    };
     let is_begun = typed.is_empty() || typed.starts_with('-') && !typed.contains(['=', ' ']);
-    if name != "traefik" && !name.ends_with("/traefik") || !is_begun {
+    if !context.image().is_some_and(is_traefik) || !is_begun {
         return Vec::new();
     }
     let all: Vec<String> = image::traefik_options().collect();

@@ -18,6 +18,7 @@ use crate::lsp::project::Role;
 use crate::lsp::server::Server;
 use crate::lsp::symbols::{self, Kind};
 use crate::lsp::target::{Target, target};
+use crate::lsp::traefik;
 use crate::lsp::trees::Tree;
 use crate::rules;
 
@@ -55,6 +56,9 @@ fn text_at(server: &mut Server, path: &Path, text: &str, offset: usize) -> Optio
     }
     let target = target(&tree.document.root, offset)?;
     if let Some(found) = variable::at(server, path, &tree, &target, offset) {
+        return Some(found);
+    }
+    if let Some(found) = traefik::hover(server, path, text, offset) {
         return Some(found);
     }
     let trees = server.trees(path);

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use crate::analysis::not_checked::NotChecked;
 use crate::deployers::command::SwarmSelection;
 use crate::output::changes::document::{self, Document};
+use crate::output::changes::routes;
 use crate::output::changes::value::{SAVED_AS_HASH, SecretFilter, duration, pair, written};
 use crate::output::changes::{Reviewed, left, words};
 use crate::output::concern::ShownConcern;
@@ -44,6 +45,8 @@ pub(super) struct Answer {
     pub(super) possible: Vec<Row>,
     /// The changes after the step that fails, which are never made.
     pub(super) ahead: Vec<Row>,
+    /// One line for each change of a route.
+    pub(super) routes: Vec<(Sign, String)>,
     /// The findings that affect the verdict, beyond those in the rows.
     pub(super) findings: Vec<ShownConcern>,
     pub(super) not_checked: NotChecked,
@@ -119,6 +122,7 @@ impl Answer {
                 .join(" "),
             possible: Vec::new(),
             ahead: Vec::new(),
+            routes: document.route_changes.iter().map(routes::line).collect(),
             left: left::groups(diff),
             unread: Vec::new(),
             unchanged: Vec::new(),

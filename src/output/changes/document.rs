@@ -9,12 +9,14 @@ use serde_json::{Value, json};
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
+use crate::output::changes::routes;
 use crate::output::changes::value::SecretFilter;
 use crate::output::changes::{Reviewed, advice, left, words};
 use crate::output::concern::{ShownConcern, verdict_word};
 use crate::output::plan::PlanJson;
 #[cfg(test)]
 use crate::output::schema;
+use crate::rules::traefik::route_change::RouteChange;
 use swarm_plan_core::plan::diff::{self, Object};
 use swarm_plan_core::plan::effect::Unit;
 use swarm_plan_core::source::Span;
@@ -64,6 +66,9 @@ pub(super) struct Document<'a> {
     not_checked: &'a NotChecked,
     #[serde(flatten)]
     connections: &'a Connections,
+    /// What the deploy does to the addresses that Traefik serves, the losses first.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(super) route_changes: Vec<RouteChange>,
     /// The version of each running service, if known.
     versions: BTreeMap<&'a str, u64>,
     /// The plan for the nodes, with the schema `plan`; null without nodes.
@@ -268,6 +273,7 @@ impl<'a> Document<'a> {
             earlier_findings,
             not_checked: &it.review.not_checked,
             connections: &it.review.connections,
+            route_changes: routes::masked(&it.review.routes, veil),
             versions: diff.running.versions(),
             plan: it.plan.map(|plan| PlanJson { plan, swarm: &it.review.swarm }),
             undeclared: Vec::new(),

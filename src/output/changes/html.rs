@@ -7,6 +7,7 @@ use termcolor::{NoColor, WriteColor};
 
 use crate::analysis::not_checked::NotChecked;
 use crate::output::changes::answer::{AHEAD, Answer, POSSIBLE, Row};
+use crate::output::changes::routes;
 use crate::output::changes::{Comparison, left};
 use crate::output::concern::ShownConcern;
 use crate::output::plan::{STYLE, causes, escaped_html as text};
@@ -106,6 +107,12 @@ fn fill(it: &Comparison, answer: &Answer, page: &mut String) -> std::fmt::Result
             writeln!(page, "<h2>{}</h2>", title.trim_end_matches(':'))?;
         }
         rows.iter().try_for_each(|it| row(it, page))?;
+    }
+    if !answer.routes.is_empty() {
+        writeln!(page, "<h2>{}</h2>", routes::TITLE.trim_end_matches(':'))?;
+    }
+    for (sign, line) in &answer.routes {
+        writeln!(page, "<p>{} {}</p>", sign.sign(), shown(line))?;
     }
     for (title, findings) in answer.findings() {
         writeln!(page, "<h2>{}</h2>", title.trim_end_matches(':'))?;

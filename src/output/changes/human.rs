@@ -7,6 +7,7 @@ use swarm_plan_core::plural::plural;
 use termcolor::{ColorSpec, WriteColor};
 
 use crate::output::changes::answer::{AHEAD, Answer, Entry, POSSIBLE, Row};
+use crate::output::changes::routes;
 use crate::output::changes::{View, left};
 use crate::output::plan::{causes, left_out, placement, problems};
 use crate::output::text::wrap_to;
@@ -96,6 +97,12 @@ pub(super) fn body(answer: &Answer, view: View, out: &mut dyn WriteColor) -> io:
             writeln!(out, "\n{title}")?;
             rows.iter().try_for_each(|it| table.row(it, out))?;
         }
+    }
+    if !answer.routes.is_empty() {
+        writeln!(out, "\n{}", routes::TITLE)?;
+    }
+    for (sign, line) in &answer.routes {
+        writeln!(out, "  {} {}", sign.sign(), wrap(&escaped(line), 4, 4, width))?;
     }
     answer.findings().try_for_each(|(title, all)| findings(title, &all, view, out))?;
     if let Some(text) = answer.unread() {

@@ -7,6 +7,7 @@ use swarm_plan_core::plan::Plan;
 use termcolor::{NoColor, WriteColor};
 
 use crate::output::changes::answer::{AHEAD, Answer, Entry, POSSIBLE, Row};
+use crate::output::changes::routes;
 use crate::output::changes::{View, human, left};
 use crate::output::markdown::{Comment, block, code, folded, plain, with_code};
 use crate::output::plan::{causes, markdown_placement, markdown_problems};
@@ -56,6 +57,12 @@ pub(super) fn body(
     }
     table(Some(POSSIBLE), &answer.possible, lists_fields, comment);
     table(Some(AHEAD), &answer.ahead, lists_fields, comment);
+    if !answer.routes.is_empty() {
+        let lines: Vec<_> =
+            answer.routes.iter().map(|it| format!("- {}\n", plain(&it.1))).collect();
+        comment.add(&format!("\n{}\n\n", routes::TITLE));
+        comment.add_all(&lines, |count| format!("- and {count} more\n"));
+    }
     if let Some(text) = answer.unread() {
         comment.add(&format!("\n{}\n", plain(&text)));
     }

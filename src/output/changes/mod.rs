@@ -10,6 +10,7 @@ mod line;
 mod markdown;
 mod overview;
 mod review;
+mod routes;
 mod together;
 mod value;
 mod view;

@@ -11,10 +11,12 @@ use crate::analysis::not_checked::NotChecked;
 use crate::analysis::outcome::{self, DeploySign};
 use crate::deploy::ChangedVariable;
 use crate::deployers::command::SwarmSelection;
+use crate::output::changes::routes;
 use crate::output::changes::{Comparison, words};
 use crate::output::text::few;
 use crate::output::{Connections, ShownConcern, counted};
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::traefik::route_change::RouteChange;
 
 use crate::rules::framework::rule::Stops;
 
@@ -45,6 +47,8 @@ pub(crate) struct Review {
     pub is_name_guessed: bool,
     pub not_checked: NotChecked,
     pub connections: Connections,
+    /// What the deploy does to the routes of Traefik. Secrets are not masked yet.
+    pub routes: Vec<RouteChange>,
     /// The swarm that suggested commands reach.
     pub swarm: Arc<SwarmSelection>,
 }
@@ -68,6 +72,8 @@ impl Reviewed<'_> {
     pub(crate) fn sign(&self) -> DeploySign {
         let concerns = self.review.concerns.iter().map(ShownConcern::sign);
         let doubted = self.review.concerns.iter().filter_map(|it| it.doubted_service.as_deref());
+        let losses = self.review.routes.iter().filter(|it| it.is_loss());
+        let concerns = concerns.chain(losses.map(|_| DeploySign::Risk));
         outcome::sign(
             Some(self.diff),
             self.plan.filter(|it| !outcome::fails_only_for(it, doubted)),
@@ -113,6 +119,7 @@ impl Reviewed<'_> {
             format!("; the effect of the change to {} is not known", few(&files))
         };
         words::verdict(self.diff, self.plan)
+            + &routes::clause(&self.review.routes)
             + &unfollowed
             + self.review.not_checked.lost_clause()
             + &clause(true, "the change adds")

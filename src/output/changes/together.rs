@@ -45,6 +45,7 @@ pub(super) fn join<'a>(first: &'a Answer, others: &[&'a Answer]) -> Answer {
         possible: rows(&all, |it| &it.possible),
         ahead: rows(&all, |it| &it.ahead),
         halt: halts.into_iter().map(labeled).collect::<Vec<_>>().join(" "),
+        routes: all.iter().flat_map(|it| &it.1.routes).cloned().collect(),
         findings: findings.collect(),
         unread: all.iter().flat_map(|it| &it.1.unread).cloned().collect(),
         left: all.iter().flat_map(|it| &it.1.left).cloned().collect(),

@@ -4,7 +4,12 @@
 
 use swarm_plan_core::stack::Service;
 
-use crate::rules::calls::routes::Route;
+/// A host under which Caddy sends requests to a service.
+pub(super) struct Route {
+    /// The host, with `${NAME}` for each unknown part.
+    pub host: String,
+    pub path: Option<String>,
+}
 
 /// Returns a route for each host of each site that forwards to the tasks of the service.
 pub(super) fn routes(service: &Service) -> Vec<Route> {

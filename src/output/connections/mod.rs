@@ -14,9 +14,9 @@ use crate::output::mask::veil;
 use crate::output::text::few;
 use crate::output::{Checked, place};
 use crate::rules::calls::incoming;
-use crate::rules::calls::routes::Route;
-use crate::rules::calls::{self, Balancing, Call, Calls, Resolution, ServiceId};
+use crate::rules::calls::{Balancing, Call, Calls, Resolution, ServiceId};
 use crate::rules::reach::Proxy;
+use crate::rules::traefik::route;
 
 /// Who calls whom, with the services by their names in the swarm.
 #[derive(Clone, Debug, Default, Serialize)]
@@ -174,12 +174,46 @@ impl CallingStack<'_> {
 /// A reverse proxy that takes its routes from the labels of services.
 struct Router {
     proxy: Proxy,
-    routes_to: fn(&Service) -> Vec<Route>,
+    routes_to: fn(&[InStack], &CallingStack) -> Vec<ShownRoute>,
+}
+
+/// A service, after the name of its stack.
+type InStack<'a> = (&'a str, &'a Named<Service>);
+
+fn full_name((stack, service): InStack) -> String {
+    ServiceId { stack: stack.to_owned(), service: service.name.value.clone() }.full_name()
+}
+
+fn traefik_routes(services: &[InStack], own: &CallingStack) -> Vec<ShownRoute> {
+    let names: BTreeSet<_> = services.iter().copied().map(full_name).collect();
+    let routes = route::to_services(services, own.name, own.stack).into_iter();
+    let shown = routes.filter(|it| names.contains(&it.target)).filter_map(|it| {
+        Some(ShownRoute {
+            host: it.requests.host?,
+            path: it.requests.path,
+            service: it.target,
+            proxy: None,
+        })
+    });
+    shown.collect()
+}
+
+fn caddy_routes(services: &[InStack], _: &CallingStack) -> Vec<ShownRoute> {
+    let shown = services.iter().flat_map(|service| {
+        let routes = caddy::routes(service.1).into_iter();
+        routes.map(|it| ShownRoute {
+            host: it.host,
+            path: it.path,
+            service: full_name(*service),
+            proxy: None,
+        })
+    });
+    shown.collect()
 }
 
 const PROXIES: [Router; 2] = [
-    Router { proxy: Proxy::Traefik, routes_to: calls::routes },
-    Router { proxy: Proxy::Caddy, routes_to: caddy::routes },
+    Router { proxy: Proxy::Traefik, routes_to: traefik_routes },
+    Router { proxy: Proxy::Caddy, routes_to: caddy_routes },
 ];
 
 impl Router {
@@ -191,34 +225,26 @@ impl Router {
         callers: &BTreeSet<&ServiceId>,
         has_own_table: &dyn Fn(&str) -> bool,
     ) -> Vec<ShownRoute> {
-        fn named<'a>(stack: &str, it: &'a Named<Service>) -> (String, &'a Named<Service>) {
-            (ServiceId { stack: stack.to_owned(), service: it.name.value.clone() }.full_name(), it)
-        }
         let neighbors = own.stack.neighborhood();
-        let mut all: Vec<_> = own.stack.services.iter().map(|it| named(own.name, it)).collect();
+        let mut all: Vec<_> = own.stack.services.iter().map(|it| (own.name, it)).collect();
         let mut proxies: Vec<_> =
-            all.iter().filter(|it| self.proxy.runs_in(it.1)).cloned().collect();
+            all.iter().filter(|it| self.proxy.runs_in(it.1)).copied().collect();
         let has_proxy = !proxies.is_empty();
         let others = neighbors.services(self.proxy).take(2);
-        proxies.extend(others.map(|it| named(&it.stack.name, &it.service.service)));
-        let proxy = proxies.first().filter(|_| proxies.len() == 1).map(|it| &it.0);
+        proxies.extend(others.map(|it| (it.stack.name.as_str(), &it.service.service)));
+        let proxy = proxies.first().filter(|_| proxies.len() == 1).copied().map(full_name);
         let routed = (has_proxy && proxy.is_some()).then(|| neighbors.all());
         if let Some(routed) = &routed {
             for stack in routed.0.iter().map(|it| &it.stack).filter(|it| !has_own_table(&it.name)) {
-                all.extend(stack.services.iter().map(|it| named(&stack.name, &it.service)));
+                all.extend(stack.services.iter().map(|it| (stack.name.as_str(), &it.service)));
             }
         } else {
-            all.extend(callers.iter().filter_map(|it| Some(named(&it.stack, it.find(own.stack)?))));
+            all.extend(
+                callers.iter().filter_map(|it| Some((it.stack.as_str(), it.find(own.stack)?))),
+            );
         }
-        let shown = all.iter().flat_map(|(name, service)| {
-            (self.routes_to)(service).into_iter().map(|Route { host, path }| ShownRoute {
-                host,
-                path,
-                service: name.clone(),
-                proxy: proxy.cloned(),
-            })
-        });
-        shown.collect()
+        let routes = (self.routes_to)(&all, own).into_iter();
+        routes.map(|it| ShownRoute { proxy: proxy.clone(), ..it }).collect()
     }
 }
 

@@ -12,6 +12,7 @@ use crate::deploy::{Inputs, digests, make_names_relative};
 use crate::output::views::{concerns, connections};
 use crate::output::{Checked, Comparison, Review, Reviewed};
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::traefik::route_change;
 
 /// How a comparison is made.
 #[derive(Clone, Copy, Debug)]
@@ -54,7 +55,9 @@ pub(crate) fn compare<T>(
         let old_variables = old.stack.as_ref().and_then(OldStack::environment);
         let gaps = not_checked(inputs, old, &prepared.stack, sources, diff, plan.is_some());
         let is_untouched = old.effect.as_ref().is_some_and(|it| !it.is_touched);
+        let earlier = old.stack.as_ref().map(|it| it.routing.clone()).unwrap_or_default();
         let review = Review {
+            routes: route_change::of_deploy(diff, &earlier, &prepared.stack),
             swarm: inputs.deploy.swarm().cloned().unwrap_or_default(),
             label: Some(inputs.deploy.label()),
             qualifier: inputs.deploy.qualifier.clone(),

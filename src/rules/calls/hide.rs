@@ -10,7 +10,7 @@ use crate::rules::calls::call::{Call, Source};
 use crate::secrecy::confidential::{is_outside, is_outside_variable};
 
 /// The places of a stack that have hidden values.
-pub(super) struct HiddenPlaces<'a> {
+pub(crate) struct HiddenPlaces<'a> {
     sources: &'a Sources,
     /// The stack files and env files outside the repository.
     files: FxHashSet<SourceId>,
@@ -21,7 +21,7 @@ pub(super) struct HiddenPlaces<'a> {
 }
 
 impl<'a> HiddenPlaces<'a> {
-    pub(super) fn new(stack: &'a Stack, sources: &'a Sources) -> Self {
+    pub(crate) fn new(stack: &'a Stack, sources: &'a Sources) -> Self {
         let files = sources.all().filter(|it| is_outside(&it.1.text));
         let configs = stack.surroundings.config_contents.iter().filter(|it| is_outside(it.1));
         let uses = stack.variables.iter().filter(|it| it.is_set);
@@ -37,6 +37,11 @@ impl<'a> HiddenPlaces<'a> {
     /// Whether a value is hidden as a whole or in part.
     fn contains(&self, span: Span) -> bool {
         self.files.contains(&span.source) || self.strings.contains(&span)
+    }
+
+    /// Like [`Self::contains`], for any part of a value.
+    pub(crate) fn overlaps(&self, span: Span) -> bool {
+        self.contains(span) || self.strings.iter().any(|it| it.contains(span))
     }
 
     /// Removes the parts of an unresolved call that may come from a hidden value.

@@ -8,21 +8,18 @@ pub(crate) mod broken;
 mod call;
 pub(crate) mod config;
 mod dns;
-mod hide;
+pub(super) mod hide;
 pub(crate) mod incoming;
 mod locate;
 pub(crate) mod networks;
-pub(crate) mod routes;
 mod script;
 mod settings;
-pub(crate) mod traefik_rule;
 
 pub(crate) use address::first_host;
 pub(crate) use call::{
     Answer, Balancing, Call, NameKind, Resolution, Role, ServiceId, Source, TASKS, Target,
 };
 pub(crate) use config::Program;
-pub(crate) use routes::routes;
 
 use std::ops::Range;
 

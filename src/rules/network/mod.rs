@@ -46,6 +46,7 @@ pub(super) mod traefik_router_conflict;
 pub(super) mod traefik_router_without_rule;
 pub(super) mod traefik_rule_invalid;
 pub(super) mod traefik_service_not_read;
+pub(super) mod traefik_value_invalid;
 pub(super) mod traefik_without_docker;
 pub(super) mod traefik_without_swarm_mode;
 pub(super) mod virtual_address_hides_tasks;

@@ -43,45 +43,18 @@
 //!
 //! Traefik 3.7.9, `pkg/provider/docker/shared_labels.go`. Traefik 2 does not know `traefik.swarm`.
 
-use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::{Service, Stack};
-
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::traefik::{of_service, only_reader_around, version};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
+use crate::rules::traefik::{Topic, report};
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-labels-mixed",
     summary: "service has labels for both providers of Traefik",
     group: Group::Network,
-    severity: Severity::Warning,
+    severity: Severity::Error,
     preset: Preset::Default,
-    check: Check::Service(check),
+    check: Check::Stack(|stack, found| report(Topic::MixedLabels, stack, found)),
     ..Rule::USUAL
 };
 
 pub(crate) const TRAITS: Traits = Traits::BREAKS;
-
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    let labels = of_service(service);
-    let first = |start: &str| {
-        labels.iter().find(|it| it.name.value.to_ascii_lowercase().starts_with(start))
-    };
-    let (Some(docker), Some(swarm)) = (first("traefik.docker."), first("traefik.swarm.")) else {
-        return;
-    };
-    // Traefik 2 reads only the `traefik.docker` labels.
-    if only_reader_around(stack, |it| it.services).and_then(version).is_some_and(|it| it < 3) {
-        return;
-    }
-    let patch = Patch::part(docker.name.place, &(0.."traefik.docker".len()), "traefik.swarm");
-    found
-        .report(
-            docker.name.place,
-            "Traefik ignores this service because it has `traefik.docker` and `traefik.swarm` labels",
-        )
-        .related(swarm.name.span(), "the other provider")
-        .help("replace `traefik.docker` with `traefik.swarm`")
-        .fix(Patch::risky(patch, "use `traefik.swarm`"));
-}

@@ -57,9 +57,8 @@ use swarm_plan_core::stack::Stack;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::reach::Proxy;
 use crate::rules::services::networks;
-use crate::rules::traefik::{could_have_option, has_open_label, of_service, options, router};
+use crate::rules::traefik::{Proxy, labels_of, table};
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
@@ -74,31 +73,26 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::BREAKS };
 
-/// The options that set a default network, or may do so.
-const DEFAULTS: &[&str] = &["providers.swarm.network", "providers.docker.network", "configfile"];
-
 fn check(stack: &Stack, found: &mut Findings) {
-    let all = Proxy::Traefik.around(stack);
-    let has = |wanted: fn(&str) -> bool| all.iter().any(|it| options(it).any(|it| wanted(&it.0)));
-    let could_have_default =
-        DEFAULTS.iter().any(|name| all.iter().any(|it| could_have_option(it, name)));
-    if could_have_default || has(is_default) {
+    let may_have_default = |proxy: &Proxy| {
+        let providers = proxy.options.below("providers");
+        providers.iter().any(|it| it.has("network")) || proxy.is_open && !providers.is_empty()
+    };
+    if table(stack).proxies().any(may_have_default) {
         return;
     }
-    // Without provider options, Traefik's configuration may be in another stack or in a file.
-    let is_sure = has(|it| it.starts_with("providers."));
+    // Traefik's options may be in another repository, or in a file that was not read.
+    let is_sure = table(stack).proxies().any(|it| it.provider().is_some());
     for service in &stack.services {
-        let labels = of_service(service);
-        let names_network =
-            labels.iter().any(|it| it.name.value.to_ascii_lowercase().ends_with(".network"));
-        let Some(first) = labels.iter().find(|it| router(&it.name.value).is_some()) else {
+        let Some(labels) = labels_of(service, stack).filter(|it| it.leads_to_tasks()) else {
             continue;
         };
-        if names_network || has_open_label(service) || networks(service).len() < 2 {
+        let Some(first) = labels.router() else { continue };
+        if labels.setting("network").is_some() || labels.is_open || networks(service).len() < 2 {
             continue;
         }
         let finding = found.draft().assuming_if(!is_sure, Assumption::Possible).report(
-            first.name.place,
+            first.name_at.place,
             format!("Traefik does not know which network of {} to use", code(&service.name.value)),
         );
         finding.service = Some(service.name.value.clone());
@@ -107,13 +101,8 @@ fn check(stack: &Stack, found: &mut Findings) {
              Timeout`.",
         );
         finding.help(
-            "add the label `traefik.swarm.network=NETWORK` (Traefik 2: \
+            "add the label `traefik.swarm.network=NETWORK` (before Traefik 3.2.2: \
              `traefik.docker.network=NETWORK`)",
         );
     }
-}
-
-/// Returns whether an option sets the default network, or loads a file that might set it.
-fn is_default(option: &str) -> bool {
-    DEFAULTS.iter().any(|it| option.starts_with(it))
 }

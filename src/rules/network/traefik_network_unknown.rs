@@ -52,8 +52,7 @@ use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::reach::{Peer, Proxy, is_called};
 use crate::rules::services::{network, networks};
-use crate::rules::texts;
-use crate::rules::traefik::{first_router, is_traefik, of_service, options};
+use crate::rules::traefik::{is_traefik, labels_of, proxy_of};
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
@@ -69,22 +68,13 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::BREAKS };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    let of_label = of_service(service).into_iter().filter_map(|it| {
-        let name = it.name.value.to_ascii_lowercase();
-        let is_network =
-            matches!(name.as_str(), "traefik.docker.network" | "traefik.swarm.network");
-        is_network.then_some((it.value.place, it.value.value.as_str()))
-    });
+    let of_label = labels_of(service, stack).and_then(|it| it.setting("network"));
     // Traefik must itself be attached to the default network that its options name.
-    let is_network = |it: &str| {
-        it.starts_with("providers.swarm.network=") || it.starts_with("providers.docker.network=")
-    };
-    let of_option = options(service).filter(|it| is_network(&it.0)).map(|(_, written)| {
-        let name = written.value.split_once('=').map_or(written.value.as_str(), |it| it.1);
-        (texts::word(written, found), name)
-    });
-    let wanted: Vec<_> = of_label.chain(of_option).filter(|it| !it.0.is_unset()).collect();
-    for (place, wanted) in wanted {
+    let providers =
+        proxy_of(service, stack).into_iter().flat_map(|it| it.options.below("providers"));
+    for node in of_label.into_iter().chain(providers.filter_map(|it| it.filled("network"))) {
+        let Some(wanted) = node.text() else { continue };
+        let place = node.value_at.narrowed(found);
         let keys = networks(service);
         if keys.iter().any(|key| is_called(key, wanted, stack)) {
             continue;
@@ -98,6 +88,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
                 code(wanted)
             ),
         );
+        node.value_at.explain(finding);
         if keys.contains(&wanted) {
             finding.help(format!(
                 "use {}, or add {} to the network",
@@ -122,7 +113,9 @@ fn has_no_choice(service: &Service, wanted: &str, stack: &Stack) -> bool {
         let mut routed = stack
             .services
             .iter()
-            .filter(|it| first_router(it).is_some() && !is_traefik(it))
+            .filter(|it| {
+                labels_of(it, stack).is_some_and(|it| it.router().is_some()) && !is_traefik(it)
+            })
             .peekable();
         return routed.peek().is_some() && routed.all(|it| has_one(it));
     }

@@ -59,16 +59,13 @@
 //! `network`.
 
 use swarm_plan_core::source::{Named, Place};
-use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::reach::{Peer, is_called};
+use crate::rules::reach::{Peer, Proxy, is_called};
 use crate::rules::services::{named, networks, replicas};
-use crate::rules::traefik::{
-    first_router, has_open_label, of_service, provider_option, skipped, swarm_proxies,
-};
+use crate::rules::traefik::{Labels, Node, View, labels_of, table};
 use crate::rules::words::{code, listed};
 
 pub(crate) const RULE: Rule = Rule {
@@ -84,14 +81,28 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::BREAKS };
 
 fn check(stack: &Stack, found: &mut Findings) {
-    let proxies = swarm_proxies(stack);
-    for service in stack.services.iter().filter(|_| !proxies.is_empty()) {
-        let Some(router) = first_router(service).filter(|_| gets_requests(service)) else {
+    let views = &table(stack).views;
+    let peers = Peer::find(stack, Proxy::Traefik);
+    let peer = |view: &View| {
+        // Of another stack, only the networks that a service lists are known.
+        let proxy =
+            &view.proxy().filter(|it| view.has_own_proxy() || !it.is_on_named_default)?.service;
+        let is_it = |it: &Peer| {
+            it.service().name.value == proxy.name.value && it.service().place == proxy.place
+        };
+        peers.iter().copied().find(is_it)
+    };
+    for service in stack.services.iter().filter(|it| !peers.is_empty() && replicas(it) != Some(0)) {
+        // Some services only carry labels for another server.
+        let Some(labels) = labels_of(service, stack).filter(|it| it.leads_to_tasks()) else {
             continue;
         };
-        let readers = proxies.iter().filter(|it| skipped(it.service(), service).is_none());
-        let faults: Option<Vec<_>> =
-            readers.map(|it| fault(*it, service, router.name.place, stack)).collect();
+        let readers = views
+            .iter()
+            .filter(|it| it.entry(&service.name).is_some_and(|it| it.selection.may_be_read()));
+        let faults: Option<Vec<_>> = readers
+            .map(|it| fault(peer(it)?, it.proxy()?.provider()?, service, labels, stack))
+            .collect();
         let Some((place, message, help)) = faults.and_then(|it| it.into_iter().next()) else {
             continue;
         };
@@ -101,27 +112,15 @@ fn check(stack: &Stack, found: &mut Findings) {
     }
 }
 
-/// Whether Traefik connects to the tasks of the service. Some services only carry labels for
-/// another server.
-fn gets_requests(service: &Service) -> bool {
-    let labels = of_service(service);
-    let values = |ending: &'static str| {
-        labels.iter().filter(move |it| it.name.value.to_ascii_lowercase().ends_with(ending))
-    };
-    let foreign = values(".service")
-        .filter(|it| it.value.value.ends_with("@internal") || it.value.value.ends_with("@file"));
-    replicas(service) != Some(0)
-        && values(".server.url").count() == 0
-        && foreign.count() < values(".rule").count().max(1)
-}
-
 /// Returns the location, message and help for a finding if `proxy` cannot connect to the service.
 fn fault(
     proxy: Peer,
+    provider: &Node,
     service: &Named<Service>,
-    router: Place,
+    labels: &Labels,
     stack: &Stack,
 ) -> Option<(Place, String, String)> {
+    let router = labels.router()?.name_at.place;
     let (name, keys) = (named(service), networks(service));
     let shared: Vec<_> = keys.iter().filter(|it| proxy.may_be_on(it, stack)).collect();
     if shared.is_empty() {
@@ -141,34 +140,28 @@ fn fault(
         return None;
     }
     let is_shared = |network: &str| shared.iter().any(|key| is_called(key, network, stack));
-    let label = of_service(service).into_iter().find(|label| {
-        let name = label.name.value.to_ascii_lowercase();
-        matches!(name.as_str(), "traefik.docker.network" | "traefik.swarm.network")
-    });
-    if let Some(label) = label {
-        let network = &label.value;
-        let is_attached = keys.iter().any(|key| is_called(key, &network.value, stack));
+    if let Some(label) = labels.setting("network") {
+        let network = label.text()?;
+        let is_attached = keys.iter().any(|key| is_called(key, network, stack));
         let message = format!(
             "Traefik is not on the network {}, which it must use for {name}",
-            code(&network.value)
+            code(network)
         );
         let help = "name a network that both Traefik and this service are on".to_owned();
-        let is_wrong =
-            !Field::of(network).is_unknown() && is_attached && !is_shared(&network.value);
-        return is_wrong.then_some((network.place, message, help));
+        let is_wrong = is_attached && !is_shared(network);
+        return is_wrong.then_some((label.value_at.place, message, help));
     }
-    if has_open_label(service) {
+    if labels.is_open {
         return None;
     }
-    let (network, option) = provider_option(proxy.service(), "network")?;
+    let network = provider.filled("network")?.text()?;
     let is_attached = keys.iter().any(|key| is_called(key, network, stack));
     let message = format!(
         "Traefik can choose the wrong network of {name}, because they do not share {}",
         code(network)
     );
-    let help = "add the label `traefik.swarm.network=NETWORK` (Traefik 2: `traefik.docker.network=NETWORK`)";
+    let help = "add the label `traefik.swarm.network=NETWORK` (before Traefik 3.2.2: `traefik.docker.network=NETWORK`)";
     // `traefik-network-unknown` reports a default that is a key instead of a name.
     let is_key = !is_attached && keys.contains(&network);
-    (!Field::of(option).is_unknown() && !is_shared(network) && !is_key)
-        .then(|| (router, message, help.to_owned()))
+    (!is_shared(network) && !is_key).then(|| (router, message, help.to_owned()))
 }

@@ -46,9 +46,8 @@ use crate::rules::built::known_or_base;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::listening::{may_name_port, may_use_tls};
-use crate::rules::routing::definitions;
 use crate::rules::services::named;
-use crate::rules::traefik::first_router;
+use crate::rules::traefik::{self, Section, labels_of};
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-protocol-mismatch",
@@ -63,24 +62,22 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    if first_router(service).is_none() {
-        return;
-    }
-    let all = definitions(service);
-    if !all.iter().any(|it| it.is("http", "routers")) {
+    let Some(labels) = labels_of(service, stack) else { return };
+    let objects = |section| labels.of_protocol(traefik::Protocol::Http, section);
+    if objects(Section::Routers).next().is_none() {
         return;
     }
     let known = known_or_base(service, stack);
-    for it in all.iter().filter(|it| it.is("http", "services")) {
-        let Some(port) = it.value("loadbalancer.server.port") else { continue };
-        let Ok(number) = port.value.parse() else { continue };
+    for it in objects(Section::Services) {
+        let Some(port) = it.node.get("loadbalancer.server.port") else { continue };
+        let Ok(number) = port.written().parse() else { continue };
         let guessed = || program(serving(number)?.names.first()?);
         let Some(row) = known.map(|it| it.program()).or_else(guessed) else { continue };
         let target = format!("port {number} of {}", named(service));
-        let scheme = it.value("loadbalancer.server.scheme").map(|it| it.value.as_str());
+        let scheme = it.node.text_at("loadbalancer.server.scheme");
         let is_plain = scheme == Some("http") || !it.may_have("loadbalancer.server.scheme");
         let is_default = known.is_some_and(|it| !it.is_copy()) && !may_name_port(service, number);
-        let label = format!("traefik.http.services.{}.loadbalancer.server.scheme", it.name);
+        let label = format!("traefik.http.services.{}.loadbalancer.server.scheme", it.name());
         let (message, help) = match row.protocol(number) {
             Some(Protocol::Native) => (
                 format!("Traefik sends HTTP to {target}, which speaks {}", row.speaks),
@@ -107,6 +104,6 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             }
             _ => continue,
         };
-        found.report(port, message).help(help);
+        found.report(port.value_at.place, message).help(help);
     }
 }

@@ -47,15 +47,9 @@
 //!
 //! [Traefik and Docker Swarm](https://doc.traefik.io/traefik/reference/install-configuration/providers/swarm/).
 
-use swarm_plan_core::stack::Stack;
-
-use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::reach::Peer;
-use crate::rules::services::named;
-use crate::rules::traefik::{Skipped, first_router, skipped, swarm_proxies};
-use crate::rules::words::advice;
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
+use crate::rules::traefik::{Topic, report};
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-service-not-read",
@@ -63,42 +57,9 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Network,
     severity: Severity::Warning,
     preset: Preset::Default,
-    check: Check::Stack(check),
+    check: Check::Stack(|stack, found| report(Topic::NotRead, stack, found)),
     is_of_absence: true,
     ..Rule::USUAL
 };
 
 pub(crate) const TRAITS: Traits = Traits::BREAKS;
-
-fn check(stack: &Stack, found: &mut Findings) {
-    let proxies = swarm_proxies(stack);
-    for service in stack.services.iter().filter(|_| !proxies.is_empty()) {
-        let Some(router) = first_router(service) else { continue };
-        let reasons: Option<Vec<_>> =
-            proxies.iter().map(|it| skipped(it.service(), service)).collect();
-        let Some(reason) = reasons.and_then(|it| it.into_iter().next()) else { continue };
-        // Constraints can divide services among several proxies, and we may not know all of them.
-        let may_have_other = matches!(
-            (&reason, proxies.first()),
-            (Skipped::Constraints(_), Some(Peer::Neighbor(_)))
-        );
-        let finding = found.draft().assuming_if(may_have_other, Assumption::Possible).report(
-            router.name.place,
-            format!("Traefik does not read the labels of {}", named(service)),
-        );
-        finding.service = Some(service.name.value.clone());
-        match reason {
-            Skipped::NotEnabled => {
-                finding
-                    .note("Traefik has `exposedByDefault=false`.")
-                    .help("add the label `traefik.enable=true`");
-            }
-            Skipped::Constraints(expression) => {
-                finding.help(format!(
-                    "add the labels that Traefik's constraints require: {}",
-                    advice(expression)
-                ));
-            }
-        }
-    }
-}

@@ -5,6 +5,9 @@
 //! Traefik uses the Docker socket, unless an option sets an endpoint. Without either, it finds no
 //! services, and all requests get 404.
 //!
+//! - A socket proxy must allow `SERVICES`, `TASKS` and `NETWORKS`. Since Traefik 2.11.29 and 3.5.1, it must also
+//!   allow `NODES`.
+//!
 //! ## Example
 //!
 //! ```yaml bad
@@ -39,13 +42,20 @@
 //! Traefik's manual, "Docker Swarm" provider: `endpoint` is `unix:///var/run/docker.sock` by
 //! default. Reported in traefik/traefik#1545.
 
-use swarm_plan_core::stack::model::Mount;
+use swarm_plan_core::image::is_socket_proxy;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::model::text;
+use swarm_plan_core::stack::neighbors::is_certain;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Stops, Traits};
 use crate::rules::mounts::{could_mount, holds};
-use crate::rules::traefik::{could_have_option, options, readers};
+use crate::rules::services::{command_line, has_unknown_variable, image, known, named};
+use crate::rules::traefik::{Node, Proxy, labels_of, proxy_of};
+use crate::rules::words::listed;
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-without-docker",
@@ -53,7 +63,7 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Network,
     severity: Severity::Error,
     preset: Preset::Default,
-    check: Check::Stack(check),
+    check: Check::Service(check),
     covered_by: &[super::traefik_provider_mismatch::RULE.id],
     ..Rule::USUAL
 };
@@ -61,27 +71,99 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::STOPS_TASKS };
 
 const SOCKETS: &[&str] = &["/run/docker.sock", "/var/run/docker.sock"];
-const ENDPOINTS: &[&str] = &["providers.docker.endpoint", "providers.swarm.endpoint"];
 
-fn check(stack: &Stack, found: &mut Findings) {
-    for (service, _) in readers(stack).filter(|it| it.1.services || it.1.containers.is_some()) {
-        let is_provider =
-            |it: &str| it.starts_with("providers.swarm") || it.starts_with("providers.docker");
-        let provider = options(service).find(|it| is_provider(&it.0));
-        let Some((_, option)) = provider.filter(|_| !reaches_docker(service)) else { continue };
-        found
-            .report(option, "Traefik finds no services, because it cannot connect to Docker")
-            .help("mount `/var/run/docker.sock`, or set the option `endpoint`");
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    let Some(proxy) = proxy_of(service, stack) else { return };
+    let Some(provider) = proxy.provider().or_else(|| proxy.container_provider()) else { return };
+    let endpoint = provider.filled("endpoint");
+    let is_default =
+        |it: &Node| it.written().strip_prefix("unix://").is_some_and(|it| SOCKETS.contains(&it));
+    if let Some(endpoint) = endpoint.filter(|it| !is_default(it)) {
+        return check_socket_proxy(proxy, endpoint, stack, found);
+    }
+    let has_socket = |socket: &&str| {
+        could_mount(service, socket)
+            || service.volumes.iter().any(|it| holds(text(it.target.as_ref()), socket))
+    };
+    if !proxy.is_open && !SOCKETS.iter().any(has_socket) {
+        let at = endpoint.map_or(&provider.name_at, |it| &it.value_at);
+        let place = at.narrowed(found);
+        let finding = found
+            .draft()
+            .assuming_if(proxy.is_doubtful, Assumption::Likely)
+            .report(place, "Traefik finds no services, because it cannot connect to Docker");
+        at.explain(finding).help("mount `/var/run/docker.sock`, or set the option `endpoint`");
     }
 }
 
-fn reaches_docker(service: &Service) -> bool {
-    let is_socket = |it: &Mount| {
-        let target = it.target.as_ref().map_or("", |it| &it.value);
-        SOCKETS.iter().any(|it| holds(target, it))
+/// Returns the parts of Docker's API that a proxy reads, as the variables of a socket proxy name them.
+fn needs(proxy: &Proxy) -> &'static [&'static str] {
+    let version = proxy.version;
+    let reads_nodes =
+        version.is_since([3, 5, 1]) || version.major() == Some(2) && version.is_since([2, 11, 29]);
+    match proxy.provider() {
+        None => &["CONTAINERS"],
+        Some(_) if reads_nodes => &["NETWORKS", "NODES", "SERVICES", "TASKS"],
+        Some(_) => &["NETWORKS", "SERVICES", "TASKS"],
+    }
+}
+
+/// Whether only the variables that we see decide what a socket proxy allows.
+fn is_plain_socket_proxy(service: &Service) -> bool {
+    image(service).is_some_and(|it| is_socket_proxy(it))
+        && !has_unknown_variable(service)
+        && command_line(service).next().is_none()
+        && service.configs.is_empty()
+        && service.volumes.iter().all(|it| {
+            let target = text(it.target.as_ref());
+            ["/run", "/var/run", "/tmp", "/etc/localtime", "/etc/timezone"]
+                .iter()
+                .any(|it| holds(it, target))
+        })
+}
+
+fn check_socket_proxy(proxy: &Proxy, endpoint: &Node, stack: &Stack, found: &mut Findings) {
+    let host = endpoint.written().split_once("://").and_then(|it| it.1.split([':', '/']).next());
+    let call = found.calls_of(&proxy.service).iter().find(|it| Some(it.host.as_str()) == host);
+    let Some(target) = call.and_then(|it| it.target()).filter(|it| it.others.is_empty()) else {
+        return;
     };
-    options(service).any(|it| it.0.contains(".endpoint"))
-        || service.volumes.iter().any(is_socket)
-        || SOCKETS.iter().any(|it| could_mount(service, it))
-        || ENDPOINTS.iter().any(|it| could_have_option(service, it))
+    let Some(guard) = target.service.find(stack).filter(|it| is_plain_socket_proxy(it)) else {
+        return;
+    };
+    let variable = |name: &str| guard.environment.iter().find(|it| it.name.value == name);
+    let is_denied = |name: &&str| {
+        variable(name).is_none_or(|it| {
+            Field::of(&it.value).is(|it| matches!(it.as_str(), "" | "0" | "false"))
+        })
+    };
+    let denied: Vec<_> = needs(proxy).iter().copied().filter(is_denied).collect();
+    if denied.is_empty() {
+        return;
+    }
+    // With the virtual address, Traefik looks at no task.
+    let needs_no_tasks = denied.iter().all(|it| matches!(*it, "NODES" | "TASKS"))
+        && stack
+            .services
+            .iter()
+            .any(|it| labels_of(it, stack).is_some_and(|it| it.virtual_address().is_some()));
+    let is_doubtful = proxy.is_doubtful
+        || proxy.is_open
+        || needs_no_tasks
+        || known(guard).is_some_and(|it| it.is_copy())
+        || denied.iter().all(|it| {
+            variable(it)
+                .and_then(|it| it.value.as_ref())
+                .is_some_and(|it| !is_certain(it.place, stack))
+        });
+    let (place, name, denied) = (endpoint.value_at.narrowed(found), named(guard), listed(denied));
+    let finding = found
+        .draft()
+        .stopping(Stops::Nothing)
+        .assuming_if(is_doubtful, Assumption::Likely)
+        .report(place, format!("Traefik finds no services, because {name} denies {denied}"));
+    endpoint
+        .value_at
+        .explain(finding)
+        .help(format!("set {denied} to `1` in the `environment` of {name}"));
 }

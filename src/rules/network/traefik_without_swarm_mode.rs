@@ -43,11 +43,11 @@
 //!
 //! Traefik's manual, "Docker" and "Docker Swarm" providers.
 
-use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::traefik::{could_have_option, labels, of_service, readers, version};
+use crate::rules::traefik::{Labels, Proxy, is_label, labels_of, proxy_of, table};
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-without-swarm-mode",
@@ -62,32 +62,36 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::BREAKS };
 
 fn check(stack: &Stack, found: &mut Findings) {
-    let unseen = stack.services.iter().filter(|it| labels(&it.labels).next().is_none());
-    let Some(label) = unseen.flat_map(|it| of_service(it)).next() else { return };
-    // Another Traefik instance may read the service labels.
-    let could_read_services = |proxy| {
-        ["providers.swarm", "providers.docker.swarmmode"]
+    let lacks_own = |it: &Service| !it.labels.iter().any(|it| is_label(&it.name));
+    for proxy in stack.services.iter().filter_map(|it| proxy_of(it, stack)) {
+        // Another Traefik may read the labels of services.
+        let is_alone =
+            !table(stack).views.iter().filter_map(|it| it.proxy()).any(Proxy::may_read_services);
+        let Some(provider) = proxy.container_provider().filter(|_| is_alone) else { continue };
+        let label = stack
+            .services
             .iter()
-            .any(|it| could_have_option(proxy, it))
-    };
-    if readers(stack)
-        .any(|it| it.1.services || it.1.containers.is_none() || could_read_services(it.0))
-    {
-        return;
-    }
-    for (service, reads) in readers(stack) {
-        let Some(option) = reads.containers else { continue };
-        let help = match version(service) {
+            .filter(|it| lacks_own(it))
+            .find_map(|it| labels_of(it, stack)?.place());
+        let is_routed = |it: &Service| lacks_own(it) && Labels::of(it).leads_to_tasks();
+        if label.is_none()
+            && !stack.neighborhood().all().services().any(|it| is_routed(&it.service))
+        {
+            continue;
+        }
+        let help = match proxy.version.major() {
             Some(2) => "add `--providers.docker.swarmMode=true`",
             Some(3..) => "replace `--providers.docker` with `--providers.swarm`",
             _ => "add `--providers.docker.swarmMode=true` (Traefik 3: `--providers.swarm`)",
         };
-        found
-            .report(
-                option,
-                "Traefik reads only the labels of containers, and ignores `deploy.labels`",
-            )
-            .related(label.name.span(), "Traefik ignores this label")
-            .help(help);
+        let place = provider.name_at.narrowed(found);
+        let finding = found.report(
+            place,
+            "Traefik reads only the labels of containers, and ignores `deploy.labels`",
+        );
+        provider.name_at.explain(finding).help(help);
+        if let Some(label) = label {
+            finding.related(label.span, "Traefik ignores this label");
+        }
     }
 }

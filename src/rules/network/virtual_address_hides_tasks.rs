@@ -53,8 +53,6 @@
 //! Docker manual, "Manage swarm service networks". Reported in vegasbrianc/prometheus#79.
 
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::Field;
-use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::nodes::Holds;
 use swarm_plan_core::stack::{Service, Stack};
 
@@ -63,7 +61,7 @@ use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::node_agent::speaks_for_node;
 use crate::rules::services::{may_skip_virtual_ip, mode, named, replicas};
-use crate::rules::traefik::{is_true, of_service};
+use crate::rules::traefik::{Node, labels_of};
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
@@ -145,19 +143,17 @@ fn check_labels(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if !has_several_tasks(service, stack) || may_skip_virtual_ip(service) {
         return;
     }
-    let labels = of_service(service);
-    let find = |part: &str, is_set: fn(&String) -> bool| {
-        let has_part = |it: &Named<Text>| it.name.to_ascii_lowercase().contains(part);
-        labels.iter().find(|it| has_part(it) && Field::of(&it.value).is(is_set))
-    };
-    let Some(switch) = find(".lbswarm", |it| is_true(it)) else { return };
-    let Some(sticky) = find(".loadbalancer.sticky", |it| it != "false") else { return };
+    let Some(labels) = labels_of(service, stack) else { return };
+    let Some(switch) = labels.virtual_address() else { return };
+    let mut sections = labels.balancers().filter_map(|it| it.node.get("loadbalancer.sticky"));
+    let is_on = |it: &Node| it.text().is_some();
+    let Some(sticky) = sections.find(|it| it.all().into_iter().any(is_on)) else { return };
     found
         .report(
-            &switch.name,
+            switch.name_at.place,
             format!("Traefik cannot keep a client on one task of {}", named(service)),
         )
-        .related(sticky.name.span(), "the sticky sessions")
+        .related(sticky.name_at.place.span, "the sticky sessions")
         .help("remove this label, so that Traefik connects to the tasks");
 }
 

@@ -87,7 +87,7 @@ struct Request {
 }
 
 impl Request {
-    fn of(service: &Named<Service>) -> Option<Self> {
+    fn of(service: &Named<Service>, stack: &Stack) -> Option<Self> {
         let variable = service.environment.iter().find(|it| it.name.value == VARIABLE);
         let may_be_set = || variable.is_some() || has_unknown_variable(service);
         let fixed = known(service).and_then(|known| Some((known, known.program().api(known.tag)?)));
@@ -96,7 +96,7 @@ impl Request {
                 Some(release) => format!("update {} to {release} or newer", known.title()),
                 None => format!("set `{VARIABLE}` to `1.44`"),
             };
-            let version = Version::read(&api.version).filter(|_| uses_docker(service))?;
+            let version = Version::read(&api.version).filter(|_| uses_docker(service, stack))?;
             return Some(Self { version, place: head(service), help });
         }
         let Field::Known(value) = Field::of(&variable?.value) else { return None };
@@ -144,7 +144,7 @@ fn check_without_nodes(service: &Named<Service>, stack: &Stack, found: &mut Find
     if matches!(stack.surroundings.nodes, Nodes::Known { .. }) {
         return;
     }
-    let Some(request) = Request::of(service) else { return };
+    let Some(request) = Request::of(service, stack) else { return };
     match stack.surroundings.engine {
         Some(engine) if request.is_refused_by(engine) => {
             request.report(service, &format!("Docker {engine}"), None, found);
@@ -156,7 +156,11 @@ fn check_without_nodes(service: &Named<Service>, stack: &Stack, found: &mut Find
 
 fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
     let cluster = deployment.cluster;
-    let Some(request) = Request::of(service).filter(|_| !cluster.nodes.is_empty()) else { return };
+    let Some(request) =
+        Request::of(service, deployment.stack).filter(|_| !cluster.nodes.is_empty())
+    else {
+        return;
+    };
     let nodes = if has_socket(service) { eligible(service, cluster) } else { managers(cluster) };
     let refusing =
         nodes.iter().find(|it| engines::version(it).is_some_and(|it| request.is_refused_by(it)));
@@ -172,9 +176,10 @@ fn has_socket(service: &Service) -> bool {
 }
 
 /// Whether a service has the socket of Docker, or the address of its API.
-fn uses_docker(service: &Service) -> bool {
+fn uses_docker(service: &Named<Service>, stack: &Stack) -> bool {
     has_socket(service)
-        || options(service)
+        || options(service, stack)
+            .iter()
             .any(|(it, _)| it.contains("docker.endpoint=") || it.contains("swarm.endpoint="))
         || command_line(service).any(|it| it.starts_with("tcp://"))
         || service.environment.iter().any(|it| it.name.value == "DOCKER_HOST")

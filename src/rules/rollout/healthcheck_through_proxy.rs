@@ -48,7 +48,7 @@ use crate::rules::calls::Resolution;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::health::{HealthCommand, health_calls};
-use crate::rules::traefik;
+use crate::rules::traefik::{Object, Section, labels_of};
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
@@ -69,7 +69,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let is_redirected = |word: &str| {
         ["--resolve", "--connect-to", "--unix-socket"].iter().any(|it| word.starts_with(it))
     };
-    let names = public_names(service);
+    let names = public_names(service, stack);
     if names.is_empty() || command.words().any(is_redirected) {
         return;
     }
@@ -95,19 +95,23 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 }
 
 /// Returns the host names under which Traefik, Caddy or nginx-proxy route to the whole service.
-fn public_names(service: &Service) -> Vec<&str> {
+fn public_names(service: &Named<Service>, stack: &Stack) -> Vec<String> {
     // With a condition on the path, another service can answer for the same host.
-    let rules = traefik::of_service(service).into_iter().filter(|label| {
-        label.name.value.to_ascii_lowercase().ends_with(".rule")
-            && !label.value.value.contains("Path")
-    });
+    let routers = labels_of(service, stack).into_iter().flat_map(|it| it.objects(Section::Routers));
+    let requests =
+        routers.flat_map(Object::requests).filter(|it| it.path.is_none() && !it.has_condition);
+    let hosts = requests.filter_map(|it| it.host);
     let caddy = service.deploy.iter().flat_map(|it| &it.labels).filter(|label| {
         label.name.value.trim_end_matches(|c: char| c.is_ascii_digit() || c == '_') == "caddy"
     });
     let variables = service.environment.iter().filter(|it| it.name.value == "VIRTUAL_HOST");
-    let values = rules.chain(caddy).map(|it| &it.value);
+    let values = caddy.map(|it| &it.value);
     let values = values.chain(variables.filter_map(|it| it.value.as_ref()));
     let words = known_items(values)
         .flat_map(|it| it.value.split(|c: char| !c.is_alphanumeric() && !".-".contains(c)));
-    words.filter(|it| it.contains('.') && it.contains(char::is_alphabetic)).collect()
+    words
+        .map(str::to_owned)
+        .chain(hosts)
+        .filter(|it| it.contains('.') && it.contains(char::is_alphabetic))
+        .collect()
 }

@@ -59,9 +59,9 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits::EXPOSES;
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    for (option, written) in options(service) {
-        let (name, value) = option.split_once('=').unwrap_or((&option, "true"));
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    for (option, written) in &options(service, stack) {
+        let (name, value) = option.split_once('=').unwrap_or((option, "true"));
         if accepts_any_certificate(name, value) {
             report(texts::word(written, found), name, found);
         }

@@ -49,7 +49,7 @@ use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits
 use crate::rules::security::routed_without_login::has_no_login;
 use crate::rules::services::{has_unknown_option, image, named, published_at};
 use crate::rules::texts;
-use crate::rules::traefik::{of_service, options};
+use crate::rules::traefik::{Section, arguments, labels_of, options};
 use crate::rules::words::code;
 
 const ON: &[&str] = &["1", "on", "true", "yes"];
@@ -96,7 +96,7 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits::OPENS;
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for it in service.environment.iter().filter(|it| it.env_file.is_none()) {
         let Field::Known(value) = Field::of(&it.value) else { continue };
         let given = value.value.to_ascii_lowercase();
@@ -105,7 +105,13 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         if let Some((name, _, what)) = row {
             let setting = code(&format!("{name}={given}"));
             let help = format!("remove {setting}, and set a password");
-            report(value.place, &format!("{setting} {what}"), help, is_internal(service), found);
+            report(
+                value.place,
+                &format!("{setting} {what}"),
+                help,
+                is_internal(service, stack),
+                found,
+            );
         }
     }
     for (name, ports) in APIS {
@@ -126,8 +132,8 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
                 .at_least(Severity::Error);
         }
     }
-    for (option, written) in options(service) {
-        let (name, value) = option.split_once('=').unwrap_or((&option, "true"));
+    for (option, written) in &options(service, stack) {
+        let (name, value) = option.split_once('=').unwrap_or((option, "true"));
         if value != "true" {
             continue;
         }
@@ -145,8 +151,8 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             let place = texts::word(written, found);
             let is_closed = name == "api.insecure"
                 && !is_published(service, TRAEFIK)
-                && !is_routed_to(service, TRAEFIK);
-            let is_internal = is_closed || is_internal(service);
+                && !is_routed_to(service, TRAEFIK, stack);
+            let is_internal = is_closed || is_internal(service, stack);
             let finding = report(place, &format!("{setting} {what}"), help, is_internal, found);
             if name == "api.insecure" && is_published(service, TRAEFIK) {
                 finding.at_least(Severity::Error);
@@ -156,10 +162,10 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
 }
 
 /// Returns the ports of the container that the variables and options of this rule open.
-pub(crate) fn admin_ports(service: &Service) -> Vec<u32> {
+pub(crate) fn admin_ports(service: &Named<Service>, stack: &Stack) -> Vec<u32> {
     let has_variable = |name: &str| service.environment.iter().any(|it| it.name.value == name);
     let apis = APIS.iter().filter(|it| has_variable(it.0)).flat_map(|it| it.1).copied();
-    let of_options = options(service).filter_map(|(option, _)| {
+    let of_options = options(service, stack).into_iter().filter_map(|(option, _)| {
         match option.strip_suffix("=true").unwrap_or(&option) {
             "api.insecure" => Some(TRAEFIK),
             name => Some(opening(service, name)?.port),
@@ -174,15 +180,14 @@ pub(crate) fn admin_ports(service: &Service) -> Vec<u32> {
 }
 
 /// Whether a router of Traefik without middlewares leads to a port of the service.
-fn is_routed_to(service: &Service, port: u32) -> bool {
-    let labels = of_service(service);
-    let has = |end: &str, test: &dyn Fn(&str) -> bool| {
-        labels.iter().any(|it| it.name.to_ascii_lowercase().ends_with(end) && test(&it.value))
-    };
-    has(".rule", &|_| true)
-        && has(".server.port", &|it| it.parse() == Ok(port))
-        && !has(".middlewares", &|_| true)
-        && !has(".service", &|it| it.ends_with("@internal"))
+fn is_routed_to(service: &Named<Service>, port: u32, stack: &Stack) -> bool {
+    labels_of(service, stack).is_some_and(|labels| {
+        let mut ports =
+            labels.balancers().filter_map(|it| it.node.text_at("loadbalancer.server.port"));
+        labels.leads_to_tasks()
+            && ports.any(|it| it.parse() == Ok(port))
+            && !labels.objects(Section::Routers).any(|it| it.may_have("middlewares"))
+    })
 }
 
 /// Reports a published page or API that has no login.
@@ -192,7 +197,7 @@ fn check_published_page(service: &Named<Service>, _: &Stack, found: &mut Finding
     let port =
         service.ports.iter().find(|it| it.target.as_ref().is_some_and(|it| it.value == page));
     let has_own_finding =
-        || options(service).any(|(option, _)| opening(service, &option).is_some());
+        || arguments(service).any(|(option, _)| opening(service, &option).is_some());
     let Some(port) = port.filter(|_| has_no_login(service) && !has_own_finding()) else { return };
     // Metrics are published so that a program outside the swarm can read them.
     let is_metrics = is_node_agent(&image.value, false) || has_role(image, Role::Metrics);
@@ -217,7 +222,7 @@ fn opening(service: &Service, option: &str) -> Option<&'static AdminOption> {
     let mut targets = service.ports.iter().filter_map(|it| it.target.as_ref());
     let closes = |option: &str| it.unless.iter().any(|start| option.starts_with(start));
     let is_open =
-        targets.any(|port| port.value == it.port) && !options(service).any(|it| closes(&it.0));
+        targets.any(|port| port.value == it.port) && !arguments(service).any(|it| closes(&it.0));
     (is_version && is_open && !has_unknown_option(service)).then_some(it)
 }
 
@@ -233,6 +238,6 @@ fn report<'a>(
 
 /// Returns whether a service is reachable only from its own networks: it has no published port and
 /// no Traefik labels.
-fn is_internal(service: &Service) -> bool {
-    service.ports.is_empty() && of_service(service).is_empty()
+fn is_internal(service: &Named<Service>, stack: &Stack) -> bool {
+    service.ports.is_empty() && labels_of(service, stack).is_none()
 }

@@ -43,7 +43,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::traefik::{of_service, router};
+use crate::rules::traefik::{Protocol, Section, labels_of, table};
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
@@ -58,22 +58,25 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::EXPOSES };
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    let labels = of_service(service);
-    let names: Vec<_> = labels.iter().map(|it| it.name.value.to_ascii_lowercase()).collect();
-    for (label, name) in labels.iter().zip(&names) {
-        let Some((own, "entrypoints")) = router(name) else { continue };
-        let open = matches!(label.value.value.as_str(), "web" | "http");
-        let handled = names.iter().any(|it| {
-            router(it).is_some_and(|(other, option)| {
-                other == own && (option.starts_with("tls") || option.starts_with("middlewares"))
-            })
-        });
-        if name.starts_with("traefik.http.") && open && !handled {
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    let Some(labels) = labels_of(service, stack) else { return };
+    for router in labels.of_protocol(Protocol::Http, Section::Routers) {
+        let Some(list) = router.node.child("entrypoints") else { continue };
+        let mut points = table(stack)
+            .proxies()
+            .flat_map(|it| it.entry_points_of(router))
+            .filter_map(|it| it.options);
+        let is_handled = router.may_have("tls")
+            || router.may_have("middlewares")
+            || points.any(|it| it.has("http.tls") || it.has("http.redirections"));
+        if matches!(list.written(), "web" | "http") && !is_handled {
             found
                 .report(
-                    label.value.place,
-                    format!("Traefik does not encrypt requests to the router {}", code(own)),
+                    list.value_at.place,
+                    format!(
+                        "Traefik does not encrypt requests to the router {}",
+                        code(router.name())
+                    ),
                 )
                 .help("use the entry point with TLS, such as `websecure`, or redirect to it");
         }

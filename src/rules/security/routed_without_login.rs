@@ -53,15 +53,11 @@
 use swarm_plan_core::image::is_open_page;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::calls::config::traefik_options;
-use crate::rules::calls::routes;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::has_unknown_target;
-use crate::rules::reach::{Peer, Proxy};
-use crate::rules::routing::{Definition, names, of_stack};
-use crate::rules::services::{command_line, has_unknown_option, has_unknown_variable, image};
-use crate::rules::traefik::{has_settings_elsewhere, options, readers_around};
+use crate::rules::services::{has_unknown_option, has_unknown_variable, image};
+use crate::rules::traefik::{Definition, Protocol, Section, View, table};
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
@@ -111,60 +107,42 @@ const PRIVATE_LABELS: &[&str] = &[
     "vpn",
 ];
 
-/// The maximum nesting depth of middleware chains that is followed.
-const DEPTH: usize = 8;
-
 fn check(stack: &Stack, found: &mut Findings) {
-    let (read, _) = of_stack(stack);
-    // Middlewares of an entry point apply to each of its routers.
-    let is_guarded =
-        |option: &str| option.starts_with("entrypoints.") && option.contains(".middlewares");
-    if read.is_empty() || readers_around(stack).any(|it| options(it.0).any(|it| is_guarded(&it.0)))
-    {
-        return;
-    }
-    let mut may_be_private = false;
-    for proxy in Peer::find(stack, Proxy::Traefik) {
-        let service = proxy.service();
-        let is_own = matches!(proxy, Peer::Own(_));
-        let names: Vec<String> = if has_settings_elsewhere(service) {
-            let names = is_own.then(|| traefik_options(service, stack)).flatten();
-            may_be_private |= names.is_none();
-            names.unwrap_or_default()
-        } else {
-            // The options can be part of a script.
-            let words = command_line(service).flat_map(|it| it.split_whitespace());
-            let words = words.map(|it| it.trim_start_matches('-').to_ascii_lowercase());
-            options(service).map(|it| it.0).chain(words).collect()
-        };
-        if names.iter().any(|it| is_guarded(it)) {
-            return;
-        }
-        may_be_private |= names.iter().any(|it| it.contains(".acme.dnschallenge"));
-    }
-    for router in read.iter().filter(|it| it.is("http", "routers")) {
-        let Some(rule) = router.value("rule") else { continue };
-        let target = router.value("service").map(|it| it.value.as_str());
-        let page = match target {
-            Some("api@internal" | "dashboard@internal") => "the dashboard of Traefik".to_owned(),
-            Some(it) if it.contains('@') => continue,
-            _ if has_no_login(router.owner) => code(&router.owner.name.value),
-            _ => continue,
-        };
-        // TLS options can require client certificates.
-        if router.has("tls.options")
-            || rule.value.contains("ClientIP(")
-            || is_checked(router, &read)
-        {
-            continue;
-        }
-        let finding = found.report(rule, format!("everyone can use {page} without a login"));
-        finding.service = Some(router.owner.name.value.clone());
-        finding.help("add a middleware such as `basicauth` to the router");
-        let mut hosts = routes(router.owner).into_iter().filter(|it| rule.contains(&it.host));
-        let is_private = hosts.clone().next().is_some() && hosts.all(|it| is_private(&it.host));
-        if !may_be_private && !is_private {
-            finding.at_least(Severity::Warning);
+    for service in &stack.services {
+        let Some(view) = table(stack).view_of(&service.name) else { continue };
+        let routers =
+            view.entry(&service.name).into_iter().flat_map(|it| it.definitions(Section::Routers));
+        for router in routers.filter(|it| it.object.protocol == Protocol::Http) {
+            let node = router.object.node;
+            let Some(rule) = node.child("rule").filter(|it| !it.is_unknown()) else { continue };
+            let page = match node.text_at("service") {
+                Some("api@internal" | "dashboard@internal") => {
+                    "the dashboard of Traefik".to_owned()
+                }
+                Some(it) if it.contains('@') => continue,
+                _ if has_no_login(service) => code(&service.name),
+                _ => continue,
+            };
+            if rule.written().contains("ClientIP(") || is_checked(router, view) {
+                continue;
+            }
+            let finding = found
+                .report(rule.value_at.place, format!("everyone can use {page} without a login"));
+            finding.service = Some(service.name.value.clone());
+            finding.help("add a middleware such as `basicauth` to the router");
+            let is_private = router
+                .object
+                .requests()
+                .iter()
+                .all(|it| it.host.as_deref().is_some_and(is_private));
+            let may_be_private = view.proxy().is_some_and(|proxy| {
+                let resolvers = proxy.options.below("certificatesresolvers");
+                proxy.is_open && proxy.provider().is_none()
+                    || resolvers.iter().any(|it| it.has("acme.dnschallenge"))
+            });
+            if !may_be_private && !is_private {
+                finding.at_least(Severity::Warning);
+            }
         }
     }
 }
@@ -202,25 +180,13 @@ pub(super) fn has_no_login(service: &Service) -> bool {
     is_open_page(&image.value, words, service.environment.iter().map(|it| it.name.value.as_str()))
 }
 
-/// Returns whether a middleware of the router may reject unauthorized requests.
-fn is_checked(router: &Definition, all: &[Definition]) -> bool {
-    let unset = router.may_have("middlewares") && router.value("middlewares").is_none();
-    let mut names: Vec<_> = router.value("middlewares").into_iter().flat_map(names).collect();
-    unset || names.drain(..).any(|it| stops(it, all, DEPTH))
-}
-
-fn stops(name: &str, all: &[Definition], depth: usize) -> bool {
-    let own = name.strip_suffix("@docker").or_else(|| name.strip_suffix("@swarm")).unwrap_or(name);
-    let found =
-        all.iter().find(|it| it.is("http", "middlewares") && it.name.eq_ignore_ascii_case(own));
-    // The middleware may be defined in another stack or in a file, so assume that it restricts
-    // access.
-    let Some(middleware) = found else { return true };
-    if let Some(chain) = middleware.value("chain.middlewares") {
-        return depth == 0 || names(chain).any(|it| stops(it, all, depth - 1));
-    }
-    middleware
-        .options
-        .iter()
-        .any(|(option, _)| !HARMLESS.contains(&option.split('.').next().unwrap_or_default()))
+/// Returns whether a middleware of the router or of its entry points may reject unauthorized requests.
+fn is_checked(router: Definition, view: &View) -> bool {
+    let parts = view.parts(router);
+    // TLS options can require client certificates.
+    parts.unknown.iter().any(|it| matches!(it.section, Section::Middlewares | Section::TlsOptions))
+        || parts.known.iter().any(|it| it.object.is_open || it.object.node.has("clientauth"))
+        || parts
+            .middlewares()
+            .any(|kind| !kind.is("chain") && !HARMLESS.iter().any(|it| kind.is(it)))
 }

@@ -6,7 +6,7 @@ use swarm_plan_core::swarm::spec::ServiceSpec;
 use swarm_plan_core::value::duration;
 
 use crate::output::plan::amount::time;
-use crate::rules::calls::routes::is_true;
+use crate::rules::traefik::Labels;
 
 /// The default time between two readings of the tasks, in milliseconds.
 const REFRESH: u64 = 15_000;
@@ -31,17 +31,8 @@ pub(in crate::output::plan) fn traefik_lag(plan: &Plan, spec: &ServiceSpec) -> O
 /// Returns the longest time in milliseconds for which Traefik uses old addresses. `None` if it does not
 /// route to the tasks of the service.
 fn lag(plan: &Plan, spec: &ServiceSpec) -> Option<u64> {
-    let values = |end: &'static str| {
-        let labels = spec.labels.iter().map(|(name, value)| (name.to_ascii_lowercase(), value));
-        labels
-            .filter(move |it| it.0.starts_with("traefik.") && it.0.ends_with(end))
-            .map(|it| it.1.as_str())
-    };
-    let foreign =
-        values(".service").filter(|it| it.ends_with("@internal") || it.ends_with("@file"));
-    let is_routed = values(".rule").count() > foreign.count()
-        && values("traefik.enable").all(|it| is_true(it) || it.contains('$'))
-        && !values(".lbswarm").any(is_true);
+    let labels = Labels::of_spec(&spec.labels);
+    let is_routed = labels.leads_to_tasks() && labels.virtual_address().is_none();
     is_routed
         .then(|| plan.services.iter().filter_map(|it| refresh(it.spec)).max().unwrap_or(REFRESH))
 }
@@ -49,7 +40,7 @@ fn lag(plan: &Plan, spec: &ServiceSpec) -> Option<u64> {
 /// Returns the time between two readings if a service runs Traefik, in milliseconds.
 fn refresh(spec: &ServiceSpec) -> Option<u64> {
     let container = &spec.task_template.container_spec;
-    if image::upstream(&container.image) != "traefik" {
+    if !image::has_role(&container.image, image::program::Role::Traefik) {
         return None;
     }
     let settings = container.args.iter().chain(&container.env).filter_map(|it| it.split_once('='));

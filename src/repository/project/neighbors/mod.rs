@@ -136,7 +136,11 @@ pub(crate) fn related_stacks(
             bonds[*at].push(number);
         }
     }
-    let has_bond: Vec<bool> = bonds[..chosen].iter().map(|it| !it.is_empty()).collect();
+    // A network of unknown name can join any two stacks, so rules may look at those without a bond.
+    let mut names = stacks.iter().flat_map(|it| &it.services).flat_map(|it| &it.names);
+    let has_unknown_network = names.any(|it| it.0.is_empty());
+    let has_bond: Vec<bool> =
+        bonds[..chosen].iter().map(|it| has_unknown_network || !it.is_empty()).collect();
     let strongest = members.iter().map(|it| it.evidence).max().unwrap_or_default();
     let is_grouped = needs_swarms || members.iter().any(|it| it.home.nodes.is_some());
     let left_out = left_out(&members);

@@ -8,7 +8,7 @@ use swarm_plan_core::stack::field::known_items;
 use swarm_plan_core::stack::model::{is_true, text};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::calls::config::{Program, traefik};
+use crate::rules::calls::config::Program;
 
 /// The size of the largest file that is read, in bytes.
 const LARGEST: u64 = 1_024_000;
@@ -44,12 +44,7 @@ pub(super) struct Mounted {
 
 /// Returns the configuration files that a service gets as configs, or mounts from the stack's directory.
 /// `list` returns the names of the files in a directory.
-fn find(
-    service: &Service,
-    stack: &Stack,
-    contents: &Contents,
-    list: &dyn Fn(&str) -> Vec<String>,
-) -> Vec<Mounted> {
+fn find(service: &Service, stack: &Stack, list: &dyn Fn(&str) -> Vec<String>) -> Vec<Mounted> {
     let file = |path: &str, target: &str, place| {
         let (program, is_toml) =
             (Program::of(target, service)?, target.rsplit('.').next() == Some("toml"));
@@ -90,32 +85,20 @@ fn find(
         let new = new.filter(|new| found.iter().all(|it| it.path != new.path));
         found.extend(new);
     };
-    for target in binds.iter().map(|it| it.1).chain(USUAL_PATHS.iter().copied()) {
+    let usual = USUAL_PATHS
+        .iter()
+        .copied()
+        .chain(stack.surroundings.config_targets.iter().map(String::as_str));
+    for target in binds.iter().map(|it| it.1).chain(usual) {
         add(&mut found, target);
     }
-    let of_traefik = found.iter().filter(|it| it.program == Program::Traefik);
-    let named = of_traefik.filter_map(|it| traefik::directory(contents.get(&it.path)?, it.is_toml));
-    let named: Vec<&str> = named.chain(directory_option(service)).collect();
-    for (directory, ending) in
-        named.into_iter().map(|it| (it.trim_end_matches('/'), "")).chain(OF_NGINX)
-    {
+    for (directory, ending) in OF_NGINX {
         let files = origin(directory).map(|it| list(&it.0)).unwrap_or_default();
         for name in files.iter().filter(|it| it.ends_with(ending) && !it.starts_with('.')) {
             add(&mut found, &format!("{directory}/{name}"));
         }
     }
     found
-}
-
-/// Returns the value of Traefik's option `providers.file.directory`.
-fn directory_option(service: &Service) -> Option<&str> {
-    let mut words = service.command.iter().flatten().filter_map(|it| it.value.split_once('='));
-    let option =
-        words.find(|it| it.0.eq_ignore_ascii_case("--providers.file.directory")).map(|it| it.1);
-    let variable = || {
-        service.environment.iter().find(|it| it.name.value == "TRAEFIK_PROVIDERS_FILE_DIRECTORY")
-    };
-    option.or_else(|| Some(text(variable()?.value.as_ref())))
 }
 
 /// Returns the configuration files of a service that were read, each with its content.
@@ -128,7 +111,7 @@ pub(super) fn mounted<'s>(service: &Service, stack: &'s Stack) -> Vec<(Mounted, 
         let names = contents.keys().filter_map(|it| it.strip_prefix(directory)?.strip_prefix('/'));
         names.filter(|it| !it.contains('/')).map(str::to_owned).collect()
     };
-    let files = find(service, stack, contents, &list).into_iter();
+    let files = find(service, stack, &list).into_iter();
     files.filter_map(|it| contents.get(&it.path).map(|content| (it, content.as_str()))).collect()
 }
 
@@ -137,31 +120,31 @@ pub(super) fn mounted<'s>(service: &Service, stack: &'s Stack) -> Vec<(Mounted, 
 pub(crate) fn contents(stack: &Stack, disk: &dyn Files) -> (Contents, Vec<String>, Vec<String>) {
     let (mut found, mut unread, mut marked) = (Contents::new(), Vec::new(), Vec::new());
     for service in &stack.services {
-        // A file can name a directory with more files.
-        for _ in 0..2 {
-            let before = found.len();
-            for Mounted { path, .. } in
-                find(service, stack, &found, &|it| disk.file_names(Path::new(it)))
+        for Mounted { path, .. } in find(service, stack, &|it| disk.file_names(Path::new(it))) {
+            if found.contains_key(&path)
+                || unread.contains(&path)
+                || disk.size(Path::new(&path)).is_err()
             {
-                if found.contains_key(&path) || unread.contains(&path) {
-                    continue;
-                }
-                let Ok(size) = disk.size(Path::new(&path)) else { continue };
-                match (size <= LARGEST).then(|| disk.read(Path::new(&path)).ok()).flatten() {
-                    Some(bytes) => {
-                        marked
-                            .extend(bytes.starts_with("\u{feff}".as_bytes()).then(|| path.clone()));
-                        found.insert(path, decode(&bytes));
-                    }
-                    None => unread.push(path),
-                }
+                continue;
             }
-            if found.len() == before {
-                break;
+            match read_text(&path, disk) {
+                Some((text, is_marked)) => {
+                    marked.extend(is_marked.then(|| path.clone()));
+                    found.insert(path, text);
+                }
+                None => unread.push(path),
             }
         }
     }
     (found, unread, marked)
+}
+
+/// Returns the text of a configuration file, and whether it starts with a byte order mark. `None` if it is too
+/// large or cannot be read.
+pub(crate) fn read_text(path: &str, disk: &dyn Files) -> Option<(String, bool)> {
+    disk.size(Path::new(path)).ok().filter(|it| *it <= LARGEST)?;
+    let bytes = disk.read(Path::new(path)).ok()?;
+    Some((decode(&bytes), bytes.starts_with("\u{feff}".as_bytes())))
 }
 
 /// Decodes a file. If it is not UTF-8 or UTF-16, each byte outside ASCII becomes `?`.

@@ -6,10 +6,10 @@ mod haproxy;
 mod nginx;
 mod prometheus;
 mod tokens;
-mod traefik;
+pub(crate) mod traefik;
 mod words;
 
-pub(crate) use files::contents;
+pub(crate) use files::{contents, read_text};
 pub(crate) use prometheus::record_types;
 pub(crate) use words::{ConfigFile, config_files};
 
@@ -137,15 +137,6 @@ pub(crate) fn marked_for_nginx(service: &Service, stack: &Stack) -> Vec<Place> {
         .filter(|it| it.program == Program::Nginx && marked.contains(&it.path))
         .map(|it| it.place)
         .collect()
-}
-
-/// Returns the names of the options in the static configuration file of a Traefik, in lowercase and joined by
-/// dots. Returns `None` if that file was not read in full.
-pub(crate) fn traefik_options(service: &Service, stack: &Stack) -> Option<Vec<String>> {
-    let files = mounted(service, stack).into_iter().filter(|it| it.0.program == Program::Traefik);
-    let mut options =
-        files.filter_map(|(file, content)| traefik::option_names(content, file.is_toml));
-    options.find(|it| it.iter().any(|it| it.starts_with("entrypoints.")))
 }
 
 /// Adds the unresolved calls in the configuration files of a service.

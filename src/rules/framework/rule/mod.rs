@@ -354,6 +354,10 @@ impl<'a> Findings<'a> {
         self.files.iter().filter_map(|it| self.top(it.source))
     }
 
+    pub(crate) fn sources(&self) -> &'a Sources {
+        self.sources
+    }
+
     /// Returns the whole text of the file that contains `span`.
     pub fn whole_text(&self, span: Span) -> &'a str {
         &self.sources.get(span.source).text

@@ -50,14 +50,12 @@ mod exposed;
 mod moved;
 mod served;
 
-use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::Service;
-use swarm_plan_core::stack::field::known_items;
-use swarm_plan_core::stack::model::Text;
+use swarm_plan_core::source::{Named, Place};
+use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
-use crate::rules::traefik;
+use crate::rules::traefik::{Labels, Protocol, is_traefik, labels_of};
 
 pub(crate) const RULE: Rule = Rule {
     id: "image-port-not-exposed",
@@ -77,21 +75,13 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits { needs_registry: true, ..Traits::BREAKS };
 
-/// Returns the labels with the TCP ports to which Traefik sends requests, and those ports.
-fn routed_ports(service: &Named<Service>) -> Vec<(&Text, u32)> {
-    let labels = traefik::of_service(service);
-    // A service whose routers lead elsewhere, such as Traefik itself, has a port only because one is required.
-    let is_foreign = |it: &&Named<Text>| {
-        it.name.ends_with(".service")
-            && (it.value.ends_with("@internal") || it.value.ends_with("@file"))
-    };
-    if traefik::is_traefik(service) || labels.iter().any(is_foreign) {
-        return Vec::new();
-    }
-    let ports = labels.into_iter().filter(|it| {
-        let name = it.name.value.to_ascii_lowercase();
-        name.ends_with(".server.port") && !name.starts_with("traefik.udp.")
-    });
-    let ports = known_items(ports.map(|it| &it.value));
-    ports.filter_map(|it| Some((it, it.value.parse::<u16>().ok()?.into()))).collect()
+/// Returns the places of the TCP ports to which Traefik sends requests, and those ports.
+fn routed_ports(service: &Named<Service>, stack: &Stack) -> Vec<(Place, u32)> {
+    let labels = labels_of(service, stack).filter(|_| !is_traefik(service));
+    let balancers =
+        labels.into_iter().flat_map(Labels::balancers).filter(|it| it.protocol != Protocol::Udp);
+    let ports = balancers.filter_map(|it| it.node.get("loadbalancer.server.port"));
+    ports
+        .filter_map(|it| Some((it.value_at.place, it.text()?.parse::<u16>().ok()?.into())))
+        .collect()
 }

@@ -41,8 +41,9 @@ pub(super) fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) 
         let Some((old, new)) = old.zip(deployment.spec(service)) else { continue };
         let (before, after) = (own_ports(&old.spec), own_ports(new));
         let Some(next) = after.difference(&before).next() else { continue };
-        let routed =
-            routed_ports(service).into_iter().map(|it| ("Traefik still uses", it.0.place, it.1));
+        let routed = routed_ports(service, deployment.stack)
+            .into_iter()
+            .map(|it| ("Traefik still uses", it.0, it.1));
         let published = known_items(service.ports.iter().flat_map(|it| &it.target));
         let published =
             published.map(|it| ("the published port still leads to", it.place, it.value));

@@ -3,7 +3,7 @@
 use swarm_plan_core::image::Known;
 use swarm_plan_core::image::program::{Program, Protocol};
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::{has_unknown, known_items};
+use swarm_plan_core::stack::field::known_items;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
 
@@ -11,9 +11,9 @@ use crate::rules::built::is_built;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::Findings;
 use crate::rules::image::image_port_not_exposed::routed_ports;
-use crate::rules::listening::{has_number, lacks_port, may_name_port, may_use_tls};
-use crate::rules::services::{command_line, has_unknown_variable, known, named};
-use crate::rules::traefik::{has_settings_elsewhere, options, version};
+use crate::rules::listening::{lacks_port, may_name_port, may_use_tls};
+use crate::rules::services::{known, named};
+use crate::rules::traefik::{Section, proxy_of, table};
 
 /// The port on which Traefik serves its dashboard with `api.insecure`.
 const DASHBOARD: u32 = 8080;
@@ -32,7 +32,7 @@ fn advice(program: &Program) -> String {
 /// Checks the routes and the published ports of a service.
 pub(super) fn check_own(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(program) = stock(service, stack).map(|it| it.program()) else { return };
-    let (name, routed) = (named(service), routed_ports(service));
+    let (name, routed) = (named(service), routed_ports(service, stack));
     for (label, port) in routed.iter().filter(|it| lacks_port(service, program, it.1)) {
         found
             .report(*label, format!("Traefik uses port {port}, on which {name} does not listen"))
@@ -89,28 +89,39 @@ pub(super) fn check_calls(service: &Named<Service>, stack: &Stack, found: &mut F
     }
 }
 
-/// Reports a port that is published for a dashboard which Traefik does not serve on it.
-pub(super) fn check_dashboard(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+/// Reports a route or a published port for a dashboard which Traefik does not serve on that port.
+pub(super) fn check_dashboard(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    let Some(proxy) = proxy_of(service, stack).filter(|it| !it.is_open) else { return };
+    let points = proxy.entry_points();
+    let is_closed =
+        |port| points.iter().all(|it| it.address.is_some_and(|it| u32::from(it.port) != port));
+    let view = table(stack).view_of(&service.name);
+    let routers = view
+        .iter()
+        .flat_map(|it| it.entry(&service.name))
+        .flat_map(|it| it.definitions(Section::Routers));
+    let parts = routers.filter(|it| !it.object.is_open).filter_map(|it| Some(view?.parts(it)));
+    let parts = parts.filter(|it| it.unknown.is_empty() || it.known[0].object.node.has("tls"));
+    let parts = parts
+        .filter(|it| !it.middlewares().any(|it| it.is("redirectscheme") || it.is("redirectregex")));
+    let own = parts.flat_map(|it| it.known).filter(|it| {
+        it.entry.is_some_and(|it| it.stack.is_none() && it.service == service.name.value)
+    });
+    let mut ports = own.filter_map(|it| it.object.node.get("loadbalancer.server.port"));
+    if let Some(port) =
+        ports.find(|it| it.written().parse() == Ok(DASHBOARD) && is_closed(DASHBOARD))
+    {
+        found
+            .report(
+                port.value_at.place,
+                format!("the router leads to port {DASHBOARD}, on which Traefik does not listen"),
+            )
+            .help("for the dashboard, set the `service` of the router to `api@internal`")
+            .at_least(Severity::Warning);
+    }
     let mut targets = known_items(service.ports.iter().flat_map(|it| &it.target));
     let Some(target) = targets.find(|it| it.value == DASHBOARD) else { return };
-    if version(service).is_none_or(|it| it < 2)
-        || has_settings_elsewhere(service)
-        || has_unknown(command_line(service))
-        || has_unknown_variable(service)
-        || has_unknown(service.environment.iter().flat_map(|it| &it.value))
-    {
-        return;
-    }
-    let opens = |option: &str| {
-        has_number(option, DASHBOARD)
-            || ["api.insecure", "metrics.prometheus", "ping", "providers.rest"]
-                .iter()
-                .any(|it| option.starts_with(it))
-    };
-    let is_api = |option: &str| {
-        matches!(option, "api" | "api=true" | "api.dashboard" | "api.dashboard=true")
-    };
-    if options(service).any(|it| is_api(&it.0)) && !options(service).any(|it| opens(&it.0)) {
+    if proxy.options.has("api") && is_closed(DASHBOARD) {
         found
             .report(
                 target.place,

@@ -2,17 +2,15 @@
 
 use std::net::{IpAddr, Ipv4Addr};
 
-use swarm_plan_core::source::Place;
+use swarm_plan_core::source::{Named, Place};
 use swarm_plan_core::stack::field::{Field, known_items};
-use swarm_plan_core::stack::neighborhood::Key;
-use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack};
+
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::caddy;
 use crate::rules::calls::Program;
 use crate::rules::calls::config::{ConfigFile, config_files};
-use crate::rules::routing::{self, names};
-use crate::rules::traefik::{could_have_option, options};
+use crate::rules::traefik::{Definition, View, table};
 
 /// An address in Docker's default ingress network.
 const MESH: Ipv4Addr = Ipv4Addr::new(10, 0, 0, 2);
@@ -79,15 +77,10 @@ pub(super) fn has_real_addresses(proxy: &Service, stack: &Stack) -> bool {
     })
 }
 
-fn has_proxy_protocol(traefik: &Service) -> bool {
-    options(traefik).any(|it| it.0.contains(".proxyprotocol"))
-        || could_have_option(traefik, "entrypoints.web.proxyprotocol")
-}
-
 /// Returns the filters in the configuration files of a proxy.
 pub(super) fn of_files<'a>(proxy: &Service, stack: &'a Stack) -> Vec<Filter<'a>> {
     let files = config_files(proxy, stack);
-    let reads_header = has_word(&files, |it| it.contains("ipstrategy") || it == "trusted_proxies");
+    let reads_header = has_word(&files, |it| it == "trusted_proxies");
     let mut found = Vec::new();
     for file in &files {
         let servers = file
@@ -98,7 +91,6 @@ pub(super) fn of_files<'a>(proxy: &Service, stack: &'a Stack) -> Vec<Filter<'a>>
             let ports: Vec<u32> = listens
                 .filter_map(|it| it.words.get(1)?.rsplit(':').next()?.parse().ok())
                 .collect();
-            let (mut is_in_range, mut is_applied, mut previous) = (false, false, &[][..]);
             for directive in server {
                 let words = &directive.words[..];
                 let has = |name: &str| {
@@ -110,21 +102,7 @@ pub(super) fn of_files<'a>(proxy: &Service, stack: &'a Stack) -> Vec<Filter<'a>>
                         has("remote_ip") && !has("forwarded") || has("client_ip") && !reads_header
                     }
                     Program::HaProxy => has("src"),
-                    Program::Traefik => {
-                        if let Some(name) = allow_list_name(words, previous) {
-                            let is_it = |it: &str| {
-                                it.split('@').next().is_some_and(|it| it.eq_ignore_ascii_case(name))
-                            };
-                            is_applied = is_used(name, proxy, stack) || has_word(&files, is_it);
-                        }
-                        previous = words;
-                        // The items of the list can follow in further lines.
-                        let is_item =
-                            words[0] == "-" || words[0].starts_with(|it: char| it.is_ascii_digit());
-                        is_in_range = has("sourcerange") || is_in_range && is_item;
-                        is_in_range && is_applied && !reads_header && !has_proxy_protocol(proxy)
-                    }
-                    Program::Prometheus => false,
+                    Program::Prometheus | Program::Traefik => false,
                 };
                 if let Some(matches) = is_filter.then(|| matches(words.iter().copied())).flatten() {
                     let line = Some((file.name, directive.line));
@@ -136,59 +114,52 @@ pub(super) fn of_files<'a>(proxy: &Service, stack: &'a Stack) -> Vec<Filter<'a>>
     found
 }
 
-/// The name of a middleware that a label applies, in lower case and without its provider.
-#[derive(PartialEq, Eq, Hash)]
-struct Applied(String);
-
-impl Applied {
-    fn by(service: &Service) -> Vec<Self> {
-        let labels = service.deploy.iter().flat_map(|it| &it.labels);
-        let lists = labels.filter(|it| it.name.to_ascii_lowercase().ends_with(".middlewares"));
-        let names = lists.flat_map(|it| names(&it.value)).filter_map(|it| it.split('@').next());
-        names.map(|it| Self(it.to_ascii_lowercase())).collect()
-    }
-}
-
-impl Key for Applied {
-    fn of_service(_: &NeighborStack, it: &NeighborService) -> Vec<Self> {
-        Self::by(&it.service)
-    }
-}
-
-/// Whether a label or an option of Traefik applies a middleware.
-fn is_used(name: &str, proxy: &Service, stack: &Stack) -> bool {
-    let key = Applied(name.to_ascii_lowercase());
-    let is_it = |it: &str| it.split('@').next().is_some_and(|it| it.eq_ignore_ascii_case(name));
-    stack.services.iter().any(|it| Applied::by(it).contains(&key))
-        || stack.neighborhood().services(key).next().is_some()
-        || options(proxy).any(|(it, _)| {
-            it.split_once(".middlewares=").is_some_and(|it| it.1.split(',').any(is_it))
-        })
-}
-
-/// Returns the name of the middleware whose allow list starts in a line of TOML or YAML.
-fn allow_list_name<'a>(words: &[&'a str], previous: &[&'a str]) -> Option<&'a str> {
-    let parts = previous.last().into_iter().chain(words).flat_map(|it| it.split('.'));
-    let parts: Vec<_> = parts.map(|it| it.trim_end_matches(':')).collect();
-    let is_list = |it: &str| ["ipallowlist", "ipwhitelist"].contains(&&*it.to_ascii_lowercase());
-    parts.windows(2).rfind(|it| is_list(it[1])).map(|it| it[0])
-}
-
-/// Returns the allow lists that the labels of a stack define, and that something uses.
-pub(super) fn of_traefik_labels<'a>(proxy: &Service, stack: &'a Stack) -> Vec<Filter<'a>> {
-    if has_proxy_protocol(proxy) {
-        return Vec::new();
-    }
-    let (definitions, _) = routing::of_stack(stack);
-    let filters = definitions.iter().filter(|it| it.section == "middlewares").filter_map(|it| {
-        let kind = ["ipallowlist", "ipwhitelist"].into_iter().find(|kind| it.has(kind))?;
-        let list = it.value(&format!("{kind}.sourcerange"))?;
-        let matches = matches(names(list))?;
-        let is_meant =
-            !it.may_have(&format!("{kind}.ipstrategy")) && is_used(&it.name, proxy, stack);
-        is_meant.then(|| Filter { matches, place: list.place, line: None, ports: Vec::new() })
+/// Returns the allow lists among the wanted definitions that something uses.
+fn of_traefik(view: &View, is_wanted: fn(&Definition) -> bool) -> Vec<Filter<'_>> {
+    let sees_mesh = view.proxy().is_some_and(|proxy| {
+        !proxy.is_open
+            && !proxy.options.below("entrypoints").iter().any(|it| it.has("proxyprotocol"))
     });
+    let mut applied = None;
+    let filters = view.definitions().filter(|it| sees_mesh && is_wanted(it)).filter_map(
+        |Definition { object, .. }| {
+            let kind =
+                ["ipallowlist", "ipwhitelist"].iter().find_map(|it| object.node.child(it))?;
+            let list = kind.child("sourcerange").filter(|it| !it.is_unknown())?;
+            let judged = list
+                .items()
+                .into_iter()
+                .enumerate()
+                .filter_map(|(at, it)| Some((matches([it])?, at)));
+            let (matches, item) = judged.min_by_key(|it| it.0 != Matches::Everyone)?;
+            let is_applied =
+                applied.get_or_insert_with(|| view.applied_middlewares()).contains(object.name());
+            let line = list
+                .value_at
+                .file()
+                .map(|it| (it.name(), list.item_lines.get(item).copied().unwrap_or(it.line)));
+            (is_applied && !object.is_open && !kind.has("ipstrategy")).then(|| Filter {
+                matches,
+                place: list.value_at.place,
+                line,
+                ports: Vec::new(),
+            })
+        },
+    );
     filters.collect()
+}
+
+/// Returns the allow lists in the labels of a stack.
+pub(super) fn of_traefik_labels(view: &View) -> Vec<Filter<'_>> {
+    of_traefik(view, |it| it.entry.is_some_and(|it| it.stack.is_none()))
+}
+
+/// Returns the allow lists in the files of routes of a service, if it runs Traefik.
+pub(super) fn of_traefik_files<'a>(proxy: &Named<Service>, stack: &'a Stack) -> Vec<Filter<'a>> {
+    table(stack)
+        .view_from(&proxy.name)
+        .map(|it| of_traefik(it, |it| it.entry.is_none()))
+        .unwrap_or_default()
 }
 
 /// Returns the `remote_ip` matchers in the labels of a stack.

@@ -59,7 +59,7 @@ use crate::rules::network::address_filter_behind_mesh::filters::{Filter, Matches
 use crate::rules::network::mesh::mesh_ports;
 use crate::rules::reach::{Peer, Proxy};
 use crate::rules::services::named;
-use crate::rules::traefik::has_settings_elsewhere;
+use crate::rules::traefik::table;
 
 pub(crate) const RULE: Rule = Rule {
     id: "address-filter-behind-mesh",
@@ -79,16 +79,18 @@ const ADMIN_PORTS: &[u32] = &[2019, 8080];
 fn check(stack: &Stack, found: &mut Findings) {
     let mut of_labels = Vec::new();
     if let [proxy] = Peer::find(stack, Proxy::Traefik)[..] {
-        // The settings in the files of another stack are not known.
-        let is_known = matches!(proxy, Peer::Own(_)) || !has_settings_elsewhere(proxy.service());
         of_labels
-            .extend(is_known.then(|| (proxy, filters::of_traefik_labels(proxy.service(), stack))));
+            .extend(table(stack).views.first().map(|it| (proxy, filters::of_traefik_labels(it))));
     }
     if let [proxy] = caddy::proxies(stack)[..] {
         of_labels.push((proxy, filters::of_caddy_labels(stack)));
     }
     let proxies = stack.services.iter().filter(|it| mesh_ports(it).next().is_some());
-    let of_files = proxies.map(|it| (Peer::Own(it), filters::of_files(it, stack)));
+    let of_files = proxies.map(|it| {
+        let mut filters = filters::of_files(it, stack);
+        filters.extend(filters::of_traefik_files(it, stack));
+        (Peer::Own(it), filters)
+    });
     let mut reported: Vec<&Named<Service>> = Vec::new();
     for (proxy, filters) in of_labels.into_iter().chain(of_files) {
         let service = proxy.service();

@@ -1,13 +1,13 @@
 //! Reports container labels that a tool reads only from services.
 
 use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::could_start_with;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::fixes::labels_to_deploy;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
-use crate::rules::traefik::could_have_label;
 
 /// Label prefixes, each with the tool that reads them.
 const READERS: &[(&str, &str)] = &[
@@ -20,8 +20,11 @@ const READERS: &[(&str, &str)] = &[
 pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for (prefix, program) in READERS {
         let starts = |it: &&Named<Text>| it.name.value.starts_with(prefix);
-        let seen = service.deploy.iter().flat_map(|it| &it.labels).any(|it| starts(&it))
-            || could_have_label(service, prefix);
+        let seen = service
+            .deploy
+            .iter()
+            .flat_map(|it| &it.labels)
+            .any(|it| starts(&it) || could_start_with(&it.name, prefix));
         if let Some(first) = service.labels.iter().find(starts).filter(|_| !seen) {
             let patch = labels_to_deploy(found, service, |it| it.starts_with(prefix));
             found

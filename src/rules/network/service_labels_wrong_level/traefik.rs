@@ -1,43 +1,54 @@
 //! Reports Traefik labels that are set on containers instead of the service.
 
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::fixes::labels_to_deploy;
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
-use crate::rules::reach::Proxy;
-use crate::rules::traefik::{
-    could_have_label, could_read_containers, labels, may_read_containers, reads_containers,
-};
+use crate::rules::traefik::{Labels, Node, Proxy, Version, arguments, is_label, is_traefik, table};
 
 pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    let seen = service.deploy.iter().any(|it| labels(&it.labels).next().is_some())
-        || could_have_label(service, "traefik.");
-    let Some(first) = labels(&service.labels).next().filter(|_| !seen) else { return };
-    if first.name.value.eq_ignore_ascii_case("traefik.enable")
-        && Field::of(&first.value).may_be(|it| it == "false")
-    {
+    let Some(first) = service.labels.iter().find(|it| is_label(&it.name)) else { return };
+    let (table, labels) = (table(stack), Labels::read(&service.labels, Version::default()));
+    let may_be_off = labels.is_off() || labels.tree.child("enable").is_some_and(Node::is_unknown);
+    if may_be_off || table.views.iter().any(|it| it.entry(&service.name).is_some()) {
         return;
     }
-    // Without swarm mode, Traefik does read container labels.
-    if stack.services.iter().any(|it| reads_containers(it) || could_read_containers(it)) {
+    let may_read = |it: &Proxy| it.container_provider().is_some() || it.has_unknown_flag;
+    if table.proxies().any(may_read) || stack.services.iter().any(|it| is_unnamed_reader(it)) {
         return;
     }
-    let is_meant = |it: &str| it.to_ascii_lowercase().starts_with("traefik.");
-    // Moving the labels would take every route from such a proxy.
-    let is_doubtful =
-        stack.services.iter().chain(Proxy::Traefik.around(stack)).any(|it| may_read_containers(it));
-    let patch = labels_to_deploy(found, service, is_meant).filter(|_| !is_doubtful);
-    let help = if is_doubtful {
-        "if Traefik uses its provider for Swarm, move the Traefik labels to `deploy.labels`"
+    // Moving the labels would take every route from a proxy that reads containers.
+    let is_sure =
+        table.proxies().any(|it| it.provider().is_some()) && table.proxies().all(|it| !it.is_open);
+    if is_sure {
+        let patch = labels_to_deploy(found, service, is_label);
+        found
+            .report(
+                first.name.place,
+                "Traefik ignores labels under `labels`; it reads `deploy.labels`",
+            )
+            .note("Requests to this service get `404 page not found`.")
+            .help("move the Traefik labels to `deploy.labels`")
+            .fix(Patch::risky(patch, "move the labels to `deploy.labels`"));
     } else {
-        "move the Traefik labels to `deploy.labels`"
-    };
-    found
-        .report(first.name.place, "Traefik ignores labels under `labels`; it reads `deploy.labels`")
-        .note("Requests to this service get `404 page not found`.")
-        .help(help)
-        .fix(Patch::risky(patch, "move the labels to `deploy.labels`"));
+        found
+            .draft()
+            .assuming(Assumption::Likely)
+            .report(
+                first.name.place,
+                "if Traefik reads the swarm, it ignores `labels` and needs `deploy.labels`",
+            )
+            .help(
+                "move the Traefik labels to `deploy.labels` if Traefik uses its provider for Swarm",
+            );
+    }
+}
+
+/// Whether a service has the flags of a Traefik that reads containers, although its image has another name.
+fn is_unnamed_reader(service: &Service) -> bool {
+    let has = |start: &str| arguments(service).any(|it| it.0.starts_with(start));
+    has("providers.docker") && !has("providers.docker.swarmmode") && !is_traefik(service)
 }

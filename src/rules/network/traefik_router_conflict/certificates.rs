@@ -7,7 +7,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::rules::framework::rule::Findings;
 use crate::rules::services::{mode, replicas};
 use crate::rules::texts;
-use crate::rules::traefik::{options, version};
+use crate::rules::traefik::{is_traefik, options};
 use crate::rules::words::code;
 
 const STORES: &[&str] = &["boltdb", "consul", "etcd", "zookeeper"];
@@ -15,19 +15,20 @@ const STORES: &[&str] = &["boltdb", "consul", "etcd", "zookeeper"];
 pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let is_global = mode(service) == "global";
     let are_several = replicas(service).is_some_and(|it| it > 1);
-    if version(service).is_none()
+    if !is_traefik(service)
         || !(are_several || is_global && stack.surroundings.nodes.let_move(service) == Holds::Yes)
     {
         return;
     }
+    let options = options(service, stack);
     // Traefik 1 can share certificates in a key-value store, and then only one instance requests
     // them.
-    if options(service).any(|it| STORES.iter().any(|store| it.0.starts_with(store))) {
+    if options.iter().any(|it| STORES.iter().any(|store| it.0.starts_with(store))) {
         return;
     }
     // A DNS challenge works whichever instance requested it.
     let has_acme = |it: &str| it.starts_with("acme.") || it.contains(".acme.");
-    let mut all = options(service).filter(|it| has_acme(&it.0));
+    let mut all = options.iter().filter(|it| has_acme(&it.0));
     let Some((_, option)) =
         all.find(|it| it.0.contains("tlschallenge") || it.0.contains("httpchallenge"))
     else {

@@ -2,8 +2,11 @@
 //!
 //! ## Why
 //!
-//! Traefik uses router names for all services together. If 2 services define different rules for
-//! the same router, Traefik ignores the router, and requests to both services fail.
+//! Traefik has one set of names for the whole swarm. If 2 services define a router or a middleware with any
+//! difference, Traefik discards both.
+//!
+//! - If they define the same Traefik service, it sends requests to both in turn.
+//! - A router gets no requests if another one matches all of them first.
 //!
 //! Several instances of Traefik do not share certificates, and Let's Encrypt sometimes reaches the
 //! wrong instance.
@@ -83,11 +86,10 @@
 //! the correct instance receives the challenge request". Reported in traefik/traefik#7738.
 
 mod certificates;
-mod neighbors;
-mod routers;
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
+use crate::rules::traefik::{Topic, report};
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-router-conflict",
@@ -96,8 +98,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     preset: Preset::Default,
     check: Check::Several(&[
-        Check::Stack(routers::check),
-        Check::Stack(neighbors::check),
+        Check::Stack(|stack, found| report(Topic::Conflict, stack, found)),
         Check::Service(certificates::check),
     ]),
     formerly: &["traefik-acme-replicas"],

@@ -1,0 +1,154 @@
+//! Reads one of Traefik's files, in YAML or TOML, into a tree.
+
+use std::borrow::Cow;
+use std::ops::Range;
+use std::sync::Arc;
+
+use swarm_plan_core::source::{Place, SourceId};
+use swarm_plan_core::yaml;
+use toml::de::{DeTable, DeValue};
+
+use crate::rules::calls::config::traefik::tree::{
+    FilePart, Location, MAX_DEPTH, Node, Origin, Value,
+};
+
+/// Stands for a text that a template or a conversion decides.
+const UNKNOWN: &str = "${…}";
+
+/// As much of a file as could be read.
+pub(crate) struct Parsed {
+    pub tree: Node,
+    /// The byte offset of the first syntax error.
+    pub error: Option<usize>,
+}
+
+struct Reader<'a> {
+    content: &'a str,
+    path: Arc<str>,
+    place: Place,
+    /// The offsets of the line breaks.
+    breaks: Vec<usize>,
+}
+
+/// Parses the `content` of the file at `path`, which a service mounts at `place`.
+pub(crate) fn parse(content: &str, is_toml: bool, path: &str, place: Place) -> Parsed {
+    let sign = if content.contains('\n') { b'\n' } else { b'\r' };
+    let breaks = memchr::memchr_iter(sign, content.as_bytes()).collect();
+    let (reader, text) =
+        (Reader { content, path: path.into(), place, breaks }, without_actions(content));
+    if is_toml {
+        let (table, errors) = DeTable::parse_recoverable(&text);
+        let tree = reader.toml(&DeValue::Table(table.into_inner()), 0..0, 0);
+        Parsed { tree, error: errors.first().map(|it| it.span().map_or(0, |it| it.start)) }
+    } else {
+        let document = yaml::parse(SourceId::default(), &text);
+        let error = document.errors.first().map(|it| it.span.start());
+        Parsed { tree: reader.yaml(&document.root, 0), error }
+    }
+}
+
+/// Whether a line has only actions of a template, which can add or remove keys.
+pub(crate) fn is_action(line: &str) -> bool {
+    line.trim().starts_with("{{") && line.trim().ends_with("}}")
+}
+
+/// Overwrites the actions of a Go template, such as `{{ env "HOST" }}`, and keeps all offsets. A line that has
+/// only an action becomes blank.
+fn without_actions(content: &str) -> Cow<'_, str> {
+    if !content.contains("{{") {
+        return content.into();
+    }
+    let mut text = String::with_capacity(content.len());
+    for mut line in content.split_inclusive(['\n', '\r']) {
+        let filler = if is_action(line) { " " } else { "x" };
+        while let Some((before, (action, rest))) =
+            line.split_once("{{").and_then(|it| Some((it.0, it.1.split_once("}}")?)))
+        {
+            text.extend([before, &filler.repeat(action.len() + "{{}}".len())]);
+            line = rest;
+        }
+        text.push_str(line);
+    }
+    text.into()
+}
+
+impl Reader<'_> {
+    fn location(&self, range: Range<usize>) -> Location {
+        let line = self.breaks.partition_point(|it| *it < range.start) + 1;
+        let part = FilePart { path: Arc::clone(&self.path), line, range };
+        Location { place: self.place, origin: Origin::File(part) }
+    }
+
+    /// Returns a text that was parsed from `range`, unless a template is written there.
+    fn known<'t>(&self, text: &'t str, range: &Range<usize>) -> &'t str {
+        if self.content.get(range.clone()).is_some_and(|it| it.contains("{{")) {
+            UNKNOWN
+        } else {
+            text
+        }
+    }
+
+    fn named(&self, name: &str, range: Range<usize>, node: Node) -> Node {
+        Node { name: self.known(name, &range).to_owned(), name_at: self.location(range), ..node }
+    }
+
+    fn yaml(&self, source: &yaml::Node, depth: usize) -> Node {
+        let range = source.span().range();
+        let mut node = Node { value_at: self.location(range.clone()), ..Node::default() };
+        match &source.value {
+            yaml::Value::Map(map) if depth < MAX_DEPTH => {
+                for yaml::Entry { key, node: value } in &map.entries {
+                    let value = self.yaml(value, depth + 1);
+                    node.children.push(self.named(&key.text, key.span.range(), value));
+                }
+            }
+            yaml::Value::List(items) if depth < MAX_DEPTH => {
+                set_items(&mut node, items.iter().map(|it| self.yaml(it, depth + 1)).collect());
+            }
+            yaml::Value::Null => node.value = Value::Null,
+            yaml::Value::Bool(it) => node.value = Value::Text(it.to_string()),
+            yaml::Value::Int(it) => node.value = Value::Text(it.to_string()),
+            yaml::Value::Text(it) => node.value = Value::of(self.known(it, &range)),
+            _ => node.value = Value::of(UNKNOWN),
+        }
+        node
+    }
+
+    fn toml(&self, source: &DeValue, range: Range<usize>, depth: usize) -> Node {
+        let mut node = Node::default();
+        match source {
+            DeValue::Table(table) if depth < MAX_DEPTH => {
+                for (key, value) in table {
+                    let value = self.toml(value.get_ref(), value.span(), depth + 1);
+                    node.children.push(self.named(key.get_ref(), key.span(), value));
+                }
+            }
+            DeValue::Array(items) if depth < MAX_DEPTH => {
+                let items = items.iter().map(|it| self.toml(it.get_ref(), it.span(), depth + 1));
+                set_items(&mut node, items.collect());
+            }
+            DeValue::Boolean(it) => node.value = Value::Text(it.to_string()),
+            DeValue::Integer(it) if it.radix() == 10 => node.value = Value::of(it.as_str()),
+            DeValue::String(it) => node.value = Value::of(self.known(it, &range)),
+            _ => node.value = Value::of(UNKNOWN),
+        }
+        Node { value_at: self.location(range), ..node }
+    }
+}
+
+/// Makes a node a list of texts, or else of sections.
+fn set_items(node: &mut Node, items: Vec<Node>) {
+    if items.iter().all(|it| it.value != Value::None) {
+        let texts = items.iter().filter(|it| it.value != Value::Null);
+        node.item_lines =
+            texts.clone().filter_map(|it| it.value_at.file()).map(|it| it.line).collect();
+        node.value = Value::List(texts.map(|it| it.written().to_owned()).collect());
+    } else {
+        let named = |(at, it): (usize, Node)| Node {
+            name: format!("[{at}]"),
+            name_at: it.value_at.clone(),
+            ..it
+        };
+        node.children = items.into_iter().enumerate().map(named).collect();
+    }
+}

@@ -1,0 +1,281 @@
+//! The tree into which Traefik reads labels, flags, variables and files alike.
+
+use std::ops::Range;
+use std::sync::Arc;
+
+use swarm_plan_core::image::traefik::{Key, Meaning, Type};
+use swarm_plan_core::source::Place;
+use swarm_plan_core::value::duration;
+
+/// The number of levels that are read. No key of Traefik is nearly as deep.
+pub(crate) const MAX_DEPTH: usize = 24;
+
+/// The number of labels, flags or variables of one service that are read.
+pub(crate) const MAX_SETTINGS: usize = 4000;
+
+/// Where a key or a value is written.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Location {
+    /// The place in the stack file. For a file, that of its config or mount.
+    pub place: Place,
+    pub origin: Origin,
+}
+
+/// The kind of text that has a key or a value.
+#[derive(Clone, Debug, Default)]
+pub(crate) enum Origin {
+    #[default]
+    Whole,
+    /// A word in the name of a label, at this byte offset.
+    Label(usize),
+    /// This word of a command.
+    Flag(Arc<str>),
+    File(FilePart),
+}
+
+/// A piece of one of Traefik's files.
+#[derive(Clone, Debug)]
+pub(crate) struct FilePart {
+    /// The absolute path in the repository.
+    pub path: Arc<str>,
+    /// Starts at 1.
+    pub line: usize,
+    /// In bytes.
+    pub range: Range<usize>,
+}
+
+impl FilePart {
+    /// Returns the name of the file, without its directory.
+    pub(crate) fn name(&self) -> &str {
+        self.path.rsplit(['/', '\\']).next().unwrap_or_default()
+    }
+}
+
+impl Location {
+    pub(crate) fn at(place: Place) -> Self {
+        Self { place, origin: Origin::Whole }
+    }
+
+    pub(crate) fn file(&self) -> Option<&FilePart> {
+        if let Origin::File(part) = &self.origin { Some(part) } else { None }
+    }
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Value {
+    /// The key only has other keys, or is `{}`.
+    #[default]
+    None,
+    /// Nothing follows the key in a file.
+    Null,
+    Text(String),
+    /// A list in a file.
+    List(Vec<String>),
+    /// A text with `${NAME}` for each part that is not known.
+    Unknown(String),
+}
+
+impl Value {
+    pub(crate) fn of(text: &str) -> Self {
+        if has_unknown_part(text) {
+            Self::Unknown(text.to_owned())
+        } else {
+            Self::Text(text.to_owned())
+        }
+    }
+}
+
+/// Whether a text has `${NAME}`. `${1}` is a group of a regular expression.
+pub(crate) fn has_unknown_part(text: &str) -> bool {
+    text.contains('$')
+        && text.split("${").skip(1).any(|it| !it.starts_with(|it: char| it.is_ascii_digit()))
+}
+
+/// Whether two names are equal for some values of their unknown parts.
+pub(crate) fn may_be_equal(one: &str, other: &str) -> bool {
+    fn ends(name: &str) -> Option<(&str, &str)> {
+        Some((name.split_once("${")?.0, name.rsplit_once('}')?.1))
+    }
+    let fits = |(start, end), name: &str| name.starts_with(start) && name.ends_with(end);
+    match (ends(one), ends(other)) {
+        (None, None) => one == other,
+        (Some(ends), None) => fits(ends, other),
+        (None, Some(ends)) => fits(ends, one),
+        (Some(one), Some(other)) => {
+            (one.0.starts_with(other.0) || other.0.starts_with(one.0))
+                && (one.1.ends_with(other.1) || other.1.ends_with(one.1))
+        }
+    }
+}
+
+/// Parses a boolean as Go does.
+pub(crate) fn boolean(text: &str) -> Option<bool> {
+    match text {
+        "true" | "True" | "TRUE" | "1" | "t" | "T" => Some(true),
+        "false" | "False" | "FALSE" | "0" | "f" | "F" => Some(false),
+        _ => None,
+    }
+}
+
+/// Parses a duration, in nanoseconds. A bare number is in seconds.
+pub(crate) fn nanoseconds(text: &str) -> Option<i64> {
+    let seconds = text.parse::<i64>().ok().map(|it| it.saturating_mul(1_000_000_000));
+    seconds.or_else(|| duration::read(text).ok())
+}
+
+/// A key with its value, or with the keys below it.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Node {
+    /// As written. An item of a list of sections is called `[0]`.
+    pub name: String,
+    pub value: Value,
+    pub children: Vec<Node>,
+    /// The first mention of the key.
+    pub name_at: Location,
+    pub value_at: Location,
+    /// The line of each item, if the value is a list in a file.
+    pub item_lines: Vec<usize>,
+    /// Its row in the table, once it is decoded.
+    pub key: Option<&'static Key>,
+}
+
+impl Node {
+    /// Returns the node at a path with dots, and adds it if it is missing.
+    pub(crate) fn insert(&mut self, path: &str, at: &Location) -> &mut Self {
+        let (mut node, mut offset) = (self, 0);
+        for word in path.splitn(MAX_DEPTH, '.') {
+            let mut at = at.clone();
+            if let Origin::Label(start) = &mut at.origin {
+                *start += offset;
+            }
+            offset += word.len() + 1;
+            node = match word.ends_with(']').then(|| word.find('[')).flatten() {
+                Some(index @ 1..) => {
+                    node.entry(&word[..index], at.clone()).entry(&word[index..], at)
+                }
+                _ => node.entry(word, at),
+            };
+        }
+        node
+    }
+
+    fn entry(&mut self, name: &str, name_at: Location) -> &mut Self {
+        let known = self.children.iter().rposition(|it| it.is(name));
+        let index = known.unwrap_or_else(|| {
+            let value_at = name_at.clone();
+            self.children.push(Self {
+                name: name.to_owned(),
+                name_at,
+                value_at,
+                ..Self::default()
+            });
+            self.children.len() - 1
+        });
+        let child = &mut self.children[index];
+        // Traefik sorts the keys, and keeps the first spelling.
+        if name < child.name.as_str() {
+            name.clone_into(&mut child.name);
+        }
+        child
+    }
+
+    /// Whether it has this name, in any letter case.
+    pub(crate) fn is(&self, name: &str) -> bool {
+        self.name.eq_ignore_ascii_case(name)
+    }
+
+    pub(crate) fn child(&self, name: &str) -> Option<&Self> {
+        self.children.iter().find(|it| it.is(name))
+    }
+
+    /// Returns the node at a path with dots.
+    pub(crate) fn get(&self, path: &str) -> Option<&Self> {
+        path.split('.').try_fold(self, Self::child)
+    }
+
+    pub(crate) fn has(&self, path: &str) -> bool {
+        self.get(path).is_some()
+    }
+
+    /// Returns the keys of the section at a path.
+    pub(crate) fn below(&self, path: &str) -> &[Self] {
+        self.get(path).map_or(&[], |it| &it.children)
+    }
+
+    /// Like [`Self::get`], for a key whose value is not empty.
+    pub(crate) fn filled(&self, path: &str) -> Option<&Self> {
+        self.get(path).filter(|it| it.is_unknown() || !it.items().is_empty())
+    }
+
+    /// Returns the value, if it is one known text.
+    pub(crate) fn text(&self) -> Option<&str> {
+        if let Value::Text(text) = &self.value { Some(text) } else { None }
+    }
+
+    /// Like [`Self::text`], with the unknown parts.
+    pub(crate) fn written(&self) -> &str {
+        if let Value::Text(text) | Value::Unknown(text) = &self.value { text } else { "" }
+    }
+
+    pub(crate) fn text_at(&self, path: &str) -> Option<&str> {
+        self.get(path)?.text()
+    }
+
+    /// Returns the boolean at a path, or `default` if there is no such key. `None` if it is unknown or invalid.
+    pub(crate) fn boolean_at(&self, path: &str, default: bool) -> Option<bool> {
+        self.get(path).map_or(Some(default), |it| boolean(it.text()?))
+    }
+
+    /// Returns the duration at a path in milliseconds, or `default` if there is no such key. `None` if it is
+    /// unknown or invalid.
+    pub(crate) fn millis_at(&self, path: &str, default: u64) -> Option<u64> {
+        let Some(node) = self.get(path) else { return Some(default) };
+        u64::try_from(nanoseconds(node.text()?)? / 1_000_000).ok()
+    }
+
+    pub(crate) fn is_unknown(&self) -> bool {
+        matches!(self.value, Value::Unknown(_))
+    }
+
+    pub(crate) fn meaning(&self) -> Option<Meaning> {
+        self.key?.meaning
+    }
+
+    /// Returns the items of a list, or else the value unless it is empty. They can have unknown parts.
+    pub(crate) fn items(&self) -> Vec<&str> {
+        match (&self.value, self.written()) {
+            (Value::List(items), _) => items.iter().map(String::as_str).collect(),
+            (_, "") => Vec::new(),
+            (_, text) if self.key.is_some_and(|it| it.kind == Type::List) => {
+                text.split(',').map(str::trim).collect()
+            }
+            (_, text) => vec![text],
+        }
+    }
+
+    /// Returns this node and all below it, the upper ones first.
+    pub(crate) fn all(&self) -> Vec<&Self> {
+        let (mut all, mut next) = (vec![self], 0);
+        while let Some(&node) = all.get(next) {
+            all.extend(&node.children);
+            next += 1;
+        }
+        all
+    }
+
+    /// Returns the nodes below this one, each with its path in lowercase.
+    pub(crate) fn paths(&self) -> Vec<(String, &Self)> {
+        let mut all = Vec::new();
+        self.add_paths("", &mut all);
+        all
+    }
+
+    fn add_paths<'a>(&'a self, prefix: &str, all: &mut Vec<(String, &'a Self)>) {
+        for child in &self.children {
+            let path = format!("{prefix}{}", child.name.to_ascii_lowercase());
+            let prefix = format!("{path}.");
+            all.push((path, child));
+            child.add_paths(&prefix, all);
+        }
+    }
+}

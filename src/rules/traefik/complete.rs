@@ -1,0 +1,147 @@
+//! What Traefik adds to the labels of a service, and what it cannot add: ports, services of routers, and rules.
+
+use swarm_plan_core::image::facts::ImageConfig;
+use swarm_plan_core::stack::Stack;
+
+use crate::rules::calls::config::traefik::tree::{Node, has_unknown_part};
+use crate::rules::traefik::fault::{Certainty, Effect, Fault, Topic};
+use crate::rules::traefik::labels::{Labels, Object, Protocol, Section};
+use crate::rules::traefik::select::Selection;
+use crate::rules::traefik::version::Version;
+use crate::rules::traefik::view::{Definition, Entry, View};
+use crate::rules::words::{code, listed};
+
+/// Returns the fault of a service that Traefik drops for lack of a port.
+pub(super) fn check_ports(entry: &Entry, version: Version, stack: &Stack) -> Option<Fault> {
+    let labels = &entry.labels;
+    if labels.is_open || labels.has_wrong_key {
+        return None;
+    }
+    let fault = |node: &Node, message: String, protocol: Protocol, name: &str| {
+        let config = stack.service(&entry.service).and_then(|it| stack.images.config(it));
+        let exposed: Vec<u32> = config.into_iter().flat_map(ImageConfig::tcp_ports).collect();
+        let port = if let [only] = exposed[..] { only.to_string() } else { "PORT".to_owned() };
+        let label =
+            format!("traefik.{}.services.{name}.loadbalancer.server.port={port}", protocol.key());
+        let fault = Fault::new(Topic::NoPort, Effect::DropsService, &node.name_at, message);
+        fault
+            .help(format!("add the label `{label}`"))
+            .only_if(labels.router().is_none(), Certainty::Likely)
+    };
+    let ignores = |what: &str, port: &str| {
+        format!("Traefik ignores {what}{}, because no label sets {port}", code(&entry.service))
+    };
+    for service in labels.objects(Section::Services).filter(|it| !it.is_open) {
+        let key = |name| service.node.get("loadbalancer.server")?.filled(name);
+        match (key("port"), key("url").filter(|_| !version.is_before([3, 0, 1]))) {
+            (None, None) => {
+                let message =
+                    ignores("", &format!("the port of its service {}", code(service.name())));
+                let fault = fault(service.node, message, service.protocol, service.name());
+                return Some(fault.only_if(key("url").is_some(), Certainty::ForThisProxy));
+            }
+            (port, Some(url))
+                if version.is_since([3, 4, 0])
+                    && port.or(key("scheme")).is_some_and(|it| !it.is_unknown()) =>
+            {
+                let message = "Traefik does not accept `url` together with `port` or `scheme`";
+                let fault = Fault::new(Topic::Value, Effect::DropsService, &url.value_at, message);
+                return Some(
+                    fault.help("keep only `url`, or remove it").only(Certainty::ForThisProxy),
+                );
+            }
+            _ => {}
+        }
+    }
+    for protocol in Protocol::ALL {
+        let first = |section: Section| section.nodes(protocol, &labels.tree).first();
+        let is_read = protocol == Protocol::Http && entry.selection == Selection::Read;
+        let user =
+            first(Section::Routers).or_else(|| first(Section::Middlewares).filter(|_| is_read));
+        if let Some(user) = user.filter(|_| first(Section::Services).is_none()) {
+            let what = if labels.router().is_some() { "" } else { "the middlewares of " };
+            let port = match labels.objects(Section::Services).next() {
+                Some(_) => format!("its port for {}", protocol.key().to_ascii_uppercase()),
+                None => "its port".to_owned(),
+            };
+            return Some(fault(user, ignores(what, &port), protocol, "NAME"));
+        }
+    }
+    let has_port =
+        || labels.ignored.all().into_iter().chain(labels.tree.all()).any(|it| it.is("port"));
+    let frontend = labels.ignored.child("frontend").filter(|_| !has_port())?;
+    Some(
+        fault(frontend, ignores("", "its port"), Protocol::Http, "NAME")
+            .help("add the label `traefik.port=PORT`"),
+    )
+}
+
+/// Returns the name of a router's service: the one that it names, or else the only one of the same labels.
+pub(super) fn service_of<'a>(router: Object<'a>, labels: Option<&'a Labels>) -> Option<&'a str> {
+    router.node.filled("service").map(Node::written).or_else(|| {
+        let [only] = Section::Services.nodes(router.protocol, &labels?.tree) else { return None };
+        Some(only.name.as_str())
+    })
+}
+
+/// Returns the fault of a router for which Traefik cannot choose a service.
+pub(super) fn check_service(
+    Definition { object: router, entry }: Definition,
+    view: &View,
+) -> Option<Fault> {
+    if router.is_open || router.node.filled("service").is_some() {
+        return None;
+    }
+    let help = if let Some(entry) = entry {
+        let services = Section::Services.nodes(router.protocol, &entry.labels.tree);
+        let names = services.iter().map(|it| it.name.as_str());
+        names.clone().filter(|it| !has_unknown_part(it)).nth(1)?;
+        format!("add the option `service` with one of {}", listed(names))
+    } else if view.has_child_routers {
+        return None;
+    } else {
+        "add the option `service`".to_owned()
+    };
+    let message = format!("router {} does not say which service it uses", code(router.name()));
+    Some(
+        Fault::new(Topic::Reference, Effect::DisablesRouter, &router.node.name_at, message)
+            .help(help),
+    )
+}
+
+/// Returns the fault of a router without a rule.
+pub(super) fn check_rule(
+    Definition { object: router, entry }: Definition,
+    view: &View,
+) -> Option<Fault> {
+    let node = router.node;
+    if router.protocol == Protocol::Udp
+        || router.is_open
+        || node.children.is_empty()
+        || node.filled("rule").is_some()
+    {
+        return None;
+    }
+    let other = entry.and_then(|it| {
+        it.labels
+            .of_protocol(router.protocol, Section::Routers)
+            .find(|it| it.node.filled("rule").is_some())
+    });
+    let mut effect = Effect::DisablesRouter;
+    if router.protocol == Protocol::Http && entry.is_some() {
+        let has_default = view.proxy().and_then(|it| Some(it.provider()?.has("defaultrule")));
+        let is_known = view.proxy().is_some_and(|it| !it.is_open);
+        // A service with another router that has a rule probably does not rely on a default rule.
+        if has_default == Some(true) || !is_known && other.is_none() {
+            return None;
+        }
+        effect = Effect::Other(
+            "Traefik's default rule matches only the name of the service in the swarm.",
+        );
+    }
+    let message = format!("router {} has no rule", code(router.name()));
+    let mut fault = Fault::new(Topic::NoRule, effect, &node.name_at, message);
+    let Some(other) = other else { return Some(fault.help("add a `rule`")) };
+    fault.related = Some((other.at().place.span, "this router has a rule".to_owned()));
+    Some(fault.help(format!("add a `rule`, or use the name {} here also", code(other.name()))))
+}

@@ -1,0 +1,249 @@
+//! The addresses that Traefik serves, with the service, the login and the TLS of each.
+
+use std::collections::BTreeMap;
+
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::derived::Derived;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::calls::ServiceId;
+use crate::rules::calls::config::traefik::tree::Node;
+use crate::rules::traefik::complete::service_of;
+use crate::rules::traefik::fault::{Effect, Fault};
+use crate::rules::traefik::labels::{self, Protocol, Section};
+use crate::rules::traefik::matchers::Requests;
+use crate::rules::traefik::resolve::Parts;
+use crate::rules::traefik::select::Selection;
+use crate::rules::traefik::tables::{proxies, readers};
+use crate::rules::traefik::view::{Definition, Entry, Link, Member, Seen, View};
+use crate::rules::traefik::{judge, merge};
+
+/// A protection: the types of middleware that give it, and words that suggest it in the name of an unknown one.
+type Guard = (&'static [&'static str], &'static [&'static str]);
+
+const LOGIN: Guard = (
+    &["basicauth", "digestauth", "forwardauth"],
+    &["auth", "jwt", "keycloak", "login", "oidc", "protect", "secured", "sso", "${"],
+);
+const FILTER: Guard =
+    (&["ipallowlist", "ipwhitelist"], &["allowlist", "whitelist", "-only", "vpn"]);
+
+/// Whether something holds, from worst to best.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Presence {
+    No,
+    Maybe,
+    Yes,
+}
+
+impl Presence {
+    fn of(is_certain: bool, is_possible: bool) -> Self {
+        match (is_certain, is_possible) {
+            (true, _) => Self::Yes,
+            (_, true) => Self::Maybe,
+            _ => Self::No,
+        }
+    }
+}
+
+/// One alternative of the rule of a router that works.
+#[derive(Clone, Debug)]
+pub(crate) struct Route {
+    /// The whole rule, as it is written.
+    pub rule: String,
+    pub requests: Requests,
+    /// The requests in a few words, such as `shop.example.org/api`.
+    pub address: String,
+    /// The name of the service in the swarm, or else that of a Traefik service, such as `api@internal`.
+    pub target: String,
+    /// Whether the router only sends clients to HTTPS.
+    pub is_redirection: bool,
+    /// Whether Traefik reads the router.
+    pub presence: Presence,
+    pub login: Presence,
+    /// Whether only some client addresses get through.
+    pub filter: Presence,
+    pub tls: Presence,
+}
+
+fn has_guard(parts: &Parts, (kinds, words): Guard) -> Presence {
+    let unknown =
+        parts.unknown.iter().filter(|it| it.section == Section::Middlewares).map(|it| it.name);
+    let plugins = parts.middlewares().filter(|it| it.is("plugin")).flat_map(|it| &it.children);
+    let mut names = unknown.chain(plugins.map(|it| it.name.as_str())).map(str::to_ascii_lowercase);
+    let is_certain = parts.middlewares().any(|node| kinds.iter().any(|it| node.is(it)));
+    Presence::of(is_certain, names.any(|name| words.iter().any(|it| name.contains(it))))
+}
+
+impl View {
+    /// Returns the table of the first proxy with all stacks of the swarm. This visits every stack of the run.
+    pub(crate) fn of_swarm(stack: &Stack) -> Self {
+        let neighbors = stack.neighborhood().all();
+        let others = neighbors.0.iter().flat_map(|it| {
+            it.stack.services.iter().map(|own| Member::of(&own.service, Some(&it.stack.name)))
+        });
+        let members: Vec<_> =
+            stack.services.iter().map(|it| Member::of(it, None)).chain(others).collect();
+        let seen = readers(&proxies(&stack.surroundings.routing, stack)).swap_remove(0);
+        Self::new(seen, &members, Vec::new(), stack)
+    }
+
+    /// Whether the proxy certainly does not serve a router with these parts.
+    fn is_broken(&self, parts: &Parts, stack: &Stack) -> bool {
+        let Some(proxy) = self.proxy() else { return false };
+        let has = |effect| proxy.faults.iter().any(|it| it.effect == effect && it.is_outage());
+        let is_broken = |it: &Definition| {
+            it.entry.map_or_else(
+                || has(Effect::DropsFile),
+                |it| it.is_dropped() || has(Effect::DropsAll),
+            ) || judge::check(*it, self, stack)
+                .iter()
+                .chain(&merge::check(*it, self, stack, false))
+                .any(Fault::is_outage)
+        };
+        parts.known.iter().any(is_broken)
+    }
+
+    /// Returns the routes of a router. `name` is that of the own stack.
+    fn routes_of(&self, router: Definition, name: &str, stack: &Stack) -> Vec<Route> {
+        let (Definition { object, entry }, parts) = (router, self.parts(router));
+        if self.is_broken(&parts, stack) {
+            return Vec::new();
+        }
+        let service = service_of(object, entry.map(|it| &it.labels)).unwrap_or_default();
+        let is_own = |it: &&Entry| {
+            it.labels.of_protocol(object.protocol, Section::Services).any(|it| it.name() == service)
+        };
+        let holder =
+            match self.find(object.protocol, Section::Services, service, entry.is_none()).next() {
+                Some(found) => entry.filter(is_own).or(found.entry),
+                None => entry.filter(|_| !service.contains('@')),
+            };
+        let full_name = |stack: Option<&str>, service: &str| {
+            ServiceId { stack: stack.unwrap_or(name).to_owned(), service: service.to_owned() }
+                .full_name()
+        };
+        let of_proxy = self.seen.as_ref().filter(|_| service.ends_with("@internal"));
+        let target = holder.map(|it| full_name(it.stack.as_deref(), &it.service));
+        let target = target
+            .or_else(|| of_proxy.map(|it| full_name(it.stack.as_deref(), &it.proxy.service.name)));
+        let points = self.proxy().map(|it| it.entry_points_of(object)).unwrap_or_default();
+        let options = || {
+            points.iter().filter_map(|it| it.options).filter(|_| object.protocol == Protocol::Http)
+        };
+        let has_tls = object.node.has("tls") || options().any(|it| it.has("http.tls"));
+        let listed = object.node.child("entrypoints").map_or("", Node::written);
+        let may_have_tls =
+            self.proxy().is_none_or(|it| it.is_open) && !matches!(listed, "web" | "http");
+        let is_redirected = !points.is_empty()
+            && options().filter(|it| it.has("http.redirections")).count() == points.len();
+        let redirects = parts.middlewares().any(|it| it.is("redirectscheme"))
+            || parts.unknown.iter().any(|it| it.name.contains("redirect"));
+        let route = |requests: Requests, address: String| Route {
+            rule: object.node.child("rule").map_or("", Node::written).to_owned(),
+            address,
+            target: target.clone().unwrap_or_else(|| service.to_owned()),
+            is_redirection: service == "noop@internal" || !has_tls && (redirects || is_redirected),
+            presence: Presence::of(entry.is_none_or(|it| it.selection == Selection::Read), true),
+            login: has_guard(&parts, LOGIN),
+            filter: has_guard(&parts, FILTER).max(Presence::of(requests.has_client_filter, false)),
+            tls: Presence::of(has_tls, may_have_tls),
+            requests,
+        };
+        let all = if object.protocol == Protocol::Udp {
+            vec![Requests::default()]
+        } else {
+            object.requests()
+        };
+        if let Some(rule) = object.node.child("rule").filter(|it| all.is_empty() && it.is_unknown())
+        {
+            return vec![route(Requests::default(), rule.written().to_owned())];
+        }
+        let address = |it: &Requests| {
+            let host = it.host.as_deref().or(it.host_pattern.as_deref()).unwrap_or("*");
+            let port = points
+                .first()
+                .and_then(|it| it.address)
+                .map_or(listed.to_owned(), |it| it.port.to_string());
+            match object.protocol {
+                Protocol::Http => format!("{host}{}", it.path.as_deref().unwrap_or_default()),
+                protocol => format!("{}://{host}:{port}", protocol.key()),
+            }
+        };
+        all.iter().map(|it| route(it.clone(), address(it))).collect()
+    }
+}
+
+fn routes(
+    proxies: &[Seen],
+    members: &[Member],
+    links: &[Link],
+    name: &str,
+    stack: &Stack,
+) -> Vec<Route> {
+    let mut all = Vec::new();
+    for seen in readers(proxies) {
+        let view = View::new(seen, members, links.to_vec(), stack);
+        all.extend(view.routers().flat_map(|it| view.routes_of(it, name, stack)));
+    }
+    all
+}
+
+/// Returns the routes to some services of the swarm of a stack called `name`, and maybe to others. Each service
+/// comes with the name of its stack.
+pub(crate) fn to_services(
+    services: &[(&str, &Named<Service>)],
+    name: &str,
+    stack: &Stack,
+) -> Vec<Route> {
+    let members: Vec<_> =
+        services.iter().map(|it| Member::of(it.1, Some(it.0).filter(|it| *it != name))).collect();
+    routes(&proxies(&stack.surroundings.routing, stack), &members, &[], name, stack)
+}
+
+/// A stack before or after a deploy.
+pub(super) struct State<'a> {
+    /// The labels of its services, by their keys.
+    pub services: BTreeMap<&'a str, &'a BTreeMap<String, String>>,
+    /// Its proxies. If they were not read, those of the current files count.
+    pub routing: &'a Derived,
+}
+
+/// Returns the routes that a deploy of a stack called `name` can change, before and after it.
+pub(super) fn around_deploy(states: [&State; 2], name: &str, stack: &Stack) -> [Vec<Route>; 2] {
+    let proxies = states.map(|it| proxies(it.routing, stack));
+    let has_proxy = proxies.iter().flatten().any(|it| it.stack.is_none());
+    let [old, new] = states.map(|it| {
+        let routed = it.services.iter().filter(|it| it.1.keys().any(|it| labels::is_label(it)));
+        routed.flat_map(|(key, all)| {
+            all.iter().filter(|it| !it.0.starts_with("com.docker.")).map(move |it| (key, it))
+        })
+    });
+    if !has_proxy && old.eq(new) {
+        return Default::default();
+    }
+    let written = states
+        .map(|it| it.services.iter().map(|it| (*it.0, labels::of_spec(it.1))).collect::<Vec<_>>());
+    // Both sides need the same services of other stacks.
+    let decoded =
+        states.iter().flat_map(|it| it.services.values()).map(|it| labels::Labels::of_spec(it));
+    let links: Vec<_> = decoded.flat_map(|it| Link::of(&it)).collect();
+    let neighbors = has_proxy.then(|| stack.neighborhood().all()).unwrap_or_default();
+    let stacks = neighbors.0.iter().map(|it| &it.stack);
+    [0, 1].map(|side| {
+        let own = written[side].iter().map(|(service, labels)| Member {
+            service,
+            stack: None,
+            labels,
+            has_tasks: true,
+            is_tied: true,
+        });
+        let others = stacks
+            .clone()
+            .flat_map(|it| it.services.iter().map(|own| Member::of(&own.service, Some(&it.name))));
+        let members: Vec<_> = own.chain(others).collect();
+        let has_reader = |side: usize| proxies[side].iter().any(|it| it.proxy.may_read_services());
+        let is_blind = !has_reader(side) && has_reader(1 - side) && !proxies[side].is_empty();
+        if is_blind { Vec::new() } else { routes(&proxies[side], &members, &links, name, stack) }
+    })
+}

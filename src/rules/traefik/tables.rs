@@ -1,0 +1,185 @@
+//! Gives a stack its proxies and its routing table, each built once.
+
+use std::sync::{Arc, OnceLock};
+
+use swarm_plan_core::image::build::Builds;
+use swarm_plan_core::source::{Files, Named, NoFiles, Spanned};
+use swarm_plan_core::stack::derived::Derived;
+use swarm_plan_core::stack::model::Text;
+use swarm_plan_core::stack::neighbors::Tie;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::calls::config::traefik::tree::{Node, Origin, Value};
+use crate::rules::reach;
+use crate::rules::traefik::fault::Fault;
+use crate::rules::traefik::flags::arguments;
+use crate::rules::traefik::judge;
+use crate::rules::traefik::labels::Labels;
+use crate::rules::traefik::proxy::{Proxy, is_traefik};
+use crate::rules::traefik::select::Selection;
+use crate::rules::traefik::view::{Member, Seen, View};
+
+/// The number of proxies that get a view. With more, none counts as known.
+const MAX_PROXIES: usize = 8;
+
+/// What is kept with a stack.
+struct Kept {
+    proxies: Vec<Arc<Proxy>>,
+    table: OnceLock<Table>,
+    faults: OnceLock<Vec<Fault>>,
+}
+
+impl Kept {
+    fn read(stack: &Stack, builds: &Builds, disk: &dyn Files) -> Self {
+        let services = stack.services.iter().filter(|it| is_traefik(it));
+        let proxies = services.map(|it| Arc::new(Proxy::read(it, stack, builds, disk))).collect();
+        Self { proxies, table: OnceLock::new(), faults: OnceLock::new() }
+    }
+
+    fn of(stack: &Stack) -> &Self {
+        stack
+            .surroundings
+            .routing
+            .get_or_init(|| Self::read(stack, &stack.surroundings.builds, &NoFiles))
+    }
+}
+
+/// Reads the proxies of a stack with their files, for its surroundings and for its neighbors.
+pub(crate) fn read(stack: &Stack, builds: &Builds, disk: &dyn Files) -> Derived {
+    Derived::new(Kept::read(stack, builds, disk))
+}
+
+/// Returns the Traefik that a service of the stack runs.
+pub(crate) fn proxy_of<'s>(service: &Named<Service>, stack: &'s Stack) -> Option<&'s Proxy> {
+    Kept::of(stack)
+        .proxies
+        .iter()
+        .find(|it| it.service.name.value == service.name.value)
+        .map(|it| &**it)
+}
+
+/// Returns the paths in their containers of the files that the proxies of a stack load.
+pub(crate) fn files(stack: &Stack) -> Vec<String> {
+    Kept::of(stack).proxies.iter().flat_map(|it| &it.files).cloned().collect()
+}
+
+/// Returns the routing table of a stack whose neighbors are set.
+pub(crate) fn table(stack: &Stack) -> &Table {
+    Kept::of(stack).table.get_or_init(|| {
+        let members: Vec<_> = stack.services.iter().map(|it| Member::of(it, None)).collect();
+        let proxies = proxies(&stack.surroundings.routing, stack);
+        let views =
+            readers(&proxies).into_iter().map(|it| View::new(it, &members, Vec::new(), stack));
+        let others =
+            proxies.iter().filter(|it| it.stack.is_none() && !it.proxy.may_read_services());
+        let others = others.map(|it| View::new(Some(it.clone()), &[], Vec::new(), stack));
+        Table { views: views.collect(), other_views: others.collect(), proxies }
+    })
+}
+
+/// Returns all faults in the labels, options and files of a stack.
+pub(super) fn faults(stack: &Stack) -> &[Fault] {
+    let kept = Kept::of(stack);
+    kept.faults.get_or_init(|| {
+        let table = table(stack);
+        let mut faults = judge::faults(&table.views, stack);
+        faults.extend(kept.proxies.iter().flat_map(|it| &it.faults).cloned());
+        faults.extend(table.other_views.chunks(1).flat_map(|it| judge::faults(it, stack)));
+        faults
+    })
+}
+
+/// Returns the Traefik labels of a service of the stack, unless it has none or turns them off.
+pub(crate) fn labels_of<'s>(service: &Named<Service>, stack: &'s Stack) -> Option<&'s Labels> {
+    let entry = table(stack).views.first()?.entry(&service.name)?;
+    let is_on = entry.selection != Selection::Off
+        && !entry.labels.tree.child("enable").is_some_and(Node::is_unknown);
+    Some(&entry.labels).filter(|it| is_on && !it.is_empty())
+}
+
+/// Returns the options of a service as `name=value` in lowercase, each with the text that sets it. For Traefik 2 and
+/// 3 these are the options that count, wherever they are written. For other programs they are the flags.
+pub(crate) fn options(service: &Named<Service>, stack: &Stack) -> Vec<(String, Text)> {
+    let Some(proxy) = proxy_of(service, stack)
+        .filter(|it| !it.options.children.is_empty() || !it.files.is_empty())
+    else {
+        return arguments(service).map(|it| (it.0, it.1.clone())).collect();
+    };
+    let set = proxy
+        .options
+        .paths()
+        .into_iter()
+        .filter(|it| it.1.value != Value::None || it.1.children.is_empty());
+    let option = |(path, node): (String, &Node)| {
+        let value = if matches!(node.value, Value::None | Value::Null) {
+            "true".to_owned()
+        } else {
+            node.items().join(",")
+        };
+        let word = if let Origin::Flag(word) = &node.value_at.origin {
+            word.to_string()
+        } else {
+            String::new()
+        };
+        (format!("{path}={}", value.to_ascii_lowercase()), Spanned::new(word, node.value_at.place))
+    };
+    set.map(option).collect()
+}
+
+/// Returns the proxies that [`read`] has found in some version of a stack, followed by those of its neighbors.
+pub(super) fn proxies(own: &Derived, stack: &Stack) -> Vec<Seen> {
+    let own = own.get::<Kept>().unwrap_or_else(|| Kept::of(stack));
+    let own =
+        own.proxies.iter().map(|it| Seen { proxy: Arc::clone(it), stack: None, is_tied: true });
+    let neighbors = stack.neighborhood();
+    let others = neighbors.services(reach::Proxy::Traefik).take(MAX_PROXIES + 1).map(|other| {
+        let service = &other.service.service;
+        let kept = neighbors.routing(other.order.0).and_then(Derived::get::<Kept>);
+        let known = kept.and_then(|it| {
+            it.proxies.iter().find(|it| it.service.name.value == service.name.value)
+        });
+        let proxy = known.cloned().unwrap_or_else(|| {
+            Arc::new(Proxy::read(service, &Stack::default(), &Builds::default(), &NoFiles))
+        });
+        Seen { proxy, stack: Some(other.stack.name.clone()), is_tied: other.tie > Tie::Named }
+    });
+    own.chain(others).collect()
+}
+
+/// Returns the proxies that may read the labels of a stack's services, or else one `None`.
+pub(super) fn readers(proxies: &[Seen]) -> Vec<Option<Seen>> {
+    // A stack with its own proxy is more likely an alternative to another than its user.
+    let has_own = proxies.iter().any(|it| it.stack.is_none());
+    let readers =
+        proxies.iter().filter(|it| it.proxy.may_read_services() && (it.is_tied || !has_own));
+    let readers: Vec<_> = readers.cloned().map(Some).collect();
+    if (1..=MAX_PROXIES).contains(&readers.len()) { readers } else { vec![None] }
+}
+
+/// What the proxies of a swarm make of one stack.
+#[derive(Debug)]
+pub(crate) struct Table {
+    proxies: Vec<Seen>,
+    /// One for each proxy that may read the labels of services, or else one without a proxy.
+    pub views: Vec<View>,
+    /// One for each proxy of the stack that does not. It has only the files.
+    other_views: Vec<View>,
+}
+
+impl Table {
+    /// Returns each Traefik of the stack, and then those of the other stacks.
+    pub(crate) fn proxies(&self) -> impl Iterator<Item = &Proxy> {
+        self.proxies.iter().map(|it| &*it.proxy)
+    }
+
+    /// Returns the view of the proxy that a service of the stack runs.
+    pub(crate) fn view_from(&self, proxy: &str) -> Option<&View> {
+        let mut own = self.views.iter().chain(&self.other_views).filter(|it| it.has_own_proxy());
+        own.find(|it| it.proxy().is_some_and(|it| it.service.name.value == proxy))
+    }
+
+    /// Returns the view of the first proxy that may read a service of the stack.
+    pub(crate) fn view_of(&self, service: &str) -> Option<&View> {
+        self.views.iter().find(|it| it.entry(service).is_some_and(|it| it.selection.may_be_read()))
+    }
+}

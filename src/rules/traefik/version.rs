@@ -1,0 +1,81 @@
+//! The releases of Traefik that the tag of an image can mean.
+
+use swarm_plan_core::image;
+use swarm_plan_core::image::traefik::{CHECKED, Key, Release, release};
+
+const LAST: u32 = u32::MAX;
+
+/// The newest release whose keys are known.
+pub(super) const NEWEST: Release = CHECKED[CHECKED.len() - 1];
+
+/// A range of releases, with both ends.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Version {
+    low: Release,
+    high: Release,
+}
+
+impl Default for Version {
+    /// Any release since 2.0.
+    fn default() -> Self {
+        Self { low: [2, 0, 0], high: [LAST; 3] }
+    }
+}
+
+impl Version {
+    /// Reads the tag of an image. A tag without a patch number follows the newest patch.
+    pub(super) fn of(image: &str) -> Self {
+        let tag = image::tag(image).filter(|it| !it.contains('$'));
+        let mut numbers = tag.map(image::version).unwrap_or_default();
+        if numbers.is_empty() {
+            numbers.extend(image::newest(image));
+        }
+        let high = release(&numbers, LAST);
+        match numbers[..] {
+            [] => Self::default(),
+            // A digest keeps the release that the tag once had.
+            _ if image.contains('@') => Self { low: release(&numbers, 0), high },
+            [2] => Self { low: [2, 11, LAST], high: [2, 11, LAST] },
+            [major] if major == NEWEST[0] => Self { low: NEWEST, high },
+            _ => Self { low: high, high },
+        }
+    }
+
+    pub(crate) fn major(self) -> Option<u32> {
+        Some(self.low[0]).filter(|it| *it == self.high[0])
+    }
+
+    /// Whether all of its releases are at least this one.
+    pub(crate) fn is_since(self, release: Release) -> bool {
+        self.low >= release
+    }
+
+    /// Whether all of its releases are older than this one.
+    pub(crate) fn is_before(self, release: Release) -> bool {
+        self.high < release
+    }
+
+    /// Whether none of its releases has a key.
+    pub(super) fn lacks(self, key: &Key) -> bool {
+        !key.releases.is_empty()
+            && key.releases.iter().all(|[first, last]| self.high < *first || *last < self.low)
+    }
+
+    /// Whether the table has the keys of its minor versions.
+    pub(super) fn is_known(self) -> bool {
+        self.high[..2] <= NEWEST[..2]
+    }
+
+    /// Whether the table also has the keys of its patches.
+    pub(super) fn is_fully_known(self) -> bool {
+        self.is_known() && !CHECKED.iter().any(|it| it[..2] == self.high[..2] && *it < self.high)
+    }
+}
+
+/// Formats the start or the end of a range, such as `3.2` or `3.3.6`.
+pub(super) fn shown([major, minor, patch]: Release) -> String {
+    match patch {
+        0 | LAST => format!("{major}.{minor}"),
+        _ => format!("{major}.{minor}.{patch}"),
+    }
+}

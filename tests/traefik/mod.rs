@@ -1,0 +1,105 @@
+//! Compares `check` with the recorded verdicts of real Traefik. `record.py` makes and describes the recordings.
+
+use std::collections::BTreeMap;
+
+use serde::Deserialize;
+use serde_json::Value;
+
+use crate::support::{Repository, Sweep, root};
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct Recording {
+    base: String,
+    edit: String,
+    expect: String,
+    verdict: String,
+    /// What Traefik said.
+    message: String,
+    files: BTreeMap<String, String>,
+    /// A file, the start and the end of the lines that go, and the new lines.
+    patches: Vec<(String, usize, usize, Vec<String>)>,
+}
+
+/// The files of a base after an edit.
+struct Edited {
+    /// The lines of each file, and whether the edit has written each.
+    files: BTreeMap<String, Vec<(String, bool)>>,
+    /// The lines that the edit removes and adds, in lowercase.
+    changed: String,
+}
+
+impl Edited {
+    fn new(base: &Recording, edit: &Recording) -> Self {
+        let lines = |text: &str| text.lines().map(|it| (it.to_owned(), false)).collect();
+        let files = base.files.iter().map(|it| (it.0.clone(), lines(it.1))).collect();
+        let mut own = Self { files, changed: String::new() };
+        for (file, start, end, new) in edit.patches.iter().rev() {
+            let lines = own.files.get_mut(file).unwrap();
+            let old = lines.splice(*start..*end, new.iter().map(|it| (it.clone(), true)));
+            own.changed
+                .extend(old.map(|it| it.0).chain(new.iter().cloned()).map(|it| it.to_lowercase()));
+        }
+        own
+    }
+
+    /// Returns the errors and warnings.
+    fn check(&self) -> Vec<Value> {
+        let folder = Repository::with(&[]);
+        for (name, lines) in &self.files {
+            folder
+                .write(name, lines.iter().flat_map(|it| [it.0.as_str(), "\n"]).collect::<String>());
+        }
+        let mut findings = folder.list("check", "findings");
+        findings.retain(|it| it["severity"] == "error" || it["severity"] == "warning");
+        findings
+    }
+
+    /// Whether a finding points at an edited line, or quotes a word of the edit or of Traefik's answer to it.
+    fn explains(&self, finding: &Value, edit: &Recording) -> bool {
+        let (path, line) = (&finding["path"], &finding["range"]["start"]["line"]);
+        let is_at_edit = self.files[path.as_str().unwrap()][line.as_u64().unwrap() as usize - 1].1;
+        let text = format!("{} {}", finding["message"], finding["help"]).to_lowercase();
+        let evidence = format!("{} {} {}", self.changed, edit.edit, edit.message).to_lowercase();
+        let mut quoted = text.split('`').skip(1).step_by(2).filter(|it| it.len() > 2);
+        // The first flag makes Traefik ignore all variables.
+        let is_of_source =
+            text.contains("its command has options") && self.changed.contains("command:");
+        is_at_edit
+            || is_of_source
+            || quoted.any(|it| it.split("name.").all(|it| evidence.contains(it)))
+    }
+}
+
+#[test]
+fn findings_agree_with_real_traefik() {
+    let text = std::fs::read_to_string(root().join("tests/traefik/recordings.jsonl")).unwrap();
+    let all = text.lines().map(|it| serde_json::from_str::<Recording>(it).unwrap());
+    let (bases, edits): (Vec<_>, Vec<_>) = all.partition(|it| it.edit.is_empty());
+    let (sweep, mut wrong, mut errors) = (Sweep::one_in(12), Vec::new(), 0);
+    for base in &bases {
+        let usual = Edited::new(base, base).check();
+        assert!(!usual.iter().any(|it| it["rule"].as_str().unwrap().starts_with("traefik")));
+        for edit in sweep.of(edits.iter().filter(|it| it.base == base.base)) {
+            let edited = Edited::new(base, edit);
+            let mut new = edited.check();
+            new.retain(|own| usual.iter().all(|it| it["message"] != own["message"]));
+            let has_error = new.iter().any(|it| it["severity"] == "error");
+            errors += usize::from(has_error && edit.expect == "fault");
+            let problem = match (edit.expect.as_str(), edit.verdict.as_str()) {
+                ("fault", _) if new.is_empty() => "is not reported",
+                ("valid", _) if !new.is_empty() => "is valid",
+                (_, "accepts" | "misroutes") if has_error => "is no certain outage",
+                _ if !new.iter().all(|it| edited.explains(it, edit)) => {
+                    "has a finding about something else"
+                }
+                _ => continue,
+            };
+            let messages: Vec<_> = new.iter().map(|it| &it["message"]).collect();
+            wrong.push(format!("{}: `{}` {problem}: {messages:?}", edit.base, edit.edit));
+        }
+    }
+    println!("{errors} faults are errors");
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(errors > sweep.share(280), "only {errors} faults are errors");
+}
