@@ -17,6 +17,7 @@ pub(crate) mod outcome;
 pub(crate) mod policy;
 pub(crate) mod prepare;
 mod problems;
+pub(crate) mod requests;
 pub mod settings;
 pub(crate) mod simulation;
 mod suppressions;

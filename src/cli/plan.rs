@@ -270,6 +270,7 @@ fn of_swarm(
         }
         let blocker = format!("the plan leaves out {}, which Docker refuses", few(&refused));
         let blockers = Vec::from_iter(basis.has_refused.then_some(blocker));
+        let advice = planned.connections.entrances.advice_for(&plan).filter(|_| succeeds);
         let extras = PlanExtras {
             stacks: &stacks,
             labels: &planned.labels(),
@@ -285,6 +286,8 @@ fn of_swarm(
             recovery_varies,
             is_followed: matches!(target, Target::Stream { is_followed: true, .. }),
             connections: &planned.connections,
+            entrances: &planned.connections.entrances,
+            advice: advice.as_deref(),
         };
         if args.maintenance {
             let report = maintenance::report(

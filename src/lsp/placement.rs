@@ -10,6 +10,7 @@ use swarm_plan_core::source::SourceId;
 use crate::analysis::Rules;
 use crate::analysis::inventory::assume;
 use crate::analysis::judge::MAX_PLACED_IN_EDITOR;
+use crate::analysis::requests::Entrances;
 use crate::analysis::{PlanRequest, Scope, judge, prepare};
 use crate::lsp::check::Snapshot;
 
@@ -52,8 +53,12 @@ pub(super) fn of(snapshot: &Snapshot) -> Vec<Placement> {
         return Vec::new();
     }
     let scope = Scope { rules: Rules::Verdict, simulation: Some(PlanRequest::default()) };
-    let mut placements =
-        judge(&prepared, &sources, scope).plan.as_ref().map(of_plan).unwrap_or_default();
+    let entrances = Entrances::new(&prepared, &sources);
+    let mut placements = judge(&prepared, &sources, scope)
+        .plan
+        .as_ref()
+        .map(|it| of_plan(it, &entrances))
+        .unwrap_or_default();
     for it in &mut placements {
         it.is_assumed = assumed.is_some();
     }
@@ -61,7 +66,7 @@ pub(super) fn of(snapshot: &Snapshot) -> Vec<Placement> {
 }
 
 /// Extracts the placement of each of the stack's services from a plan.
-pub(super) fn of_plan(plan: &Plan) -> Vec<Placement> {
+pub(super) fn of_plan(plan: &Plan, entrances: &Entrances) -> Vec<Placement> {
     let cluster = plan.cluster;
     let mut found = Vec::new();
     for (at, service) in plan.services.iter().enumerate() {
@@ -76,7 +81,11 @@ pub(super) fn of_plan(plan: &Plan) -> Vec<Placement> {
             }
         }
         let named = nodes.iter().enumerate().filter(|it| *it.1 > 0);
-        let update = plan.updates.iter().find(|it| it.service == at).map(describe_update);
+        let update = plan
+            .updates
+            .iter()
+            .find(|it| it.service == at)
+            .map(|it| describe_update(it, entrances.lost_requests(plan, it)));
         found.push(Placement {
             service: key.to_owned(),
             placed: service.running(),
@@ -90,8 +99,8 @@ pub(super) fn of_plan(plan: &Plan) -> Vec<Placement> {
     found
 }
 
-/// Describes the duration of an update and the minimum number of tasks running during it.
-fn describe_update(it: &Update) -> String {
+/// Describes the duration of an update, and the requests that are `lost` or else the fewest tasks that run.
+fn describe_update(it: &Update, lost: Option<String>) -> String {
     let Some(done) = it.course.done_at.filter(|_| !it.never_ends()) else {
         return "update cannot finish".to_owned();
     };
@@ -101,7 +110,8 @@ fn describe_update(it: &Update) -> String {
         120..=7_199 => format!("{}m", seconds.div_ceil(60)),
         _ => format!("{}h", seconds.div_ceil(3_600)),
     };
-    format!("update takes ~{time}, at least {} running", it.course.min_running)
+    let effect = lost.unwrap_or_else(|| format!("at least {} running", it.course.min_running));
+    format!("update takes ~{time}, {effect}")
 }
 
 impl Placement {

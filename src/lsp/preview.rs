@@ -98,7 +98,10 @@ fn compare_with_baseline(
     let inputs = &inputs.with_unknown_variables();
     let preview = compare(inputs, old, options, |comparison| DeployPreview {
         summaries: comparison.service_lines(),
-        placements: comparison.plan.map(placement::of_plan).unwrap_or_default(),
+        placements: comparison
+            .plan
+            .map(|it| placement::of_plan(it, &comparison.review.connections.entrances))
+            .unwrap_or_default(),
         is_refused: comparison.diff.reach(Stage::Services) == Reach::Not,
         baseline_name,
     });

@@ -16,6 +16,7 @@
 #   SWARM_LABS        how many labs `test` uses, numbered from SWARM_LAB; 3 by default
 #   SWARM_LAB_TESTS   a test binary that is already built; by default cargo builds it
 #   SWARM_LAB_SUITES  the Debian suites whose Engines are tried, newest first
+#   TRAEFIK           the path of a Traefik 3, for the test that sends requests
 #
 # Each node is a dockerd in its own network, host name and mount namespaces. The nodes differ in
 # memory, CPUs, labels and generic resources. Needs root, Debian and the Docker client.

@@ -30,6 +30,7 @@ mod planned;
 mod random;
 mod refusal;
 mod registry;
+mod requests;
 mod specs;
 mod stack;
 mod trouble;

@@ -4,6 +4,7 @@
 use std::sync::Arc;
 
 use crate::analysis::not_checked::NotChecked;
+use crate::analysis::requests::Entrances;
 use crate::deployers::command::SwarmSelection;
 use crate::output::changes::document::{self, Document};
 use crate::output::changes::routes;
@@ -11,7 +12,6 @@ use crate::output::changes::value::{SAVED_AS_HASH, SecretFilter, duration, pair,
 use crate::output::changes::{Reviewed, left, words};
 use crate::output::concern::ShownConcern;
 use crate::output::connections::Dependents;
-use crate::output::plan::no_downtime;
 use crate::output::signs::Sign;
 use crate::output::text::few;
 
@@ -60,6 +60,7 @@ pub(super) struct Answer {
     pub(super) moves_tasks: bool,
     /// The swarm that suggested commands reach.
     pub(super) swarm: Arc<SwarmSelection>,
+    pub(super) entrances: Entrances,
 }
 
 /// One object that changes.
@@ -107,6 +108,7 @@ impl Answer {
             stack: reviewed.review.label.as_deref().unwrap_or(diff.name).to_owned(),
             name: diff.name.to_owned(),
             swarm: Arc::clone(&reviewed.review.swarm),
+            entrances: reviewed.review.connections.entrances.clone(),
             qualifier: reviewed.review.qualifier.clone(),
             verdict: document.summary.text.clone(),
             remark: remark(reviewed),
@@ -150,6 +152,16 @@ impl Answer {
                     Reach::Not => answer.ahead.push(row),
                 }
             }
+        }
+        let losing: Vec<_> = diff
+            .changes()
+            .filter(|it| builder.loses_requests(it))
+            .filter_map(|it| builder.spec(it))
+            .collect();
+        if let Some(row) =
+            answer.changes.iter_mut().rfind(|row| losing.iter().any(|it| it.name == row.name))
+        {
+            row.notes.extend(answer.entrances.advice(losing));
         }
         answer.unread = unread.iter().map(|it| it.name.clone()).collect();
         let mut helps = FxHashSet::default();
@@ -316,13 +328,27 @@ impl RowBuilder<'_, '_> {
             {
                 return format!("{text}, but see the error");
             }
-            return simulated_update(plan, update);
+            return simulated_update(plan, update, self.entrances());
         }
         let spec = self.spec(change).filter(|_| change.replaced() != Some(0));
-        format!(
-            "{text}{}",
-            spec.map(|it| configured_update(it, change.replaced())).unwrap_or_default()
-        )
+        let pace = spec.map(|it| configured_update(it, change.replaced())).unwrap_or_default();
+        match spec.and_then(|it| self.entrances().lost_without_plan(it)) {
+            Some(lost) if !pace.ends_with(DOWNTIME) => format!("{text}{pace}; {lost}"),
+            _ => format!("{text}{pace}"),
+        }
+    }
+
+    fn entrances(&self) -> &Entrances {
+        &self.comparison.review.connections.entrances
+    }
+
+    /// Whether the row of a service says that requests fail while it restarts.
+    fn loses_requests(&self, change: &diff::Change) -> bool {
+        let lost = || match self.simulation(change) {
+            Some((plan, update)) => self.entrances().lost_requests(plan, update),
+            None => self.entrances().lost_without_plan(self.spec(change)?),
+        };
+        change.outcome == Outcome::Restart && change.replaced() != Some(0) && lost().is_some()
     }
 
     fn spec(&self, change: &diff::Change) -> Option<&ServiceSpec> {
@@ -349,7 +375,7 @@ impl RowBuilder<'_, '_> {
             _ if change.service_notes.contains(&diff::ServiceNote::RemovedFirst) => true,
             _ if change.remarks.iter().any(is_not_running) => true,
             (Outcome::Scale | Outcome::Restart, _) if is_stopped => true,
-            (Outcome::Restart, Some((_, update))) => update.course.min_running == 0,
+            (Outcome::Restart, Some((plan, update))) => self.entrances().is_down(plan, update),
             (Outcome::Restart, None) => {
                 change.replaced() != Some(0)
                     && configured_update(spec, change.replaced()).ends_with(DOWNTIME)
@@ -392,7 +418,7 @@ fn planned_update<'p>(plan: &'p Plan, service: &str) -> Option<&'p Update> {
 }
 
 /// Describes a simulated update, such as `4 tasks, 1 at a time, no downtime, takes ~2m45s`.
-fn simulated_update(plan: &Plan, update: &Update) -> String {
+fn simulated_update(plan: &Plan, update: &Update, entrances: &Entrances) -> String {
     let service = &plan.services[update.service];
     let before = update.course.initial_running;
     let replaced = service.change.as_ref().map_or(before, |it| it.replaced as u64);
@@ -403,9 +429,12 @@ fn simulated_update(plan: &Plan, update: &Update) -> String {
     let Some(done) = update.course.done_at.filter(|_| !update.never_ends()) else {
         return format!("{tasks}, but the update cannot finish");
     };
+    if let Some(lost) = entrances.lost_requests(plan, update) {
+        return format!("{tasks}, {lost}, takes ~{} in total", time(done));
+    }
     let least = update.course.min_running;
     if least >= wanted {
-        return format!("{tasks}, {}, takes ~{}", no_downtime(plan, service.spec), time(done));
+        return format!("{tasks}, {}, takes ~{}", entrances.no_downtime(service.spec), time(done));
     }
     let lasts = update.below(wanted).map(|it| format!(" for {}", time(it))).unwrap_or_default();
     let fewer = match least {

@@ -275,7 +275,11 @@ impl<'a> Document<'a> {
             connections: &it.review.connections,
             route_changes: routes::masked(&it.review.routes, veil),
             versions: diff.running.versions(),
-            plan: it.plan.map(|plan| PlanJson { plan, swarm: &it.review.swarm }),
+            plan: it.plan.map(|plan| PlanJson {
+                plan,
+                swarm: &it.review.swarm,
+                entrances: &it.review.connections.entrances,
+            }),
             undeclared: Vec::new(),
             standalone_services: Vec::new(),
         }

@@ -40,7 +40,7 @@ pub(super) fn write(
         return writeln!(out, "</head>\n<body>\n{body}{gaps}</body>\n</html>");
     };
     let mut page = NoColor::new(Vec::new());
-    PlanFormat::Html.write_for(plan, &answer.swarm, &mut page)?;
+    PlanFormat::Html.write_for(plan, &answer.swarm, &answer.entrances, &mut page)?;
     let page = String::from_utf8_lossy(page.get_ref()).into_owned();
     let (head, rest) = page.split_once("</style>").unwrap_or(("", &page));
     let (between, rest) = rest.split_once("<body>").unwrap_or(("", rest));

@@ -49,7 +49,7 @@ fn placement_problems(
     }
     problems(plan, &answer.swarm, out)?;
     if view.placement {
-        placement(plan, out)?;
+        placement(plan, &answer.entrances, out)?;
     }
     if let Some(text) = left_out(plan) {
         writeln!(out, "\n{}", wrap(&format!("{text}."), 0, 0, width))?;

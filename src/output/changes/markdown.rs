@@ -107,10 +107,11 @@ impl PlanText {
             text.problems.push(text_of(|out| markdown_problems(plan, &answer.swarm, out))?);
         }
         if view.placement {
-            text.after =
-                Some(text_of(|out| PlanFormat::Markdown.write_for(plan, &answer.swarm, out))?);
+            text.after = Some(text_of(|out| {
+                PlanFormat::Markdown.write_for(plan, &answer.swarm, &answer.entrances, out)
+            })?);
         } else if answer.halt.is_empty() && answer.moves_tasks {
-            text.after = Some(text_of(|out| markdown_placement(plan, out))?);
+            text.after = Some(text_of(|out| markdown_placement(plan, &answer.entrances, out))?);
         }
         Ok(text)
     }

@@ -10,6 +10,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::analysis::requests::Entrances;
 use crate::output::mask::veil;
 use crate::output::text::few;
 use crate::output::{Checked, place};
@@ -30,6 +31,9 @@ pub(crate) struct Connections {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(test, schemars(default))]
     pub(in crate::output) routes: Vec<ShownRoute>,
+    /// How requests reach each service.
+    #[serde(skip)]
+    pub entrances: Entrances,
 }
 
 /// An address that a service connects to.
@@ -118,7 +122,7 @@ impl Connections {
         let routes =
             PROXIES.iter().flat_map(|it| it.routes(&own, &callers, &has_own_table)).collect();
         let mut connections = Self::default();
-        connections.extend(Self { calls, routes }.masked(own.hidden));
+        connections.extend(Self { calls, routes, ..Self::default() }.masked(own.hidden));
         connections
     }
 
@@ -141,6 +145,7 @@ impl Connections {
         self.routes.extend(other.routes);
         self.routes.sort();
         self.routes.dedup();
+        self.entrances.extend(other.entrances);
     }
 
     /// Indexes the connections by the service that they lead to.

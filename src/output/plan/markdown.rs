@@ -5,6 +5,7 @@ use std::io::{self, Write};
 
 use swarm_plan_core::plan::Plan;
 
+use crate::analysis::requests::Entrances;
 use crate::deployers::command::SwarmSelection;
 use crate::output::escaped;
 use crate::output::markdown::plain;
@@ -52,6 +53,9 @@ pub(super) fn write(
     if !plan.services.is_empty() {
         writeln!(out)?;
         services(plan, extras, out)?;
+    }
+    if let Some(advice) = extras.and_then(|it| it.advice) {
+        writeln!(out, "\n{}", rich(advice))?;
     }
     if verdict.sign != Sign::Fails && !PlanExtras::has_assumed_nodes(extras) {
         for (at, it) in words::unrecovered(plan).iter().enumerate() {
@@ -105,8 +109,12 @@ pub(in crate::output) fn problems(
 }
 
 /// Writes the table of services and their nodes.
-pub(in crate::output) fn placement(plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
-    services(plan, None, out)
+pub(in crate::output) fn placement(
+    plan: &Plan,
+    entrances: &Entrances,
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    services(plan, Some(PlanExtras::of_diff(plan, entrances)), out)
 }
 
 fn services(plan: &Plan, extras: Option<PlanExtras>, out: &mut dyn Write) -> io::Result<()> {

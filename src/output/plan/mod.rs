@@ -25,16 +25,18 @@ pub(in crate::output) use markdown::{
 pub(in crate::output) use page::{Cell, Page, Table};
 pub(crate) use refusal::{NodeRefusal, node_refusals};
 pub use view::{PlanSection, PlanView};
-pub(in crate::output) use words::{left_out, no_downtime, nowhere, resumes};
+pub(in crate::output) use words::{left_out, nowhere, resumes};
 
 use std::collections::BTreeMap;
 use std::io;
+use std::sync::LazyLock;
 
 use swarm_plan_core::plan::{Cause, Plan};
 use termcolor::{Color, WriteColor};
 
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::outcome;
+use crate::analysis::requests::Entrances;
 use crate::deployers::command::SwarmSelection;
 use crate::output::concern::Broken;
 use crate::output::connections::Dependents;
@@ -88,9 +90,16 @@ impl PlanFormat {
         self,
         plan: &Plan,
         swarm: &SwarmSelection,
+        entrances: &Entrances,
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
-        self.write_with(plan, swarm, &PlanView::default(), None, out)
+        self.write_with(
+            plan,
+            swarm,
+            &PlanView::default(),
+            Some(PlanExtras::of_diff(plan, entrances)),
+            out,
+        )
     }
 
     /// Like `write_view`, but includes the `extras` of the `plan` command.
@@ -147,9 +156,46 @@ pub(crate) struct PlanExtras<'a> {
     /// Whether the plan of another swarm follows, so that the hints about options are left to it.
     pub is_followed: bool,
     pub connections: &'a Connections,
+    pub entrances: &'a Entrances,
+    /// How the updates stop losing requests, unless another part of the report says so.
+    pub advice: Option<&'a str>,
 }
 
 impl<'a> PlanExtras<'a> {
+    /// Returns the extras of the plan inside a diff, which has the findings and the advice itself.
+    fn of_diff(plan: &Plan, entrances: &'a Entrances) -> Self {
+        static EMPTY: LazyLock<(NotChecked, BTreeMap<String, Broken>, Connections)> =
+            LazyLock::new(Default::default);
+        let (not_checked, broken, connections) = &*EMPTY;
+        Self {
+            stacks: &[],
+            labels: &[],
+            draft_inventory: None,
+            not_checked,
+            blockers: &[],
+            sign: outcome::sign(None, Some(plan), None),
+            is_certain: true,
+            assumed_nodes: None,
+            assumed: &[],
+            concerns: &[],
+            broken,
+            recovery_varies: false,
+            is_followed: false,
+            connections,
+            entrances,
+            advice: None,
+        }
+    }
+
+    /// Whether they come from [`Self::of_diff`], and so lack the calls.
+    fn is_of_diff(self) -> bool {
+        self.labels.is_empty()
+    }
+
+    fn entrances(extras: Option<Self>) -> &'a Entrances {
+        extras.map_or(Entrances::NONE, |it| it.entrances)
+    }
+
     /// Returns the label of the only deploy, or else the title of the plan.
     fn title(extras: Option<Self>, plan: &'a Plan) -> &'a str {
         match extras.map(|it| it.labels) {

@@ -6,6 +6,7 @@ use swarm_plan_core::hidden::Hidden;
 use swarm_plan_core::source::Sources;
 
 use crate::analysis::Prepared;
+use crate::analysis::requests::Entrances;
 use crate::deploy::Inputs;
 use crate::deploy::relative;
 use crate::output::{CallingStack, Checked, Connections};
@@ -33,5 +34,6 @@ pub(super) fn describe(
         file_name: &file_name,
         hidden: hidden.as_ref(),
     };
-    Connections::of(own, |name| others.iter().any(|it| it == name))
+    let connections = Connections::of(own, |name| others.iter().any(|it| it == name));
+    Connections { entrances: Entrances::new(prepared, sources), ..connections }
 }

@@ -202,8 +202,12 @@ fn mark(plan: &Plan, extras: Option<PlanExtras>, at: usize) -> Option<Mark> {
     match (plan.update_of(at).filter(|it| it.is_deploy), &service.change) {
         (Some(update), _) if update.never_ends() => failed("fails", "update cannot finish"),
         (Some(update), _) => {
-            let kind = if update.course.min_running == 0 { "restarts down" } else { "restarts" };
-            mark(kind, &format!("↻ {}", words::availability(plan, update)))
+            let kind = if PlanExtras::entrances(extras).is_down(plan, update) {
+                "restarts down"
+            } else {
+                "restarts"
+            };
+            mark(kind, &format!("↻ {}", words::availability(plan, extras, update)))
         }
         (None, Some(_)) if service.spec.mode.is_job() => mark("restarts", "↻ runs again"),
         (None, Some(change)) if change.replaced > 0 => mark("restarts", "↻ restarts"),

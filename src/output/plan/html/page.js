@@ -88,6 +88,7 @@ function showPlan(main, plan, answer, prefix, signal) {
   if (answer.rows.length) {
     section("services", "Services", make("div", { class: "card" }, table(answer.heads.map((it) => it.toLowerCase()), answer.rows.map((row) => row.map((it, at) => (at === 0 ? named(it.text) : it.text && make("span", { class: it.verdict && `certain ${it.verdict}` }, it.text))))),
       answer.common_update ? make("p", null, answer.common_update) : null,
+      answer.advice ? make("p", null, withCode(answer.advice)) : null,
       answer.risks.map((it) => make("p", null, make("b", { class: "doubtful" }, "!"), " ", withCode(it)))));
   }
   // Nothing follows from the failure of an assumed node, and it is plain what that of the only node does.
@@ -438,6 +439,7 @@ function showPlan(main, plan, answer, prefix, signal) {
       const details = make("details", { class: "card", open: open(it, at) ? "" : null, "data-update": it.service },
         make("summary", null, make("b", null, named(it.service)), make("span", { class: "soft" }, ` · ${it.order}, ${plural(it.at_once, "task")} at a time · `), "at least ",
           make("b", { class: it.min_running === 0 ? "bad" : it.min_running < it.running ? "doubtful" : "good" }, `${it.min_running} of ${it.running}`), " running, ",
+          it.requests?.text ? make("b", { class: "doubtful" }, `${it.requests.text}, `) : null,
           it.duration_ms === null ? make("b", { class: "bad" }, "cannot finish") : `takes about ${time(it.duration_ms)}`),
         it.dead_ends.filter((end, at, all) => all.findIndex((other) => other.text === end.text) === at).map((end) =>
           make("p", { class: "ends" }, make("b", { class: end.kind === "overlap" ? "doubtful" : "bad" }, end.kind === "overlap" ? "!" : FAULT), " ", withCode(end.text))));

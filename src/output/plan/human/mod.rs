@@ -18,6 +18,7 @@ use std::io;
 use swarm_plan_core::plan::Plan;
 use termcolor::WriteColor;
 
+use crate::analysis::requests::Entrances;
 use crate::deployers::command::SwarmSelection;
 use crate::output::WIDTH;
 use crate::output::plan::PlanExtras;
@@ -52,6 +53,10 @@ pub(super) fn write(
     failure::write_asked(plan, swarm, &PlanExtras::dependents(extras), page)?;
     let has_failures = !PlanExtras::has_assumed_nodes(extras) || view.shows(PlanSection::Failures);
     service::write(plan, extras, view.is_whole(), has_failures, page)?;
+    if let Some(advice) = extras.and_then(|it| it.advice) {
+        page.blank()?;
+        page.line(0, advice)?;
+    }
     if verdict.sign != Sign::Fails && has_failures {
         risks(plan, view, page)?;
     }
@@ -69,8 +74,18 @@ pub(super) fn write(
 }
 
 /// Writes the table of services and their nodes.
-pub(in crate::output) fn placement(plan: &Plan, out: &mut dyn WriteColor) -> io::Result<()> {
-    service::write(plan, None, false, true, &mut Page { out, width: WIDTH })
+pub(in crate::output) fn placement(
+    plan: &Plan,
+    entrances: &Entrances,
+    out: &mut dyn WriteColor,
+) -> io::Result<()> {
+    service::write(
+        plan,
+        Some(PlanExtras::of_diff(plan, entrances)),
+        false,
+        true,
+        &mut Page { out, width: WIDTH },
+    )
 }
 
 /// Writes the problems of a plan with their reasons and fixes.

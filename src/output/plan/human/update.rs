@@ -54,7 +54,7 @@ fn one(
     let course = match it.course.done_at {
         _ if PlanExtras::broken(extras, service.name).is_some() => words::SEE_ERROR.to_owned(),
         Some(done) if !it.never_ends() => {
-            format!("{}, takes ~{}", words::availability(plan, it), time(done))
+            format!("{}, takes ~{}", words::availability(plan, extras, it), time(done))
         }
         _ => "cannot finish".to_owned(),
     };
@@ -71,11 +71,7 @@ fn one(
     for (_, text) in words::dead_ends(plan, it).into_iter().filter(|it| !it.0) {
         page.marked(2, Sign::Risk, &text)?;
     }
-    let notes = [
-        words::delay(service.spec),
-        words::health(service.spec, it, plan.assumptions),
-        words::traefik_lag(plan, service.spec),
-    ];
+    let notes = [words::delay(service.spec), words::health(service.spec, it, plan.assumptions)];
     for note in notes.into_iter().flatten() {
         page.line(2, &note)?;
     }

@@ -13,6 +13,7 @@ use serde::Serialize;
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
+use crate::analysis::requests::Entrances;
 use crate::deployers::command::SwarmSelection;
 use crate::output::Connections;
 use crate::output::concern::{ShownConcern, verdict_word};
@@ -192,7 +193,7 @@ pub(super) fn write(
     let none = Connections::default();
     let document = Document {
         connections: extras.map_or(&none, |it| it.connections),
-        plan: plan_fields(plan, swarm, &verdict),
+        plan: plan_fields(plan, swarm, PlanExtras::entrances(extras), &verdict),
         assumed_nodes: extras.is_some_and(|it| it.assumed_nodes.is_some()),
         other_swarms: &[],
         stacks: extras.map(|it| it.stacks).unwrap_or_default(),
@@ -208,11 +209,12 @@ pub(super) fn write(
 pub(in crate::output) struct PlanJson<'a> {
     pub(in crate::output) plan: &'a Plan<'a>,
     pub(in crate::output) swarm: &'a SwarmSelection,
+    pub(in crate::output) entrances: &'a Entrances,
 }
 
 impl Serialize for PlanJson<'_> {
     fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        plan_fields(self.plan, self.swarm, &words::verdict(self.plan, self.swarm))
+        plan_fields(self.plan, self.swarm, self.entrances, &words::verdict(self.plan, self.swarm))
             .serialize(serializer)
     }
 }
@@ -220,6 +222,7 @@ impl Serialize for PlanJson<'_> {
 fn plan_fields<'a>(
     plan: &'a Plan,
     swarm: &SwarmSelection,
+    entrances: &Entrances,
     verdict: &'a words::Conclusion,
 ) -> PlanFields<'a> {
     let names = |them: &[usize]| them.iter().map(|it| plan.services[*it].name).collect();
@@ -262,7 +265,7 @@ fn plan_fields<'a>(
         pending: plan.pending.iter().map(|it| Pending::new(plan, swarm, it)).collect(),
         order,
         nodes: node::nodes(plan),
-        update: plan.updates.iter().map(|it| update::update(plan, swarm, it)).collect(),
+        update: plan.updates.iter().map(|it| update::update(plan, swarm, entrances, it)).collect(),
         jobs: (plan.jobs.iter())
             .map(|update| Job {
                 service: plan.services[update.service].name,

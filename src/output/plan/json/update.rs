@@ -5,6 +5,7 @@ use swarm_plan_core::plan::{self, Happens, Plan};
 use swarm_plan_core::rollout::{DeadEndKind, UpdateState};
 use swarm_plan_core::sentence::Sentence;
 
+use crate::analysis::requests::{Entrances, Way};
 use crate::deployers::command::SwarmSelection;
 use crate::output::plan::words;
 
@@ -27,6 +28,9 @@ pub(super) struct Update<'a> {
     duration_ms: Option<u64>,
     /// The time with fewer running tasks than before.
     below_ms: u64,
+    /// What requests see. Absent if no way to the service from the outside is known, or the update cannot finish.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    requests: Option<Requests>,
     /// Swarm's name for the state, such as `COMPLETED`.
     state: String,
     dead_ends: Vec<DeadEnd>,
@@ -38,6 +42,38 @@ pub(super) struct Update<'a> {
     /// Whether the update waits for free resources, and a smaller reservation in the new version does
     /// not help.
     less_is_no_help: bool,
+}
+
+/// The requests that fail during an update, in the worst case.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+struct Requests {
+    /// Their way to the tasks: `virtual-address`, `host-port`, `traefik`, or a name that is `resolved-once`.
+    way: &'static str,
+    /// The time in which every request to an address fails. Null if that lasts beyond the update.
+    all_fail_ms: Option<u64>,
+    /// The same for at least some of the requests.
+    some_fail_ms: Option<u64>,
+    /// Whether a new task must pass a health check. Null if that is unknown; the times then assume one.
+    health_check: Option<bool>,
+    /// The outage as text, or null if there is none.
+    text: Option<String>,
+}
+
+fn requests(plan: &Plan, entrances: &Entrances, update: &plan::Update) -> Option<Requests> {
+    let entrance = entrances.of(plan.services[update.service].spec);
+    let way = match entrance.way {
+        _ if update.never_ends() => return None,
+        Way::None => return None,
+        Way::VirtualAddress => "virtual-address",
+        Way::HostPort => "host-port",
+        Way::Traefik { .. } => "traefik",
+        Way::ResolvedOnce(_) => "resolved-once",
+    };
+    let (all_fail_ms, some_fail_ms) =
+        entrance.outage(update, plan.assumptions).map(|it| (it.all, it.some)).unzip();
+    let text = entrances.lost_requests(plan, update);
+    Some(Requests { way, all_fail_ms, some_fail_ms, health_check: entrance.has_health_check, text })
 }
 
 #[derive(Serialize)]
@@ -109,6 +145,7 @@ struct Crash<'a> {
 pub(super) fn update<'p>(
     plan: &'p Plan,
     swarm: &SwarmSelection,
+    entrances: &Entrances,
     update: &'p plan::Update,
 ) -> Update<'p> {
     let step = |step: &plan::Step| Step {
@@ -128,6 +165,7 @@ pub(super) fn update<'p>(
         max_alive: update.course.max_alive,
         duration_ms: update.course.done_at,
         below_ms: update.course.below_initial,
+        requests: requests(plan, entrances, update),
         state: state.to_string(),
         dead_ends: (update.dead_ends.iter())
             .map(|dead_end| DeadEnd {

@@ -11,8 +11,8 @@ mod nowhere;
 mod order;
 mod problem;
 mod quorum;
+mod requests;
 mod row;
-mod traefik;
 mod update;
 mod verdict;
 mod why;
@@ -34,8 +34,6 @@ pub(super) use row::{
     Row, RowAfter, SEE_ERROR, replaces, rows, rows_after, take_common_update, task_count,
     unrecovered,
 };
-pub(in crate::output) use traefik::no_downtime;
-pub(super) use traefik::traefik_lag;
 pub(super) use update::{
     assumed, availability, change, crash, dead_end, dead_ends, delay, health, job, pace, place,
 };

@@ -74,7 +74,7 @@ pub(in crate::output::plan) fn take_common_update(rows: &mut [Row]) -> Option<St
 fn row(plan: &Plan, extras: Option<PlanExtras>, at: usize, is_deploy: bool, worst: Worst) -> Row {
     let service = &plan.services[at];
     let tasks = task_count(plan, extras, at);
-    let update = match update(plan, at, is_deploy, PlanExtras::fault(extras)) {
+    let update = match update(plan, extras, at, is_deploy) {
         cell if cell.sign.is_none() && PlanExtras::broken(extras, service.name).is_some() => {
             Cell::signed(SEE_ERROR, Sign::Fails)
         }
@@ -89,7 +89,7 @@ fn row(plan: &Plan, extras: Option<PlanExtras>, at: usize, is_deploy: bool, wors
         !is_deploy
             && !it.start_first
             && (it.course.initial_running, it.course.min_running) == (1, 0)
-            && update.text == availability(plan, it)
+            && update.text == availability(plan, extras, it)
     });
     Row {
         stops_only_task,
@@ -200,7 +200,8 @@ fn places(plan: &Plan, nodes: impl Iterator<Item = u32>) -> Vec<String> {
     counts.into_iter().map(place).collect()
 }
 
-fn update(plan: &Plan, at: usize, is_deploy: bool, fault: Sign) -> Cell {
+fn update(plan: &Plan, extras: Option<PlanExtras>, at: usize, is_deploy: bool) -> Cell {
+    let fault = PlanExtras::fault(extras);
     let service = &plan.services[at];
     let failed = |text: &str| Cell::signed(&format!("{} {text}", fault.sign()), fault);
     if service.is_refused() {
@@ -225,10 +226,13 @@ fn update(plan: &Plan, at: usize, is_deploy: bool, fault: Sign) -> Cell {
     if is_deploy && !update.is_deploy {
         return Cell::from(if service.change.is_none() { "new" } else { "-" });
     }
-    let running = availability(plan, update);
+    let running = availability(plan, extras, update);
     match update.course.done_at {
-        // The downtime is most of the update, so the total duration adds little.
-        Some(_) if update.course.min_running == 0 && update.course.initial_running > 0 => {
+        // Next to an outage, the total duration adds little.
+        Some(_)
+            if update.course.min_running == 0 && update.course.initial_running > 0
+                || PlanExtras::entrances(extras).lost_requests(plan, update).is_some() =>
+        {
             Cell::from(running)
         }
         Some(done) => Cell::from(format!("{running}, takes ~{}", time(done))),

@@ -6,8 +6,8 @@ use swarm_plan_core::rollout::{DeadEnd, DeadEndKind, PATIENCE, Place, UpdateStat
 use swarm_plan_core::swarm::spec::ServiceSpec;
 use swarm_plan_core::value::image;
 
+use crate::output::plan::PlanExtras;
 use crate::output::plan::amount::time;
-use crate::output::plan::words::no_downtime;
 use crate::output::text::listed;
 
 /// Names a task, such as `shop_api.2` or `shop_agent on w1`.
@@ -25,15 +25,25 @@ pub(in crate::output::plan) fn pace(update: &Update) -> String {
     format!("{order}, {} at a time", count(update.at_once, "task"))
 }
 
-/// Describes the lowest availability during an update: `no downtime`, `3 of 4 up` or
+/// Describes the requests that fail during an update, or else its fewest tasks: `no downtime`, `3 of 4 up` or
 /// `down for 12s`.
-pub(in crate::output::plan) fn availability(plan: &Plan, update: &Update) -> String {
+pub(in crate::output::plan) fn availability(
+    plan: &Plan,
+    extras: Option<PlanExtras>,
+    update: &Update,
+) -> String {
+    let entrances = PlanExtras::entrances(extras);
+    if let Some(lost) = entrances.lost_requests(plan, update) {
+        return lost;
+    }
     let (before, least) = (update.course.initial_running, update.course.min_running);
     // Tasks that the deploy removes by scaling down do not count as downtime.
     let wanted = plan.services.get(update.service).filter(|_| update.is_deploy);
     let before = wanted.map_or(before, |it| it.wanted().min(before));
     match (least, update.below(1)) {
-        _ if least >= before => no_downtime(plan, plan.services[update.service].spec),
+        _ if least >= before => {
+            entrances.no_downtime(plan.services[update.service].spec).to_owned()
+        }
         (0, Some(lasts)) => format!("down for {}", time(lasts)),
         (0, None) => "down".to_owned(),
         _ => format!("{least} of {before} up"),

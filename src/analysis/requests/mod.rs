@@ -1,0 +1,176 @@
+//! What requests see of an update. [`Entrance`] is their way to a service, and [`Outage`] the time in which they fail.
+
+mod outage;
+mod remedy;
+
+pub(crate) use outage::Outage;
+pub(crate) use remedy::{Edit, Remedy};
+
+use std::collections::BTreeMap;
+
+use swarm_plan_core::image::{is_official, repository};
+use swarm_plan_core::plan::WITHDRAWAL;
+use swarm_plan_core::source::{Named, Sources};
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::swarm::lifetime::has_health_check;
+use swarm_plan_core::swarm::spec::{PortConfig, ServiceSpec};
+
+use crate::analysis::Prepared;
+use crate::rules::calls::{Answer, ServiceId};
+use crate::rules::traefik::{self, Labels, Proxy, View};
+
+/// Traefik's default time between two readings of the tasks, in milliseconds.
+const REFRESH: u64 = 15_000;
+
+/// How requests find the tasks of a service.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Way {
+    /// No way from the outside is known.
+    None,
+    /// The routing mesh, or a proxy that uses the virtual address. Both follow the tasks at once.
+    VirtualAddress,
+    HostPort,
+    /// Traefik holds the addresses of the tasks, and reads them again after `refresh` milliseconds. `edit` ends
+    /// that lag.
+    Traefik {
+        refresh: u64,
+        edit: Edit,
+    },
+    /// The proxy with this name holds the addresses that the tasks had when it started.
+    ResolvedOnce(String),
+}
+
+/// The way to one service.
+#[derive(Clone, Debug)]
+pub(crate) struct Entrance {
+    pub way: Way,
+    /// Whether a new task gets requests only after it has passed a health check. `None` if the image decides, and is
+    /// not known.
+    pub has_health_check: Option<bool>,
+}
+
+/// The entrances of services, by their names in the swarm.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Entrances(BTreeMap<String, Entrance>);
+
+impl Entrances {
+    /// Knows nothing beyond the specs.
+    pub(crate) const NONE: &Self = &Self(BTreeMap::new());
+
+    /// Finds the ways to the services of a deploy.
+    pub(crate) fn new(prepared: &Prepared, sources: &Sources) -> Self {
+        let stack = &prepared.stack;
+        let at_start = prepared.calls(sources).connections().filter(|it| it.stops_nginx());
+        let holders = at_start.filter_map(|call| {
+            let target = call
+                .target()
+                .filter(|it| it.answer == Answer::Tasks && it.service != call.caller)?;
+            Some((target.service.full_name(), call.caller.full_name()))
+        });
+        let mut holders: BTreeMap<String, String> = holders.collect();
+        let entrance = |service: &Named<Service>| {
+            let spec = prepared.specs.services.get(&service.name.value)?;
+            let view = traefik::table(stack)
+                .view_of(&service.name)
+                .filter(|_| !traefik::is_traefik(service));
+            let routed = || {
+                let reader = view.map(|it| (it, stack.surroundings.stack_name.as_str()));
+                through_traefik(&view?.entry(&service.name)?.labels, spec, reader)
+            };
+            let way = holders.remove(&spec.name).map(Way::ResolvedOnce).or_else(routed);
+            let way = way.unwrap_or_else(|| through_ports(spec));
+            Some((
+                spec.name.clone(),
+                Entrance { way, has_health_check: is_checked(service, stack) },
+            ))
+        };
+        Self(stack.services.iter().filter_map(entrance).collect())
+    }
+
+    /// Adds those of another stack of the swarm.
+    pub(crate) fn extend(&mut self, other: Self) {
+        self.0.extend(other.0);
+    }
+
+    /// Returns the entrance of a service. If its stack is not known, Traefik is assumed to have its defaults.
+    pub(crate) fn of(&self, spec: &ServiceSpec) -> Entrance {
+        self.0.get(&spec.name).cloned().unwrap_or_else(|| Entrance {
+            way: through_traefik(&Labels::of_spec(&spec.labels), spec, None)
+                .unwrap_or_else(|| through_ports(spec)),
+            has_health_check: has_health_check(spec).then_some(true),
+        })
+    }
+}
+
+impl Entrance {
+    /// Returns the most milliseconds for which Traefik still uses a task that has been told to stop.
+    pub(crate) fn lag(&self) -> Option<u64> {
+        let Way::Traefik { refresh, .. } = self.way else { return None };
+        refresh.checked_sub(WITHDRAWAL).filter(|it| *it > 0)
+    }
+}
+
+fn is_checked(service: &Named<Service>, stack: &Stack) -> Option<bool> {
+    let disables = service.disables_healthcheck();
+    if disables.is_unknown() {
+        return None;
+    }
+    if stack.images.health_check(service).is_some() {
+        return Some(true);
+    }
+    let mut tests = service.healthcheck.iter().filter_map(|it| it.test.first());
+    let has_none = disables.is(|it| *it)
+        || tests.any(|it| it.value == "NONE")
+        || match stack.images.config(service) {
+            Some(config) => config.is_complete(),
+            // Docker's official images have no health check.
+            None => Field::of(&service.image).is(|it| is_official(repository(it))),
+        };
+    has_none.then_some(false)
+}
+
+fn through_ports(spec: &ServiceSpec) -> Way {
+    let ports = || spec.endpoint_spec.iter().flat_map(|it| &it.ports);
+    if ports().any(|it| !it.is_ingress() && it.published_port > 0) {
+        Way::HostPort
+    } else if ports().any(PortConfig::is_ingress) {
+        Way::VirtualAddress
+    } else {
+        Way::None
+    }
+}
+
+/// Returns the way through Traefik, if the labels give one. `reader` is the table that has the service, and the
+/// name of its stack.
+fn through_traefik(
+    labels: &Labels,
+    spec: &ServiceSpec,
+    reader: Option<(&View, &str)>,
+) -> Option<Way> {
+    if labels.is_off() || !labels.leads_to_tasks() && labels.balancers().next().is_none() {
+        return None;
+    }
+    if labels.virtual_address().is_some() {
+        return Some(Way::VirtualAddress);
+    }
+    let proxy = reader.and_then(|it| it.0.proxy());
+    let name = reader.and_then(|(view, own)| {
+        let seen = view.seen.as_ref()?;
+        let stack = seen.stack.as_deref().unwrap_or(own).to_owned();
+        Some(ServiceId { stack, service: seen.proxy.service.name.value.clone() }.full_name())
+    });
+    let needs_tasks = spec.endpoint_spec.iter().any(|it| it.mode == "dnsrr")
+        || labels.balancers().any(|it| it.node.has("loadbalancer.sticky"));
+    // Traefik drops a service with labels of both providers, and its older releases know only `docker`.
+    let provider = if labels.tree.has("swarm") { "swarm" } else { "docker" };
+    let edit = if name.is_some() || needs_tasks {
+        Edit::Refresh {
+            proxy: name,
+            is_version_2: proxy.is_some_and(|it| it.version.major() == Some(2)),
+        }
+    } else {
+        Edit::VirtualAddress { provider }
+    };
+    Some(Way::Traefik { refresh: proxy.and_then(Proxy::refresh).unwrap_or(REFRESH), edit })
+}

@@ -1,0 +1,85 @@
+//! Chooses the fewest edits with which updates stop losing requests.
+
+use std::collections::BTreeMap;
+
+use swarm_plan_core::image;
+use swarm_plan_core::swarm::spec::{Mode, PortConfig, ServiceSpec};
+
+use crate::analysis::requests::{Entrances, Way};
+
+/// One change to a stack.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Edit {
+    /// Makes Traefik read the tasks every second. `proxy` is the name of its service, if that is known.
+    Refresh {
+        proxy: Option<String>,
+        is_version_2: bool,
+    },
+    /// Adds the label `lbswarm` of this provider.
+    VirtualAddress {
+        provider: &'static str,
+    },
+    HealthCheck,
+    StartFirst,
+}
+
+/// The edits for the services of one report.
+#[derive(Debug, Default)]
+pub(crate) struct Remedy<'a> {
+    /// Each edit, with the services that need it.
+    pub edits: BTreeMap<Edit, Vec<&'a str>>,
+    /// Whether an outage remains, because two tasks of a service cannot run side by side.
+    pub is_partial: bool,
+}
+
+impl Entrances {
+    /// Returns the remedy for those of the services that lose requests even while a task runs.
+    pub(crate) fn remedy<'a>(
+        &self,
+        services: impl IntoIterator<Item = &'a ServiceSpec>,
+    ) -> Remedy<'a> {
+        let mut remedy = Remedy::default();
+        for spec in services.into_iter().filter(|it| !it.mode.is_job()) {
+            let (entrance, has_gap) = (self.of(spec), stops_all_tasks(spec));
+            let mut edits = match &entrance.way {
+                Way::Traefik { edit, .. } if entrance.lag().is_some() => vec![edit.clone()],
+                Way::Traefik { .. } | Way::VirtualAddress
+                    if entrance.has_health_check == Some(false) && !has_gap =>
+                {
+                    Vec::new()
+                }
+                _ => continue,
+            };
+            if has_gap && !can_overlap(spec) {
+                remedy.is_partial = true;
+            } else {
+                edits
+                    .extend((entrance.has_health_check != Some(true)).then_some(Edit::HealthCheck));
+                edits.extend(has_gap.then_some(Edit::StartFirst));
+            }
+            for edit in edits {
+                remedy.edits.entry(edit).or_default().push(&spec.name);
+            }
+        }
+        remedy
+    }
+}
+
+/// Whether an update stops all tasks before it starts one.
+fn stops_all_tasks(spec: &ServiceSpec) -> bool {
+    let config = spec.update_config.as_ref();
+    let at_once = config.map_or(1, |it| it.parallelism);
+    config.is_none_or(|it| it.order != "start-first")
+        && (at_once == 0
+            || matches!(&spec.mode, Mode::Replicated(it) if it.replicas.unwrap_or(1) <= at_once))
+}
+
+/// Whether nothing suggests that a second task would damage data, or find no room.
+fn can_overlap(spec: &ServiceSpec) -> bool {
+    let (task, container) = (&spec.task_template, &spec.task_template.container_spec);
+    container.mounts.iter().all(|it| it.read_only)
+        && !image::known(&container.image).is_some_and(|it| it.is_keeper())
+        && spec.endpoint_spec.iter().flat_map(|it| &it.ports).all(PortConfig::is_ingress)
+        && task.placement.iter().all(|it| it.max_replicas == 0)
+        && task.resources.iter().all(|it| it.reservations.is_none())
+}

@@ -1,0 +1,105 @@
+//! The wording of what requests see during an update, for `plan`, `diff` and the editor.
+
+use swarm_plan_core::plan::{Plan, Update};
+use swarm_plan_core::swarm::spec::ServiceSpec;
+
+use crate::analysis::requests::{Edit, Entrances, Outage, Remedy, Way};
+use crate::output::plan::amount::time;
+use crate::output::plan::words::replaces;
+use crate::output::text::{few, listed};
+
+impl Entrances {
+    /// Says which requests fail, such as `down for up to 13s behind Traefik`. Returns `None` if none is known to.
+    pub(crate) fn lost_requests(&self, plan: &Plan, update: &Update) -> Option<String> {
+        let service = &plan.services[update.service];
+        if update.never_ends() || update.course.initial_running == 0 || service.wanted() == 0 {
+            return None;
+        }
+        let entrance = self.of(service.spec);
+        let Some(Outage { all, some }) = entrance.outage(update, plan.assumptions) else {
+            return Some(match entrance.way {
+                Way::ResolvedOnce(proxy) => format!("down until {proxy} restarts"),
+                _ => "its port moves to another node".to_owned(),
+            });
+        };
+        let (what, lasts) =
+            if all > 0 { ("down", time(all)) } else { ("some requests fail", time(some)) };
+        let is_only_unready = entrance.has_health_check == Some(false)
+            && entrance.lag().is_none()
+            && update.course.min_running > 0;
+        (some > 0).then(|| match entrance.way {
+            Way::HostPort if update.course.initial_running > 1 => {
+                format!("down for {lasts} on each node")
+            }
+            _ if is_only_unready => format!("{what} until it listens"),
+            Way::Traefik { .. } => format!("{what} for up to {lasts} behind Traefik"),
+            _ => format!("{what} for {lasts}"),
+        })
+    }
+
+    /// Like [`Self::lost_requests`], for an update that was not simulated.
+    pub(in crate::output) fn lost_without_plan(&self, spec: &ServiceSpec) -> Option<String> {
+        Some(format!(
+            "requests through Traefik fail for up to {} for each task",
+            time(self.of(spec).lag()?)
+        ))
+    }
+
+    /// Whether the service answers no request for some time.
+    pub(in crate::output) fn is_down(&self, plan: &Plan, update: &Update) -> bool {
+        let entrance = self.of(plan.services[update.service].spec);
+        update.course.min_running == 0
+            || !update.never_ends()
+                && entrance.outage(update, plan.assumptions).is_none_or(|it| it.all > 0)
+    }
+
+    /// Describes an update in which no task is missing, and no request is known to fail.
+    pub(in crate::output) fn no_downtime(&self, spec: &ServiceSpec) -> &'static str {
+        match self.of(spec).has_health_check {
+            Some(true) => "no downtime",
+            Some(false) => "no downtime if ready at once",
+            None => "no downtime if it has a health check",
+        }
+    }
+
+    /// Returns the one sentence that says how the updates of these services stop losing requests.
+    pub(in crate::output) fn advice<'a>(
+        &self,
+        services: impl IntoIterator<Item = &'a ServiceSpec>,
+    ) -> Option<String> {
+        let Remedy { edits, is_partial } = self.remedy(services);
+        let clause = |(edit, names): (&Edit, &Vec<&str>)| match edit {
+            Edit::Refresh { proxy, is_version_2 } => {
+                let option = if *is_version_2 {
+                    "docker.swarmModeRefreshSeconds"
+                } else {
+                    "swarm.refreshSeconds"
+                };
+                format!(
+                    "give {} the option `providers.{option}=1`",
+                    proxy.as_deref().unwrap_or("Traefik 3")
+                )
+            }
+            Edit::VirtualAddress { provider } => {
+                format!(
+                    "add `traefik.{provider}.lbswarm=true` to the `deploy.labels` of {}",
+                    few(names)
+                )
+            }
+            Edit::HealthCheck => format!("give {} a health check", few(names)),
+            Edit::StartFirst => format!("use `order: start-first` for {}", few(names)),
+        };
+        let clauses: Vec<String> = edits.iter().map(clause).collect();
+        let goal = if is_partial { "lose fewer requests" } else { "keep answering" };
+        (!clauses.is_empty()).then(|| format!("To {goal} during an update, {}.", listed(&clauses)))
+    }
+
+    /// Like [`Self::advice`], for the updates in the table of a plan.
+    pub(crate) fn advice_for(&self, plan: &Plan) -> Option<String> {
+        let is_deploy = replaces(plan);
+        let shown =
+            plan.updates.iter().filter(|it| it.is_deploy == is_deploy && plan.what_if.is_none());
+        let losing = shown.filter(|it| self.lost_requests(plan, it).is_some());
+        self.advice(losing.map(|it| plan.services[it.service].spec))
+    }
+}
