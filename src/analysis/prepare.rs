@@ -109,6 +109,7 @@ pub(crate) fn prepare<'a>(sources: &mut Sources, context: Context<'a>) -> Prepar
     }
     if context.depth >= Depth::Secrets {
         stack.exposures = exposure::find(&stack, sources, request.disk);
+        #[expect(clippy::disallowed_methods, reason = "these paths are as the user sees them")]
         let paths =
             context.env_files.into_iter().flatten().filter_map(|it| std::path::absolute(it).ok());
         for path in paths.map(|it| swarm_plan_core::source::clean(&it)).collect::<BTreeSet<_>>() {

@@ -157,7 +157,7 @@ impl Parser {
     ) -> Result<(Assignment, &'t str), &'static str> {
         let exported = text.strip_prefix("export").filter(|it| it.starts_with([' ', '\t']));
         let rest = exported.map_or(text, |it| it.trim_start_matches([' ', '\t']));
-        let end = rest.find(|it| it == '=' || it == self.newline || it == ':');
+        let end = rest.find(['=', self.newline, ':']);
         let (written, after) = rest.split_at(end.unwrap_or(rest.len()));
         let name = written.trim_end();
         let value = after.strip_prefix(['=', ':']);

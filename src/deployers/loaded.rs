@@ -47,7 +47,7 @@ impl Loaded {
         match count(self).cmp(&count(other)) {
             std::cmp::Ordering::Less => self.values.clone_from(&other.values),
             std::cmp::Ordering::Equal => {
-                self.values.retain(|name, it| other.values.get(name) == Some(it))
+                self.values.retain(|name, it| other.values.get(name) == Some(it));
             }
             std::cmp::Ordering::Greater => {}
         }

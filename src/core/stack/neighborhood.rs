@@ -150,8 +150,8 @@ impl Neighborhood {
     /// Whether a conflict with the neighbors of these names needs a stack that the deploy commands leave out.
     pub fn needs_left_out_stack<'n>(&self, names: impl Iterator<Item = &'n String>) -> bool {
         let Some(directory) = &self.directory else { return false };
-        let named = names.flat_map(|it| self.owners(&StackName(it.clone())));
-        let mut others = named.map(|it| it.0).filter(|at| self.view(*at).is_some()).peekable();
+        let owners = names.flat_map(|it| self.owners(&StackName(it.clone())));
+        let mut others = owners.map(|it| it.0).filter(|at| self.view(*at).is_some()).peekable();
         others.peek().is_some()
             && (directory.left_out.get(self.own) == Some(&true)
                 || others.all(|at| directory.left_out[at]))

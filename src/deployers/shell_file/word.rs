@@ -84,7 +84,7 @@ fn fill(parts: &[Part], lookup: &dyn Fn(&str) -> Option<String>) -> Option<Strin
             Part::Text(it) => text.push_str(&template::escape(it)),
             Part::Variable(it) => match lookup(it.name) {
                 Some(value) if it.uses_argument(Some(&value)) => {
-                    text += &fill(&it.argument, lookup)?
+                    text += &fill(&it.argument, lookup)?;
                 }
                 Some(value) => text += &template::escape(&value),
                 None => {

@@ -238,9 +238,9 @@ impl Router {
         let others = neighbors.services(self.proxy).take(2);
         proxies.extend(others.map(|it| (it.stack.name.as_str(), &it.service.service)));
         let proxy = proxies.first().filter(|_| proxies.len() == 1).copied().map(full_name);
-        let routed = (has_proxy && proxy.is_some()).then(|| neighbors.all());
-        if let Some(routed) = &routed {
-            for stack in routed.0.iter().map(|it| &it.stack).filter(|it| !has_own_table(&it.name)) {
+        let behind = (has_proxy && proxy.is_some()).then(|| neighbors.all());
+        if let Some(behind) = &behind {
+            for stack in behind.0.iter().map(|it| &it.stack).filter(|it| !has_own_table(&it.name)) {
                 all.extend(stack.services.iter().map(|it| (stack.name.as_str(), &it.service)));
             }
         } else {

@@ -25,6 +25,7 @@ pub(super) fn started_with_compose(
     let documents = scripts.iter().filter(|it| it.kind == Kind::Document && counts(&it.text));
     let mut found: BTreeSet<_> =
         documents.flat_map(|it| started_by(world, &it.path, &it.text)).collect();
+    #[expect(clippy::iter_over_hash_type, reason = "the result is sorted")]
     for (file, text) in &world.stack_texts {
         let lines = text.trim_start_matches('\u{feff}').split_inclusive('\n');
         let header: String =

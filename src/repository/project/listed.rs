@@ -118,7 +118,7 @@ fn like_others<'a>(
         if deploy.facts.method.tool.is_none() {
             let Method { variables, loaded, lost_variables, .. } = Method::default();
             deploy.facts.method =
-                Method { variables, loaded, lost_variables, ..other.facts.method.clone() };
+                Method { variables, lost_variables, loaded, ..other.facts.method.clone() };
         }
     }
     deploy

@@ -35,7 +35,7 @@ pub(super) fn check(definition: Definition, view: &View, stack: &Stack) -> Vec<F
             }
         }
         _ if object.protocol == Protocol::Http => {
-            faults.extend(values::check(object.node, Effect::DisablesRouter))
+            faults.extend(values::check(object.node, Effect::DisablesRouter));
         }
         _ => faults.extend(values::check(object.node, Effect::Other("Connections fail."))),
     }

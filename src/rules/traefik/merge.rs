@@ -149,10 +149,10 @@ fn conflict(own: Definition, entry: &Entry, other: Definition, stack: &Stack) ->
 pub(super) fn between(mut fault: Fault, claim: String, other: Definition, stack: &Stack) -> Fault {
     match other.entry.and_then(|it| it.stack.as_deref()) {
         Some(name) => {
-            fault.subject = Some(Subject::shared(claim, [&*stack.surroundings.stack_name, name]))
+            fault.subject = Some(Subject::shared(claim, [&*stack.surroundings.stack_name, name]));
         }
         None => {
-            fault.related = Some((other.object.at().place.span, "the other definition".to_owned()))
+            fault.related = Some((other.object.at().place.span, "the other definition".to_owned()));
         }
     }
     fault

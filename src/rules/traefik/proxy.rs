@@ -170,7 +170,7 @@ impl Proxy {
                 }
                 Content::Absent if !is_named || self.is_stock && !has_unknown_part(&path) => {}
                 Content::Possible if !is_named => {
-                    _ = possible.get_or_insert(path.replace(ENDINGS[0], ENDINGS[2]))
+                    _ = possible.get_or_insert(path.replace(ENDINGS[0], ENDINGS[2]));
                 }
                 _ => {
                     self.files.push(path.clone());

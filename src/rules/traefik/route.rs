@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::derived::Derived;
+use swarm_plan_core::stack::neighbors::Neighbors;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::calls::ServiceId;
@@ -228,7 +229,7 @@ pub(super) fn around_deploy(states: [&State; 2], name: &str, stack: &Stack) -> [
     let decoded =
         states.iter().flat_map(|it| it.services.values()).map(|it| labels::Labels::of_spec(it));
     let links: Vec<_> = decoded.flat_map(|it| Link::of(&it)).collect();
-    let neighbors = has_proxy.then(|| stack.neighborhood().all()).unwrap_or_default();
+    let neighbors = if has_proxy { stack.neighborhood().all() } else { Neighbors::default() };
     let stacks = neighbors.0.iter().map(|it| &it.stack);
     [0, 1].map(|side| {
         let own = written[side].iter().map(|(service, labels)| Member {

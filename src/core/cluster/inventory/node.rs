@@ -39,7 +39,7 @@ pub(super) fn all(
     for node in &mut found {
         match (role_of(node).as_str(), of_group) {
             ("" | "follower", Some((_, role))) => {
-                node.value.role = Spanned::new(*role, node.name.place)
+                node.value.role = Spanned::new(*role, node.name.place);
             }
             ("follower", None) if has_workers => node.value.role.value = Role::Manager,
             _ => {}

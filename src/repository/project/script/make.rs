@@ -664,7 +664,7 @@ fn read_into(
             "ifeq" | "ifneq" | "ifdef" | "ifndef" => conditionals += 1,
             "endif" => conditionals = conditionals.saturating_sub(1),
             "unexport" => {
-                make.unexported.extend(text.split_whitespace().skip(1).map(str::to_owned))
+                make.unexported.extend(text.split_whitespace().skip(1).map(str::to_owned));
             }
             "" | "else" => {}
             _ if word.starts_with('#') => {}

@@ -96,14 +96,14 @@ pub(super) fn with_inputs(
 
 /// Returns each job or step of a workflow that uses the path `used`, preceded by the mappings that enclose it.
 fn calls<'n>(workflow: &'n Node, used: &str) -> Vec<Vec<&'n Node>> {
-    let uses = |it: &&Node| {
+    let is_call = |it: &&Node| {
         it.get("uses").and_then(Node::as_text).is_some_and(|it| it.trim_end_matches('/') == used)
     };
     let mut found = Vec::new();
     for job in entries(workflow.get("jobs")).iter().map(|it| &it.node) {
-        found.extend(uses(&job).then(|| vec![job]));
+        found.extend(is_call(&job).then(|| vec![job]));
         let steps = job.get("steps").and_then(Node::as_list).unwrap_or_default();
-        found.extend(steps.iter().filter(uses).map(|step| vec![workflow, job, step]));
+        found.extend(steps.iter().filter(is_call).map(|step| vec![workflow, job, step]));
     }
     found
 }

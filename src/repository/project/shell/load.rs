@@ -337,10 +337,10 @@ impl State {
         for word in text.split_ascii_whitespace() {
             match word.split_once('=') {
                 Some((name, _)) if name.ends_with('+') => {
-                    self.export_from_file(name.trim_end_matches('+'), &file.path, None)
+                    self.export_from_file(name.trim_end_matches('+'), &file.path, None);
                 }
                 Some((name, value)) => {
-                    self.export_from_file(name, &file.path, Some(&Formula::literal(value)))
+                    self.export_from_file(name, &file.path, Some(&Formula::literal(value)));
                 }
                 None if self.variables.get(word).is_some() => self.give(word),
                 None => {}

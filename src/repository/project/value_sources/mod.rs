@@ -293,9 +293,9 @@ fn relevant(
     let loaded: Vec<&Versions> = loaded.map(|it| it.0).collect();
     for (file, found) in files.iter().zip(&mut found) {
         for (text, found) in file.texts.iter().zip(found) {
-            let named =
+            let mentioned =
                 loaded.iter().filter(|it| it.link.mentions.iter().any(|it| text.contains(it)));
-            found.extend(named.map(|it| it.path.to_owned()));
+            found.extend(mentioned.map(|it| it.path.to_owned()));
             for line in text
                 .lines()
                 .filter(|it| !is_message(it) && !it.contains("docker ") && !it.contains("name:"))

@@ -98,7 +98,7 @@ pub(super) fn check_dashboard(service: &Named<Service>, stack: &Stack, found: &m
     let view = table(stack).view_of(&service.name);
     let routers = view
         .iter()
-        .flat_map(|it| it.entry(&service.name))
+        .filter_map(|it| it.entry(&service.name))
         .flat_map(|it| it.definitions(Section::Routers));
     let parts = routers.filter(|it| !it.object.is_open).filter_map(|it| Some(view?.parts(it)));
     let parts = parts.filter(|it| it.unknown.is_empty() || it.known[0].object.node.has("tls"));
@@ -107,9 +107,9 @@ pub(super) fn check_dashboard(service: &Named<Service>, stack: &Stack, found: &m
     let own = parts.flat_map(|it| it.known).filter(|it| {
         it.entry.is_some_and(|it| it.stack.is_none() && it.service == service.name.value)
     });
-    let mut ports = own.filter_map(|it| it.object.node.get("loadbalancer.server.port"));
+    let mut targets = own.filter_map(|it| it.object.node.get("loadbalancer.server.port"));
     if let Some(port) =
-        ports.find(|it| it.written().parse() == Ok(DASHBOARD) && is_closed(DASHBOARD))
+        targets.find(|it| it.written().parse() == Ok(DASHBOARD) && is_closed(DASHBOARD))
     {
         found
             .report(
