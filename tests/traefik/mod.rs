@@ -57,8 +57,18 @@ impl Edited {
 
     /// Whether a finding points at an edited line, or quotes a word of the edit or of Traefik's answer to it.
     fn explains(&self, finding: &Value, edit: &Recording) -> bool {
-        let (path, line) = (&finding["path"], &finding["range"]["start"]["line"]);
-        let is_at_edit = self.files[path.as_str().unwrap()][line.as_u64().unwrap() as usize - 1].1;
+        let notes = finding["notes"].to_string();
+        let in_config = notes.split_once("This is in line ").and_then(|it| {
+            let (line, rest) = it.1.split_once(" of `")?;
+            Some((format!("config/{}", rest.split_once('`')?.0), line.parse().ok()))
+        });
+        let (path, line) = in_config.unwrap_or_else(|| {
+            (
+                finding["path"].as_str().unwrap().to_owned(),
+                finding["range"]["start"]["line"].as_u64(),
+            )
+        });
+        let is_at_edit = self.files[&path][line.unwrap() as usize - 1].1;
         let text = format!("{} {}", finding["message"], finding["help"]).to_lowercase();
         let evidence = format!("{} {} {}", self.changed, edit.edit, edit.message).to_lowercase();
         let mut quoted = text.split('`').skip(1).step_by(2).filter(|it| it.len() > 2);

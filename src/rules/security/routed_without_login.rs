@@ -115,8 +115,9 @@ fn check(stack: &Stack, found: &mut Findings) {
         for router in routers.filter(|it| it.object.protocol == Protocol::Http) {
             let node = router.object.node;
             let Some(rule) = node.child("rule").filter(|it| !it.is_unknown()) else { continue };
+            let has_api = view.proxy().is_none_or(|it| it.is_open || it.options.has("api"));
             let page = match node.text_at("service") {
-                Some("api@internal" | "dashboard@internal") => {
+                Some("api@internal" | "dashboard@internal") if has_api => {
                     "the dashboard of Traefik".to_owned()
                 }
                 Some(it) if it.contains('@') => continue,

@@ -22,7 +22,10 @@ use crate::rules::traefik::resolve::references;
 use crate::rules::traefik::select::Selection;
 
 /// The number of services of other stacks that are taken for one name or host.
-const MAX_HOLDERS: usize = 8;
+const MAX_HOLDERS: usize = 4;
+
+/// The number of users of a name that are taken for a comparison of routes. For findings, any user is enough.
+const MAX_USERS: usize = 256;
 
 /// A Traefik as one stack sees it.
 #[derive(Clone, Debug)]
@@ -190,6 +193,7 @@ impl View {
         if neighbors.is_alone() || proxy.as_ref().is_some_and(|it| !it.may_read_services()) {
             return view;
         }
+        let users = if links.is_empty() { 1 } else { MAX_USERS };
         links.extend(view.entries.iter().flat_map(|it| Link::of(&it.labels)));
         if let Some(proxy) = &proxy {
             links.extend(proxy.options.child("entrypoints").into_iter().flat_map(Link::uses));
@@ -207,7 +211,8 @@ impl View {
         let mut asked = FxHashSet::default();
         while let Some(link) = links.pop() {
             for link in link.counterparts().into_iter().filter(|it| asked.insert(it.clone())) {
-                for other in neighbors.services(link).take(MAX_HOLDERS) {
+                let most = if matches!(link, Link::Uses(..)) { users } else { MAX_HOLDERS };
+                for other in neighbors.services(link).take(most) {
                     let (name, service) = (other.stack.name.as_str(), &other.service.service);
                     // A stack without a name is told apart by its file.
                     let id = if name.is_empty() { other.stack.file.as_str() } else { name };
