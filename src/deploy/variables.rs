@@ -38,6 +38,19 @@ pub(super) fn of_deploy(
 ) -> Result<(Environment, Vec<GivenUp>), Error> {
     let mut given_up = Vec::new();
     let mut environment = merged(&deploy.sourced, deploy, workspace, &mut given_up)?;
+    let misread = misread_files(deploy, &environment, &*workspace.files);
+    if misread.iter().any(|it| !it.cut_secrets.is_empty()) {
+        // No report may show the start of a password, so it counts as unknown.
+        let is_cut = |name: &String| {
+            misread.iter().any(|it| it.cut_secrets.contains(name))
+                && !workspace.variables.contains_key(name)
+        };
+        environment = environment
+            .iter()
+            .filter(|it| !is_cut(it.0))
+            .map(|(name, value)| (name.clone(), value.clone()))
+            .collect();
+    }
     // No deploy command was found, so nothing says that the `.env` next to the stack is read.
     if deploy.from == Some(Origin::Look) && !deploy.sourced.is_empty() {
         environment =
@@ -46,7 +59,6 @@ pub(super) fn of_deploy(
     let strict = deploy.strict.then(|| Unknown { is_strict: true, ..Unknown::default() });
     environment = environment.with_unknown(strict.unwrap_or_else(|| deploy.unknown.clone()));
     let environment = environment.with(deploy.given.clone());
-    let misread = misread_files(deploy, &environment, &*workspace.files);
     Ok((deploy.method.environment(misread, environment, &deploy.root, name), given_up))
 }
 

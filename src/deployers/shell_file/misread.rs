@@ -19,6 +19,8 @@ pub(crate) struct MisreadFile {
     pub(crate) name: String,
     pub(crate) text: String,
     pub(crate) syntax: Syntax,
+    /// The credentials of which only the start arrives. That can be too short to be recognized and hidden.
+    pub(crate) cut_secrets: BTreeSet<String>,
 }
 
 impl MisreadFile {
@@ -30,14 +32,18 @@ impl MisreadFile {
         read: impl Fn(&str) -> Option<(String, String)>,
     ) -> Vec<Self> {
         let files = loaded.files.iter().filter_map(|it| {
-            read(&it.path).map(|(name, text)| Self { name, text, syntax: it.syntax })
+            let (name, text) = read(&it.path)?;
+            let file = Self { name, text, syntax: it.syntax, cut_secrets: BTreeSet::new() };
+            let lines: Vec<_> = file.misread(&file.text, environment).collect();
+            let cut = lines.iter().filter(|(line, cause)| {
+                matches!(cause, Misreading::Space | Misreading::Operator(_) | Misreading::Split)
+                    && may_be_secret(line, &file.text)
+            });
+            let cut_secrets = cut.map(|it| file.text[it.0.name.clone()].to_owned()).collect();
+            (!lines.is_empty()).then_some(Self { cut_secrets, ..file })
         });
         let mut seen = BTreeSet::new();
-        files
-            .filter(|it| {
-                it.misread(&it.text, environment).next().is_some() && seen.insert(it.name.clone())
-            })
-            .collect()
+        files.filter(|it| seen.insert(it.name.clone())).collect()
     }
 
     /// Records the misread lines, and the values that no excerpt may show. The text in `sources`, which a fix can have
@@ -83,6 +89,9 @@ impl MisreadFile {
         settings.filter_map(move |line| {
             let cause = match self.syntax {
                 Syntax::Shell => line.misreading.filter(|_| !is_indented(&line, text)),
+                Syntax::Words if self.cut_secrets.contains(&text[line.name.clone()]) => {
+                    Some(Misreading::Split)
+                }
                 Syntax::Words | Syntax::Lines => {
                     let real = environment.get(text[line.name.clone()].trim_end())?;
                     difference(text[line.value.clone()].trim_start(), real.trim_end_matches('\r'))

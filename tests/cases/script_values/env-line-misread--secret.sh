@@ -13,3 +13,12 @@ for options in '' '--format json' '--format sarif' '--format github' '--diff --u
     # shellcheck disable=SC2086
     run check $options; says 'live\.env'; lacks 'k7Vq9t|Lm2Xw4|zr81Hp|Qe55nBv0Tc|Yu63sKd9|Gf20pWx7'
 done
+
+# Docker gets the start of these passwords, which is shorter than any usual secret.
+echo 'DB_PASSWORD=k7Vq9t;Lm2Xw4' > live.env
+run diff HEAD; says DB_PASSWORD; lacks k7Vq9t
+run check; says env-line-misread; lacks k7Vq9t
+echo 'DB_PASSWORD="k7Vq9t Lm2Xw4"' > live.env
+echo 'export $(xargs < live.env); docker stack deploy -c stack.yml shop' > deploy.sh
+run diff HEAD; says DB_PASSWORD; lacks k7Vq9t
+run check; says env-line-misread; lacks k7Vq9t

@@ -123,6 +123,15 @@ impl Runner<'_, '_> {
             state.flow = Flow::On;
             state.is_opaque |= was_opaque;
             state.variables.insert("BASH_SOURCE", &own);
+            if let Some(at) = parsed.skipped.filter(|_| is_env_file) {
+                // A shell may have stopped there.
+                let start = readable[..at].rfind('\n').unwrap_or_default();
+                for (name, _) in
+                    readable[start..].split_whitespace().filter_map(|it| it.split_once('='))
+                {
+                    state.set_literal(name, None);
+                }
+            }
             state.doubt_assignments(rest, exports || rest.contains("export "));
             state.note_file(file.clone(), is_env_file && exports && !text.is_empty());
         }

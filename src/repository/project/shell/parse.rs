@@ -6,8 +6,9 @@ use crate::repository::project::shell::command::{Command, Redirect, Simple, fill
 /// The maximum nesting depth of commands.
 pub(super) const DEPTH: usize = 60;
 
-/// Parses a script.
-pub(super) fn parse(text: &str) -> Vec<Command> {
+/// Parses a script. Also returns the offset of the first word that had to be skipped.
+pub(super) fn parse(text: &str) -> (Vec<Command>, Option<usize>) {
+    let mut skipped = None;
     let mut parser = Parser { text, at: 0, depth: 0, pending_here: Vec::new(), here: Vec::new() };
     let mut commands = Vec::new();
     while parser.at < text.len() {
@@ -15,6 +16,7 @@ pub(super) fn parse(text: &str) -> Vec<Command> {
         commands.extend(parser.list(&[]));
         // Skip a closing keyword without a matching opener, such as a stray `done`.
         if parser.at == before || parser.at < text.len() {
+            skipped.get_or_insert(parser.at);
             parser.skip_word();
         }
         if parser.at == before {
@@ -25,7 +27,7 @@ pub(super) fn parse(text: &str) -> Vec<Command> {
     for it in &mut commands {
         fill(it, &here);
     }
-    commands
+    (commands, skipped)
 }
 
 pub(super) struct Parser<'t> {

@@ -16,6 +16,8 @@ const MAX_KEPT: usize = 2 << 20;
 pub(super) struct Parsed {
     pub(super) commands: Vec<Command>,
     pub(super) mentions: Mentions,
+    /// The offset of the first word that is not valid here, such as `then` without `if`.
+    pub(super) skipped: Option<usize>,
 }
 
 /// The scripts that were parsed recently, by their text.
@@ -33,7 +35,8 @@ impl ParsedScripts {
         if self.bytes > MAX_KEPT {
             *self = Self::default();
         }
-        let parsed = Rc::new(Parsed { commands: parse::parse(text), mentions: Mentions::of(text) });
+        let (commands, skipped) = parse::parse(text);
+        let parsed = Rc::new(Parsed { commands, skipped, mentions: Mentions::of(text) });
         self.by_text.insert(text.to_owned(), Rc::clone(&parsed));
         self.bytes += text.len();
         parsed

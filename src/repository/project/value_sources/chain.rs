@@ -145,7 +145,12 @@ impl ValueSources {
         let is_foreign =
             |it: &Part| self.runs.iter().any(|run| is_run_of(run, file, it.name.as_deref()));
         let is_caller = |it: &Part| {
-            chain.iter().any(|(path, link)| path != file && link.is_called_by(path, &it.text))
+            chain.iter().any(|(path, link)| {
+                // A script that has its own name in a message does not call its namesake.
+                let is_namesake = command(path) == command(file)
+                    && !(path.contains('/') && it.text.contains(path::folder(path)));
+                path != file && !is_namesake && link.is_called_by(path, &it.text)
+            })
         };
         let is_member = chain.contains_key(file);
         let prepares = |it: &Part| {

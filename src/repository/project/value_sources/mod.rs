@@ -23,7 +23,7 @@ use crate::repository::project::script::calls;
 use crate::repository::project::value_sources::chain::{Chain, Link, command};
 use crate::repository::project::value_sources::parts::{Part, split};
 use crate::repository::project::value_sources::settings::{
-    is_message, references, settings, words,
+    is_condition, is_message, references, settings, words,
 };
 use crate::repository::project::world::World;
 use crate::repository::project::{Evidence, deployed_by, path};
@@ -146,8 +146,18 @@ impl ValueSources {
         for _ in 0..MAX_REFERENCES {
             found = relevant(&files, &names, &open.placeholders);
             let count = names.len();
+            // Following the variables of conditions would soon reach all of a script.
+            let values = found
+                .iter()
+                .flatten()
+                .flatten()
+                .flat_map(|it| it.lines())
+                .filter(|it| !is_condition(it));
             names.extend(
-                found.iter().flatten().flatten().flat_map(|it| references(it)).map(str::to_owned),
+                values
+                    .flat_map(references)
+                    .filter(|it| it.parse::<u8>().is_err())
+                    .map(str::to_owned),
             );
             if names.len() == count {
                 break;

@@ -8,6 +8,9 @@ use crate::repository::project::value_sources::parts::indentation;
 /// The most lines of one value, and the most lines that are searched for the conditions around it.
 const MAX_LINES: usize = 200;
 
+/// The most settings that are told apart. With more, the whole file counts as one.
+const MAX_SETTINGS: usize = 1000;
+
 /// The most assignments in one line that are taken apart. The last one has the rest of the line.
 const MAX_PER_LINE: usize = 32;
 
@@ -20,6 +23,9 @@ pub(super) fn settings(text: &str, names: &BTreeSet<String>) -> Vec<String> {
     let lines: Vec<&str> = text.lines().collect();
     let mut found = Vec::new();
     for (index, line) in lines.iter().enumerate() {
+        if found.len() > MAX_SETTINGS {
+            return vec![text.to_owned()];
+        }
         for (count, (at, name)) in
             words(line).filter(|it| names.contains(it.1)).take(MAX_PER_LINE).enumerate()
         {
@@ -31,10 +37,11 @@ pub(super) fn settings(text: &str, names: &BTreeSet<String>) -> Vec<String> {
                 || lead == "read"
                 || before.ends_with(": &");
             let is_reference =
-                before.ends_with('$') || before.ends_with("${") && !sign.starts_with(":=");
+                before.ends_with(['$', '^']) || before.ends_with("${") && !sign.starts_with(":=");
             let is_set = sign.trim_start_matches(['?', '+', '!']).starts_with('=')
                 && !sign.starts_with("==")
-                || sign.starts_with(':')
+                || sign.starts_with(":=")
+                || sign.starts_with(':') && (lead.is_empty() || lead.ends_with(['{', ',', '[']))
                 || sign.starts_with("<<")
                 || before.ends_with(['"', '\'']) && sign.starts_with(',');
             if !(is_set || is_named)
@@ -50,6 +57,14 @@ pub(super) fn settings(text: &str, names: &BTreeSet<String>) -> Vec<String> {
                 && (line.contains("docker ") || line.ends_with('\\'));
             let mut setting = if is_prefix && count + 1 < MAX_PER_LINE {
                 format!("{name}{}", &after[..quote::word(after)])
+            } else if lead == "for"
+                || after.starts_with('=')
+                    && !quote::is_closed(
+                        &before.replace([' ', '\t', ';', '&', '|', '(', ')', '<', '>'], ""),
+                    )
+            {
+                // Neither the body of a loop nor the lines after a string continue the value.
+                format!("{name}{after}")
             } else {
                 format!(
                     "{name}{after}{}",
@@ -109,9 +124,12 @@ fn conditions<'t>(lines: &[&'t str]) -> impl Iterator<Item = &'t str> {
         depth = depth.min(indentation(it));
         is_outer
     });
-    outer
-        .map(|it| it.trim_start())
-        .filter(|it| CONDITIONS.contains(&it.split(' ').next().unwrap_or_default()))
+    outer.map(|it| it.trim_start()).filter(|it| is_condition(it))
+}
+
+/// Whether a line without indentation decides whether the lines below it run.
+pub(super) fn is_condition(line: &str) -> bool {
+    CONDITIONS.contains(&line.split(' ').next().unwrap_or_default())
 }
 
 /// Returns the names in a text, each with its offset.
