@@ -170,15 +170,31 @@ impl EarlierProject {
     ) -> Result<Vec<Option<StackDeploy>>, Error> {
         let mut versions = Vec::new();
         for (index, new) in self.pair(deploys).into_iter().zip(deploys) {
-            let old = match index {
-                Some(index) => Some(self.deploy(index)?),
-                None if names_stacks => self.loose(new)?,
-                None => None,
-            };
-            new.name = new.name.take().or_else(|| old.as_ref()?.name.clone());
-            versions.push(old.map(|it| it.described_like(new).before(new, &new.stack_name())));
+            versions.push(self.version(index, new, names_stacks)?);
         }
         Ok(versions)
+    }
+
+    /// Like [`Self::versions_of`], for one deploy that is paired with the stack at `index`.
+    pub(crate) fn version(
+        &mut self,
+        index: Option<usize>,
+        new: &mut StackDeploy,
+        names_stacks: bool,
+    ) -> Result<Option<StackDeploy>, Error> {
+        let old = match index {
+            Some(index) => Some(self.deploy(index)?),
+            None if names_stacks => self.loose(new)?,
+            None => None,
+        };
+        new.name = new.name.take().or_else(|| old.as_ref()?.name.clone());
+        Ok(old.map(|it| it.described_like(new).before(new, &new.stack_name())))
+    }
+
+    /// Like [`Self::pair`], but first forgets all matches.
+    pub(crate) fn pair_again(&mut self, deploys: &[StackDeploy]) -> Vec<Option<usize>> {
+        self.unmatched = (0..self.project.stacks.len()).collect();
+        self.pair(deploys)
     }
 
     /// Returns the index of the earlier stack for each of today's, and marks these stacks as matched.

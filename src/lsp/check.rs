@@ -1,26 +1,27 @@
 //! Checks one stack with the same analysis as the command line.
 
-use std::collections::BTreeSet;
 use std::ops::Deref;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
 
-use swarm_plan_core::hidden::{self, Hidden};
+use swarm_plan_core::hidden::Clues;
 use swarm_plan_core::source::{SourceId, Sources};
 use swarm_plan_core::stack::environment::Environment;
 
 use crate::analysis::Analysis;
 use crate::deploy::Inputs;
-use crate::deploy::change::consequences;
-use crate::lsp::baseline::{Baseline, BaselineCache};
+use crate::deploy::report::{Baseline, StackReport};
+use crate::lsp::commit::{self, Past};
 use crate::lsp::convert::clean;
 use crate::lsp::files::Overlay;
 use crate::lsp::neighbors::Related;
 use crate::lsp::placement::{self, Placement};
 use crate::lsp::project::{Job, Projects};
 use crate::output::{self, Checked};
+use crate::repository::disk::{Record, Recorded};
 use crate::rules;
 use crate::rules::framework::diagnostic::Diagnostic;
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::Check;
 
 /// The inputs of a deploy at one moment, with the result of checking them.
@@ -31,14 +32,16 @@ pub(super) struct Snapshot {
     /// The sources of the inputs, followed by the env files that the analysis has read.
     pub sources: Sources,
     pub analysis: Analysis,
-    pub hidden: Hidden,
-    /// The findings in source order, with secrets removed so that the editor can show them.
-    pub findings: Vec<Diagnostic>,
-    /// The findings about the change since the last commit, also without secrets.
-    pub consequences: Vec<Diagnostic>,
-    /// Every path that the check tried to read, including missing files.
-    depends: BTreeSet<PathBuf>,
-    related: Arc<Related>,
+    /// Its part of the report, with absolute paths, before copies and the baseline are settled.
+    pub report: StackReport,
+    pub baselines: Arc<[Baseline]>,
+    /// What the stack has asked of `tree`, apart from its inventory.
+    pub record: Record,
+    pub related: Arc<Related>,
+    /// The files that it was checked in.
+    pub tree: Overlay,
+    past: OnceLock<Past>,
+    findings: OnceLock<Vec<Diagnostic>>,
     placements: OnceLock<Vec<Placement>>,
 }
 
@@ -49,34 +52,48 @@ const MAX_SYNCHRONOUS_PLACEMENTS: usize = 60;
 pub(super) fn check(job: Job, projects: &Projects, base: &Environment, disk: &Overlay) -> Snapshot {
     let related = Related::around(&job, projects, base, disk);
     let deploy = related.deploys.get(&job.key).unwrap_or(&job.deploy).clone();
-    disk.take_accessed();
-    let workspace = projects.workspace(disk, base);
+    let recorded = Arc::new(Recorded::new(Box::new(disk.clone()), Record::default()));
+    let workspace = projects.workspace(disk, base).with_files(recorded.clone());
     // An editor's workspace skips what it cannot read, so this does not fail.
     let inputs = deploy.read_from(&workspace).unwrap_or_default();
     let mut sources = inputs.sources.clone();
-    let analysis = inputs.analyze(&mut sources);
-    let hidden = hidden::hidden(&sources, &analysis.stack, &inputs.environment);
-    let checked = Checked { hidden: &hidden, ..Checked::new(&sources, &analysis.diagnostics) };
-    let mut findings = output::without_secrets(&checked);
+    let mut analyzed = inputs.findings(&mut sources);
     if inputs.files.is_empty() {
         // An inventory is checked without a stack.
-        findings.retain(|it| is_about_nodes(it.rule));
+        analyzed.report.findings.retain(|it| is_about_nodes(it.rule));
     }
-    let mut depends = disk.take_accessed();
-    depends.extend(job.settings.clone());
-    let placements = OnceLock::new();
-    Snapshot {
+    let index = related
+        .keys
+        .iter()
+        .position(|it| it.name == job.key.name && *it == job.key)
+        .unwrap_or_default();
+    let clues = Clues::of(&analyzed.stack, &inputs.environment);
+    let record = recorded.take_record();
+    let mut report = StackReport::new(index, &inputs, sources.clone(), &mut analyzed, clues);
+    for (id, it) in sources.all() {
+        report.sources.rename(id, clean(&inputs.working_dir.join(&it.name)).display().to_string());
+    }
+    // Fixes work on the analysis.
+    analyzed.report.findings.clone_from(&report.findings);
+    analyzed.report.silenced = std::mem::take(&mut report.silenced);
+    let snapshot = Snapshot {
+        baselines: projects.baselines(&inputs.deploy, disk),
         job,
         inputs,
         sources,
-        analysis,
-        hidden,
-        findings,
-        consequences: Vec::new(),
-        depends,
+        analysis: Analysis::of(analyzed),
+        report,
+        record,
         related,
-        placements,
+        tree: disk.clone(),
+        past: OnceLock::new(),
+        findings: OnceLock::new(),
+        placements: OnceLock::new(),
+    };
+    if projects.commits.is_ready_for(&snapshot) {
+        snapshot.past(projects, base);
     }
+    snapshot
 }
 
 impl Deref for Snapshot {
@@ -88,36 +105,43 @@ impl Deref for Snapshot {
 }
 
 impl Snapshot {
-    /// Adds the findings about the change since the last commit, if that has been loaded.
-    pub(super) fn compared_with(mut self, baselines: &BaselineCache) -> Self {
-        self.consequences = baselines
-            .loaded_commit(&self)
-            .flatten()
-            .map(|it| self.changes_since(&it))
-            .unwrap_or_default();
-        self
+    /// Compares the stack with the last commit on first use, which may have to read that commit.
+    pub(super) fn past(&self, projects: &Projects, variables: &Environment) -> &Past {
+        self.past.get_or_init(|| commit::compare(self, projects, variables))
     }
 
-    /// Returns the findings about the change since a commit that the check has not found too.
-    pub(super) fn changes_since(&self, baseline: &Baseline) -> Vec<Diagnostic> {
-        let Baseline::Commit(old) = baseline else { return Vec::new() };
-        let found = consequences(&self.with_unknown_variables(), None, old, false)
-            .findings
-            .into_iter()
-            .filter(|it| it.is_new);
-        let mut found: Vec<_> = found.map(|it| it.diagnostic).collect();
-        found.retain(|new| {
-            !self.findings.iter().any(|it| (it.rule, it.span) == (new.rule, new.span))
-        });
+    /// Returns the result of [`Self::past`], if it is there yet.
+    pub(super) fn known_past(&self) -> Option<&Past> {
+        self.past.get()
+    }
+
+    /// Returns the findings about the change since the last commit, as far as they are known.
+    pub(super) fn consequences(&self) -> &[Finding] {
+        match self.known_past() {
+            Some(Past::Different(_, findings)) => findings,
+            _ => &[],
+        }
+    }
+
+    /// Returns the findings of the analysis without secrets, in the same order.
+    pub(super) fn findings(&self) -> &[Diagnostic] {
+        self.findings.get_or_init(|| self.without_secrets(&self.analysis.diagnostics))
+    }
+
+    /// Masks the secrets of the stack in some of its findings.
+    pub(super) fn without_secrets(&self, findings: &[Diagnostic]) -> Vec<Diagnostic> {
+        if findings.is_empty() {
+            return Vec::new();
+        }
         output::without_secrets(&Checked {
-            hidden: &self.hidden,
-            ..Checked::new(&self.sources, &found)
+            hidden: self.report.hidden(),
+            ..Checked::new(&self.sources, findings)
         })
     }
 
-    /// Returns whether a change to the file at `path` makes the snapshot stale.
-    pub(super) fn depends_on(&self, path: &Path) -> bool {
-        self.depends.contains(path) || self.related.depends.contains(path)
+    /// Returns the files in which the stack can have findings.
+    pub(super) fn paths(&self) -> impl Iterator<Item = &Path> {
+        self.report.sources.all().map(|it| Path::new(&it.1.name))
     }
 
     /// Returns the placement of each service's tasks, computed on first use.
@@ -135,20 +159,19 @@ impl Snapshot {
     pub(super) fn rules_at(&self, path: &Path, line: usize) -> Vec<&'static str> {
         let Some(source) = self.source(path) else { return Vec::new() };
         let text = self.sources.get(source);
-        let own = self.findings.iter().filter(|it| it.span.source == source);
+        let own = self.report.findings.iter().filter(|it| it.span.source == source);
         let here = own.filter(|it| [line, line + 1].contains(&text.line_of(it.span.start())));
         here.map(|it| it.rule).collect()
     }
 
     /// Returns the source that was read from `path`, if the check used that file.
     pub(super) fn source(&self, path: &Path) -> Option<SourceId> {
-        self.sources.all().map(|it| it.0).find(|it| self.path(*it) == path)
+        self.report.sources.all().find(|it| path.as_os_str() == it.1.name.as_str()).map(|it| it.0)
     }
 
     /// Returns the absolute path of a source.
     pub(super) fn path(&self, source: SourceId) -> PathBuf {
-        let name = &self.sources.get(source).name;
-        clean(&self.working_dir.join(name))
+        PathBuf::from(&self.report.sources.get(source).name)
     }
 }
 

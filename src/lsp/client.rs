@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use gen_lsp_types::Uri;
-use serde_json::Value;
+use serde_json::{Map, Value};
 
 use crate::lsp::convert::{Encoding, path_of, uri_of};
 use crate::lsp::diagnostics;
@@ -26,6 +26,8 @@ pub(super) struct Client {
     pub creates_files: bool,
     pub hierarchical_symbols: bool,
     pub registers_watchers: bool,
+    /// Whether a watcher can name its own base directory.
+    pub watches_elsewhere: bool,
     pub sends_configuration: bool,
     /// Whether the client shows progress for long operations.
     pub shows_progress: bool,
@@ -34,6 +36,8 @@ pub(super) struct Client {
     pub reads_pages: bool,
     pub folders: Vec<PathBuf>,
     pub settings: ClientSettings,
+    /// The settings in `initializationOptions`. They apply unless the configuration has the same key.
+    initial: Map<String, Value>,
     /// The editor commands that the server may refer to in a code lens.
     commands: Vec<String>,
     /// The URIs of opened documents, exactly as the client spelled them.
@@ -71,10 +75,13 @@ impl Client {
         let offered = can("general/positionEncodings").and_then(Value::as_array);
         let offered = offered.map_or(&[][..], Vec::as_slice).iter().filter_map(Value::as_str);
         let formats = can("textDocument/hover/contentFormat").and_then(Value::as_array);
+        let initial = section(params.get("initializationOptions").unwrap_or(&Value::Null));
+        // Asked to refresh, Neovim does not pull the diagnostics of open buffers again.
+        let is_neovim = params.pointer("/clientInfo/name").is_some_and(|it| it == "Neovim");
         let mut client = Self {
             encoding: Encoding::of(offered),
             related: yes("textDocument/publishDiagnostics/relatedInformation"),
-            pulls: has("textDocument/diagnostic"),
+            pulls: has("textDocument/diagnostic") && !is_neovim,
             snippets: yes("textDocument/completion/completionItem/snippetSupport"),
             markdown: formats.is_none_or(|it| it.iter().any(|it| it == "markdown")),
             document_changes: yes("workspace/workspaceEdit/documentChanges"),
@@ -85,6 +92,7 @@ impl Client {
                 "textDocument/documentSymbol/hierarchicalDocumentSymbolSupport",
             ),
             registers_watchers: yes("workspace/didChangeWatchedFiles/dynamicRegistration"),
+            watches_elsewhere: yes("workspace/didChangeWatchedFiles/relativePatternSupport"),
             sends_configuration: yes("workspace/configuration"),
             shows_progress: yes("window/workDoneProgress"),
             refreshes: Refreshes {
@@ -94,9 +102,8 @@ impl Client {
             },
             reads_pages: has("workspace/textDocumentContent"),
             folders: Vec::new(),
-            settings: ClientSettings::of(
-                params.get("initializationOptions").unwrap_or(&Value::Null),
-            ),
+            settings: ClientSettings::of(&initial),
+            initial,
             commands: commands(params.pointer("/initializationOptions/commands")),
             uris: BTreeMap::new(),
         };
@@ -107,6 +114,13 @@ impl Client {
             None => params.get("rootUri").and_then(uri).into_iter().collect(),
         };
         client
+    }
+
+    /// Applies the editor's configuration.
+    pub(super) fn configure(&mut self, value: &Value) {
+        let mut all = self.initial.clone();
+        all.extend(section(value));
+        self.settings = ClientSettings::of(&all);
     }
 
     /// Returns the URI of a file, in the client's own spelling if it has opened the file.
@@ -120,11 +134,13 @@ impl Client {
     }
 
     /// Returns the URI of a rule's page. Prefers the user's URL template, then a document that the
-    /// server provides, then the page on the web.
+    /// server provides, then the page on the web, once the project has an address there.
     pub(super) fn page_of(&self, rule: &str) -> Option<Uri> {
         let own = self.reads_pages.then(|| diagnostics::page(rule));
         let custom = self.settings.page.as_ref().map(|it| Uri(it.replace("{rule}", rule)));
-        custom.or(own).or_else(|| rules::find(rule).map(|it| Uri(it.address())))
+        let on_web =
+            || rules::find(rule).map(rules::Entry::address).filter(|it| !it.contains("/OWNER/"));
+        custom.or(own).or_else(|| on_web().map(Uri))
     }
 
     /// Returns whether the editor listed the command in `initializationOptions.commands`.
@@ -143,12 +159,14 @@ fn commands(list: Option<&Value>) -> Vec<String> {
     list.filter_map(Value::as_str).map(str::to_owned).collect()
 }
 
+/// Returns the `swarm-plan` or `swarmPlan` section of `value`, or `value` itself if it has neither.
+fn section(value: &Value) -> Map<String, Value> {
+    let section = value.get("swarm-plan").or_else(|| value.get("swarmPlan"));
+    section.unwrap_or(value).as_object().cloned().unwrap_or_default()
+}
+
 impl ClientSettings {
-    /// Reads the settings from the `swarm-plan` or `swarmPlan` section of `value`, or from `value`
-    /// itself if it has neither.
-    pub(super) fn of(value: &Value) -> Self {
-        let section = value.get("swarm-plan").or_else(|| value.get("swarmPlan"));
-        let Some(map) = section.unwrap_or(value).as_object() else { return Self::default() };
+    fn of(map: &Map<String, Value>) -> Self {
         let off = map.iter().filter(|it| it.1.as_bool() == Some(false)).map(|it| it.0.clone());
         let text = |key: &str| {
             let text = map.get(key).and_then(Value::as_str).map(str::trim);

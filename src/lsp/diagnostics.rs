@@ -1,24 +1,26 @@
-//! Converts findings to LSP diagnostics.
+//! Converts the report of `check` to LSP diagnostics.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use gen_lsp_types::{
     Code, CodeDescription, Diagnostic as LspDiagnostic, DiagnosticRelatedInformation,
-    DiagnosticSeverity, DiagnosticTag, Location, Message, Uri,
+    DiagnosticSeverity, DiagnosticTag, Location, Message, Range, Uri,
 };
 use swarm_plan_core::source::{SourceId, Span};
 
 use crate::analysis::settings::Mistake;
+use crate::deploy::report::Report;
 use crate::lsp::check::Snapshot;
 use crate::lsp::client::Client;
 use crate::lsp::convert::Lines;
 use crate::lsp::files::Overlay;
 use crate::lsp::project::missing;
-use crate::lsp::variables::VariableNames;
+use crate::output;
 use crate::repository::project::SettingsFile;
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::Mark;
 
 /// Diagnostics grouped by file.
@@ -27,18 +29,64 @@ pub(super) type ByFile = BTreeMap<PathBuf, Vec<LspDiagnostic>>;
 /// The name that editors show as the source of a diagnostic.
 pub(super) const SOURCE: &str = "swarm-plan";
 
-/// Returns the diagnostics of a stack. Stack files without findings get an empty list.
-pub(super) fn of(snapshot: &Snapshot, client: &Client) -> ByFile {
-    let mut converter = Converter { snapshot, client, lines: BTreeMap::new() };
-    let mut found: ByFile =
-        snapshot.files.iter().map(|it| (snapshot.path(*it), Vec::new())).collect();
-    let findings = VariableNames::of(&snapshot.analysis.stack).merge_unset(&snapshot.findings);
-    for it in findings.iter().chain(&snapshot.consequences) {
-        let path = snapshot.path(it.span.source);
-        let diagnostic = converter.diagnostic(it);
-        found.entry(path).or_default().push(diagnostic);
+/// Returns what the report of the `stacks` that use a file lists in that file.
+pub(super) fn of(path: &Path, mut stacks: Vec<&Snapshot>, client: &Client) -> Vec<LspDiagnostic> {
+    // The check of an inventory by itself only stands in for stacks.
+    if stacks.iter().any(|it| !it.files.is_empty()) {
+        stacks.retain(|it| !it.files.is_empty());
+    }
+    let has_finding = |stack: &&Snapshot| {
+        let source = stack.source(path);
+        stack
+            .report
+            .findings
+            .iter()
+            .chain(stack.consequences())
+            .any(|it| Some(it.span.source) == source)
+    };
+    if !stacks.iter().any(has_finding) {
+        return Vec::new();
+    }
+    stacks.sort_by_key(|it| it.report.index);
+    let mut report = Report::default();
+    for snapshot in &stacks {
+        let mut stack = snapshot.report.clone();
+        stack.add(snapshot.consequences().to_vec());
+        report.stacks.push(stack);
+    }
+    report.settle(
+        stacks.iter().map(|it| &*it.baselines).find(|it| !it.is_empty()).unwrap_or_default(),
+    );
+    let mut found = Vec::new();
+    for (snapshot, stack) in stacks.into_iter().zip(report.stacks) {
+        let source = snapshot.source(path);
+        let listed = stack
+            .findings
+            .into_iter()
+            .filter(Finding::is_listed)
+            .filter(|it| Some(it.span.source) == source);
+        let listed: Vec<_> = listed.map(|it| output::Mark::split(it).0).collect();
+        let mut converter = Converter { snapshot, client, lines: BTreeMap::new() };
+        found.extend(snapshot.without_secrets(&listed).iter().map(|it| converter.diagnostic(it)));
     }
     found
+}
+
+/// Returns the hint for a file that looks like a stack file, but that `check` does not take for one.
+pub(super) fn not_checked(range: Range) -> LspDiagnostic {
+    let message = "this file is not checked, because it belongs to no stack\n\
+                   give a service a `deploy:` key, or list the file under `[[stacks]]` in swarm-plan.toml";
+    LspDiagnostic {
+        range,
+        severity: Some(DiagnosticSeverity::Hint),
+        code: Some(Code::String("not-checked".to_owned())),
+        code_description: None,
+        source: Some(SOURCE.to_owned()),
+        message: Message::String(message.to_owned()),
+        tags: None,
+        related_information: None,
+        data: None,
+    }
 }
 
 struct Converter<'a> {

@@ -1,16 +1,16 @@
 //! A view of the file system in which open documents override the files on disk.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::io;
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 
 use gen_lsp_types::TextDocumentContentChangeEvent;
 use swarm_plan_core::source::Files;
 
 use crate::lsp::convert::{Encoding, Lines, clean};
-use crate::repository::disk::Disk;
 use crate::repository::disk::decode::decode;
+use crate::repository::disk::{Disk, Recorded};
 
 /// A document that is open in the editor.
 #[derive(Clone, Debug)]
@@ -18,11 +18,23 @@ pub(super) struct Document {
     pub path: PathBuf,
     pub language: String,
     pub version: i32,
+    /// Tells this time that the file is open from earlier ones.
+    pub opening: u64,
+    /// Whether the user has typed since it was opened, saved or reloaded.
+    pub is_edited: bool,
+    /// Whether it was saved, and has not changed since.
+    pub is_saved: bool,
     pub text: Arc<String>,
     pub lines: Lines,
 }
 
 impl Document {
+    /// Whether the file on disk has the same text.
+    pub(super) fn is_on_disk(&self) -> bool {
+        let text = Disk.read(&self.path).ok().and_then(|it| decode(it).ok());
+        text.is_some_and(|it| it == *self.text)
+    }
+
     /// Applies the client's changes in order. Each range refers to the result of the previous
     /// change.
     pub(super) fn change(&mut self, changes: &[TextDocumentContentChangeEvent], by: Encoding) {
@@ -41,28 +53,35 @@ impl Document {
     }
 }
 
-/// A copy of the open documents that falls back to the disk for other files. It records every path
-/// that is accessed, to find the dependencies of a check.
+/// The disk as some work has seen it: each path that it has read, listed or missed.
+pub(super) type SeenDisk = Arc<Recorded<Box<Disk>>>;
+
+/// A copy of the open documents that falls back to the disk for other files.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Overlay {
     texts: BTreeMap<PathBuf, Arc<String>>,
-    accessed: Arc<Mutex<BTreeSet<PathBuf>>>,
+    disk: SeenDisk,
 }
 
 impl Overlay {
-    pub(super) fn of<'a>(documents: impl Iterator<Item = &'a Document>) -> Self {
+    pub(super) fn of<'a>(documents: impl Iterator<Item = &'a Document>, disk: &SeenDisk) -> Self {
         let texts = documents.map(|it| (it.path.clone(), it.text.clone())).collect();
-        Self { texts, accessed: Arc::default() }
+        Self { texts, disk: Arc::clone(disk) }
     }
 
-    /// Returns the paths accessed since the last call, including those that do not exist.
-    pub(super) fn take_accessed(&self) -> BTreeSet<PathBuf> {
-        std::mem::take(&mut *self.accessed.lock().unwrap_or_else(PoisonError::into_inner))
+    /// Returns the same documents over another record of the disk.
+    pub(super) fn over(&self, disk: &SeenDisk) -> Self {
+        Self { texts: self.texts.clone(), disk: Arc::clone(disk) }
+    }
+
+    /// Gives a file another text, in this copy only.
+    pub(super) fn set(&mut self, path: PathBuf, text: String) {
+        self.texts.insert(path, Arc::new(text));
     }
 
     /// Returns the contents of a file, or `None` if it cannot be read.
     pub(super) fn text(&self, path: &Path) -> Option<Arc<String>> {
-        self.open(path).or_else(|| decode(Disk.read(path).ok()?).ok().map(Arc::new))
+        self.open(path).or_else(|| decode(self.disk.read(path).ok()?).ok().map(Arc::new))
     }
 
     /// Returns the open documents under `folder`, as relative paths separated by `/`.
@@ -72,36 +91,28 @@ impl Overlay {
     }
 
     fn open(&self, path: &Path) -> Option<Arc<String>> {
-        let path = clean(path);
-        let text = self.texts.get(&path).cloned();
-        self.accessed.lock().unwrap_or_else(PoisonError::into_inner).insert(path);
-        text
+        self.texts.get(&clean(path)).cloned()
     }
 }
 
 impl Files for Overlay {
     fn file_names(&self, directory: &Path) -> Vec<String> {
-        Disk.file_names(directory)
+        self.disk.file_names(directory)
     }
 
     fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
-        self.open(path).map_or_else(|| Disk.read(path), |it| Ok(it.as_bytes().to_vec()))
+        self.open(path).map_or_else(|| self.disk.read(path), |it| Ok(it.as_bytes().to_vec()))
     }
 
     fn size(&self, path: &Path) -> io::Result<u64> {
-        self.open(path).map_or_else(|| Disk.size(path), |it| Ok(it.len() as u64))
+        self.open(path).map_or_else(|| self.disk.size(path), |it| Ok(it.len() as u64))
     }
 
     fn is_tracked(&self, path: &Path) -> bool {
-        Disk.is_tracked(path)
+        self.disk.is_tracked(path)
     }
 
     fn is_ignored(&self, path: &Path) -> bool {
-        Disk.is_ignored(path)
+        self.disk.is_ignored(path)
     }
-}
-
-/// Returns whether `path` is a directory on disk.
-pub(super) fn is_folder(path: &Path) -> bool {
-    Disk.size(path).is_err_and(|it| it.kind() == io::ErrorKind::IsADirectory)
 }

@@ -28,16 +28,17 @@ pub(super) fn answer(
     let Some((services, preview)) = visible_services(server, path) else { return json!([]) };
     let Some(document) = server.documents.get(path) else { return json!([]) };
     let (lines, text) = (&document.lines, &document.text);
+    let unseen = (!preview.is_refused).then_some("new service");
     let lens = |(name, span): (String, Range<usize>)| {
         // Give a service that is still being typed a lens too, so that the text below it moves only
         // once.
-        let title = preview.summaries.get(&name).map_or("new service", String::as_str);
+        let title = preview.summaries.get(&name).map_or(unseen, Option::as_deref)?;
         let command = if server.client.has_command(PLAN) {
             json!({ "title": title, "command": PLAN, "arguments": [server.client.uri(path)] })
         } else {
             json!({ "title": title, "command": "" })
         };
-        json!({ "range": lines.range(text, span), "command": command })
+        Some(json!({ "range": lines.range(text, span), "command": command }))
     };
     let hint = |(name, span): (String, Range<usize>)| {
         let placement = preview.placements.iter().find(|it| it.service == name)?;
@@ -55,7 +56,7 @@ pub(super) fn answer(
     };
     match kind {
         PreviewKind::Lenses if preview.summaries.is_empty() => json!([]),
-        PreviewKind::Lenses => services.into_iter().map(lens).collect(),
+        PreviewKind::Lenses => services.into_iter().filter_map(lens).collect(),
         PreviewKind::Hints => services.into_iter().filter_map(hint).collect(),
     }
 }

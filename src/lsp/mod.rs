@@ -1,14 +1,14 @@
 //! The language server, which shows the answers of the commands in an editor.
 //!
 //! A main loop handles the client's messages in order, while a worker thread checks stacks in the
-//! background. Open documents take precedence over the files on disk. All findings come from
-//! [`crate::analysis::analyze`], as on the command line.
+//! background. Open documents take precedence over the files on disk. Diagnostics are the report of
+//! `check` for that tree of files.
 
 mod actions;
-mod baseline;
 mod capabilities;
 mod check;
 mod client;
+mod commit;
 mod complete;
 mod convert;
 mod cursor;
@@ -29,9 +29,12 @@ mod preview_requests;
 mod project;
 mod publish;
 mod pull;
+mod rename;
 mod requests;
 mod schema;
 mod server;
+mod store;
+mod swarm;
 mod symbols;
 mod sync;
 mod target;
@@ -41,7 +44,7 @@ mod traefik;
 mod transport;
 mod trees;
 mod typing;
-mod variables;
+mod watch;
 mod worker;
 mod workspace_diagnostics;
 
@@ -49,6 +52,7 @@ use std::collections::VecDeque;
 use std::io::{self, BufRead, Write};
 use std::path::PathBuf;
 use std::sync::mpsc::{self, Receiver, RecvTimeoutError, Sender};
+use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::thread;
 use std::time::Instant;
 
@@ -88,8 +92,8 @@ enum Event {
     PreviewReady(Box<PreviewResult>),
     /// The running swarm has changed since it was last queried.
     SwarmChanged,
-    /// The last commit of a stack has been loaded. The flag is whether the snapshot has findings about its change.
-    CommitLoaded(check::SharedSnapshot, bool),
+    /// A stack that was checked before its last commit was read has findings about its change.
+    Compared,
     /// The client has disconnected.
     Disconnected,
 }
@@ -125,6 +129,7 @@ fn run(
     let mut server = Server::new(output, options, worker);
     let mut queue = VecDeque::new();
     loop {
+        server.watch()?;
         let Some(event) = next(receive, server.deadline()) else {
             server.idle()?;
             continue;
@@ -152,7 +157,7 @@ fn run(
                 Event::Checked(it) => server.checked(*it)?,
                 Event::PreviewReady(it) => server.handle_preview_result(*it)?,
                 Event::SwarmChanged => server.refresh_hints()?,
-                Event::CommitLoaded(it, has_findings) => server.commit_loaded(&it, has_findings)?,
+                Event::Compared => server.compared(),
                 Event::Disconnected => return Ok(Ending::Abrupt),
             }
         }
@@ -169,4 +174,10 @@ fn next(receive: &Receiver<Event>, deadline: Option<Instant>) -> Option<Event> {
         Err(RecvTimeoutError::Timeout) => None,
         Err(RecvTimeoutError::Disconnected) => Some(Event::Disconnected),
     }
+}
+
+/// Locks a cache and ignores poisoning. Each update of one is a single assignment or insertion, so a panic cannot
+/// leave it half changed.
+fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }

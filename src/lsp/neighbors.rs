@@ -1,21 +1,22 @@
 //! Relates the stacks of a project to each other, once for all checks between two edits.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::path::PathBuf;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex};
 
 use swarm_plan_core::stack::environment::Environment;
 
 use crate::deploy::{StackDeploy, neighbors};
 use crate::lsp::files::Overlay;
+use crate::lsp::lock;
 use crate::lsp::project::{Job, Key, Projects};
 
 /// The stacks of a project, each with its neighbors and its place in a swarm.
 #[derive(Debug, Default)]
 pub(super) struct Related {
     pub deploys: BTreeMap<Key, StackDeploy>,
-    /// The files that were read to relate them. An edit to any stack can make it a neighbor of any other.
-    pub depends: BTreeSet<PathBuf>,
+    /// Their keys, in the order of a report.
+    pub keys: Vec<Key>,
 }
 
 /// The related stacks of each project root, for one state of the documents. A stack that the project
@@ -33,14 +34,13 @@ impl Related {
         let relate = |jobs: Vec<Job>| {
             let (keys, mut deploys): (Vec<_>, Vec<_>) =
                 jobs.into_iter().map(|it| (it.key, it.deploy)).unzip();
-            files.take_accessed();
             neighbors::link(&mut deploys, &[], &projects.workspace(files, variables));
-            let deploys = keys.into_iter().zip(deploys).collect();
-            Arc::new(Self { deploys, depends: files.take_accessed() })
+            let deploys = keys.iter().cloned().zip(deploys).collect();
+            Arc::new(Self { deploys, keys })
         };
         let Some(first) = job.key.files.first() else { return relate(vec![job.clone()]) };
         let root = projects.root(&projects.folder_of(first), files).0;
-        let mut cache = projects.current.related.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut cache = lock(&projects.current.related);
         let all = || projects.all(first, files);
         let found = cache.entry((root.clone(), None)).or_insert_with(|| relate(all()));
         if found.deploys.contains_key(&job.key) {

@@ -6,24 +6,25 @@
 use std::collections::BTreeMap;
 
 use swarm_plan_core::plan::diff::{Reach, Stage};
-use swarm_plan_core::stack::{Problem, Verdict};
+use swarm_plan_core::stack::verdict;
 
 use crate::analysis;
 use crate::analysis::PlanRequest;
 use crate::deploy::Inputs;
 use crate::deploy::old_state::OldState;
 use crate::deployers::command::SwarmSelection;
-use crate::lsp::baseline::Baseline;
 use crate::lsp::check::Snapshot;
+use crate::lsp::commit::Past;
 use crate::lsp::placement::{self, Placement};
+use crate::lsp::swarm::RunningSwarm;
 use crate::output::views::compare::{Options, compare};
-use crate::output::{Checked, masked};
+use crate::rules::framework::rule::Stops;
 
 /// The predicted result of deploying a stack, as shown in code lenses, inlay hints and hovers.
 #[derive(Debug, Default)]
 pub(super) struct DeployPreview {
-    /// A one-line summary for each service, keyed by its name in the stack file.
-    pub summaries: BTreeMap<String, String>,
+    /// The lens of each service, keyed by its name in the stack file; `None` if there is nothing to say.
+    pub summaries: BTreeMap<String, Option<String>>,
     pub placements: Vec<Placement>,
     /// Whether the deploy fails before it creates or updates any service.
     pub is_refused: bool,
@@ -34,18 +35,30 @@ pub(super) struct DeployPreview {
 impl DeployPreview {
     /// Computes the preview of a stack.
     ///
-    /// If `baseline` is `None`, the stack is compared with the saved swarm in the inventory. If the
-    /// inventory only lists nodes, or the nodes are assumed, the summaries count the tasks that can run.
-    pub(super) fn compute(snapshot: &Snapshot, baseline: Option<&Baseline>) -> Self {
-        if let Some(refusal) = analysis::refusal(&snapshot.analysis.stack) {
-            let summaries = refusal_summaries(snapshot, &refusal);
-            return Self { summaries, is_refused: true, ..Self::default() };
+    /// It is compared with the first of these: the `running` swarm, the saved swarm in the inventory, or its `past`.
+    /// Without any, the summaries count the tasks that can run.
+    pub(super) fn compute(
+        snapshot: &Snapshot,
+        running: Option<&RunningSwarm>,
+        past: &Past,
+    ) -> Self {
+        // A diagnostic says why Docker refuses the files, as far as that is certain.
+        let mut preview = if analysis::refusal(&snapshot.analysis.stack).is_some() {
+            Self { is_refused: true, ..Self::default() }
+        } else {
+            compare_with_baseline(snapshot, running, past).unwrap_or_else(|| {
+                let placements = snapshot.placements().to_vec();
+                let untold = placements.iter().filter(|it| {
+                    it.placed as u64 == it.wanted || !is_failure_told(snapshot, &it.service)
+                });
+                let summaries = untold.map(|it| (it.service.clone(), Some(it.counts()))).collect();
+                Self { summaries, placements, ..Self::default() }
+            })
+        };
+        for service in &snapshot.analysis.stack.services {
+            preview.summaries.entry(service.name.value.clone()).or_default();
         }
-        compare_with_baseline(snapshot, baseline).unwrap_or_else(|| {
-            let placements = snapshot.placements().to_vec();
-            let summaries = placements.iter().map(|it| (it.service.clone(), it.counts())).collect();
-            Self { summaries, placements, ..Self::default() }
-        })
+        preview
     }
 
     /// Adds the previews of the other stacks of a file to that of the stack with the label `name`. If their summaries
@@ -57,8 +70,8 @@ impl DeployPreview {
                 .filter_map(|(name, it)| Some((name.as_str(), it.summaries.get(service)?)));
             if more.clone().any(|it| it.1 != own) {
                 let all = [(name, &*own)].into_iter().chain(more);
-                *own =
-                    all.map(|(name, it)| format!("{name}: {it}")).collect::<Vec<_>>().join(" | ");
+                let told = all.filter_map(|(name, it)| Some(format!("{name}: {}", it.as_ref()?)));
+                *own = Some(told.collect::<Vec<_>>().join(" | "));
             }
         }
         self
@@ -67,27 +80,35 @@ impl DeployPreview {
     /// Returns a Markdown line with the summary of `service` and the name of the baseline, or
     /// `None` if the service has no summary or nothing was compared.
     pub(super) fn hover_text(&self, service: &str) -> Option<String> {
-        let summary = self.summaries.get(service).filter(|_| !self.baseline_name.is_empty())?;
+        let summary =
+            self.summaries.get(service)?.as_ref().filter(|_| !self.baseline_name.is_empty())?;
         Some(format!("**deploy** (compared with {}): {summary}", self.baseline_name))
     }
 }
 
-/// Compares the stack with `baseline`, or else with the saved swarm in the inventory. Returns
-/// `None` if neither exists or the comparison fails.
+/// Returns `None` if there is nothing to compare the stack with, or the comparison fails.
 fn compare_with_baseline(
     snapshot: &Snapshot,
-    baseline: Option<&Baseline>,
+    running: Option<&RunningSwarm>,
+    past: &Past,
 ) -> Option<DeployPreview> {
     let (mut live, saved);
-    let (inputs, old, baseline_name): (&Inputs, _, _) = match baseline {
-        Some(Baseline::Swarm(cluster, old)) => {
-            live = snapshot.with_cluster((**cluster).clone());
+    let (inputs, old, baseline_name): (&Inputs, _, _) = match (running, past) {
+        (Some(RunningSwarm { cluster, services: old }), _) => {
+            live = snapshot.with_cluster(cluster.clone());
             let swarm = SwarmSelection { is_read: true, ..SwarmSelection::default() };
             live.deploy.method.swarm = Some(swarm.into());
             (&live, old, "the running swarm")
         }
-        Some(Baseline::Commit(old)) => (snapshot, old, "the last commit"),
-        None => {
+        (None, Past::Same) => {
+            let placements = snapshot.cluster.as_ref().map(|_| snapshot.placements().to_vec());
+            return Some(DeployPreview {
+                placements: placements.unwrap_or_default(),
+                ..DeployPreview::default()
+            });
+        }
+        (None, Past::Different(old, _)) => (snapshot, &**old, "the last commit"),
+        (None, Past::Unknown) => {
             saved = OldState::swarm(snapshot.cluster.as_ref()?.running.as_deref()?.clone());
             (snapshot, &saved, "the saved swarm")
         }
@@ -96,40 +117,30 @@ fn compare_with_baseline(
     let options = Options { simulation, show_secrets: false, fail_on: None };
     // The deploy may set the variables that the editor lacks.
     let inputs = &inputs.with_unknown_variables();
+    let is_told = |it: &str| is_failure_told(snapshot, it);
     let preview = compare(inputs, old, options, |comparison| DeployPreview {
-        summaries: comparison.service_lines(),
         placements: comparison
             .plan
             .map(|it| placement::of_plan(it, &comparison.review.connections.entrances))
             .unwrap_or_default(),
+        summaries: comparison
+            .service_verdicts(&is_told)
+            .into_iter()
+            .map(|it| (it.0, Some(it.1)))
+            .collect(),
         is_refused: comparison.diff.reach(Stage::Services) == Reach::Not,
         baseline_name,
     });
-    preview.ok()
+    let mut preview = preview.ok()?;
+    if preview.is_refused && verdict(&snapshot.analysis.stack.problems).is_some() {
+        preview.summaries.clear();
+    }
+    Some(preview)
 }
 
-/// Returns the summaries for a stack that Docker refuses, in which case nothing is deployed.
-///
-/// Services that cause the refusal show the first line of Docker's error, with secrets masked. The
-/// other services point to the line of the error.
-fn refusal_summaries(snapshot: &Snapshot, refusal: &Verdict) -> BTreeMap<String, String> {
-    let sources = &snapshot.sources;
-    let checked = Checked { hidden: &snapshot.hidden, ..Checked::new(sources, &[]) };
-    let line = refusal.at.map(|it| sources.get(it.source).line_of(it.start()) + 1);
-    let fallback = line.map_or("Docker refuses the file".to_owned(), |line| {
-        format!("Docker refuses the file because of line {line}")
-    });
-    // Docker stops at the first step that fails, so it never reports problems of later steps.
-    let is_in_failed_step =
-        |problem: &&Problem| problem.refusal.as_ref().is_some_and(|it| it.step == refusal.step);
-    let stack = &snapshot.analysis.stack;
-    let summary = |name: &str| {
-        let mut problems = stack.problems.iter().filter(is_in_failed_step);
-        let problem = problems.find(|it| it.service.as_deref() == Some(name));
-        let error = problem.and_then(Problem::answer).map(|it| masked(&checked, &it));
-        let first_line = error.and_then(|it| Some(it.trim().lines().next()?.to_owned()));
-        first_line.map_or_else(|| fallback.clone(), |it| format!("Docker refuses: {it}"))
-    };
-    let names = stack.services.iter().map(|it| it.name.value.clone());
-    names.map(|it| (it.clone(), summary(&it))).collect()
+/// Whether the check has already judged why a service is refused or cannot run.
+fn is_failure_told(snapshot: &Snapshot, service: &str) -> bool {
+    let mut findings = snapshot.report.findings.iter().chain(snapshot.consequences());
+    verdict(&snapshot.analysis.stack.problems).is_some()
+        || findings.any(|it| it.stops != Stops::Nothing && it.service.as_deref() == Some(service))
 }

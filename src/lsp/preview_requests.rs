@@ -7,10 +7,10 @@
 //! # States of a stack
 //!
 //! - **Missing**: the cache has no entry. A request starts a computation and waits.
-//! - **Outdated**: the entry was computed for an older snapshot or baseline. A request starts a
+//! - **Outdated**: the entry was computed for an older snapshot or swarm. A request starts a
 //!   computation and waits. At its deadline, it is answered from the old entry.
-//! - **Current**: the entry matches the snapshot and the baseline. A request is answered
-//!   immediately, unless a computation is running.
+//! - **Current**: the entry matches the snapshot and the swarm. A request is answered
+//!   immediately.
 //!
 //! An entry can also be **held**: the latest snapshot has a half-typed entry that Docker would
 //! refuse, so the previous preview stays in use. This keeps the lenses from flickering while the
@@ -25,7 +25,7 @@
 //! computation. If a request was answered at its deadline, the client is asked to refresh as soon
 //! as no computation is running, which replaces the outdated response.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -36,13 +36,13 @@ use lsp_server::{ErrorCode, RequestId};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use crate::lsp::baseline::{Baseline, BaselineCache, BaselineContext};
-use crate::lsp::check::{SharedSnapshot, Snapshot};
+use crate::lsp::check::SharedSnapshot;
 use crate::lsp::convert::path_of;
 use crate::lsp::hints;
 use crate::lsp::preview::DeployPreview;
 use crate::lsp::project::Key;
 use crate::lsp::server::{RequestError, Server};
+use crate::lsp::swarm::{RunningSwarm, SwarmCache};
 use crate::lsp::typing::is_half_typed;
 use crate::lsp::worker::{PreviewRequest, PreviewResult};
 
@@ -110,8 +110,8 @@ pub(super) struct CachedPreview {
     /// The snapshot that `preview` describes. It differs from `latest` while the entry is held.
     pub previewed: SharedSnapshot,
     pub preview: Arc<DeployPreview>,
-    /// The baseline that `latest` was compared with.
-    baseline: Option<Arc<Baseline>>,
+    /// The running swarm that `latest` was compared with.
+    running: Option<Arc<RunningSwarm>>,
 }
 
 impl CachedPreview {
@@ -122,18 +122,16 @@ impl CachedPreview {
 }
 
 /// The cached previews and the requests that wait for them. Only the main loop changes this state;
-/// the background thread shares just the baselines.
+/// the background thread shares just the running swarm.
 #[derive(Debug, Default)]
 pub(super) struct PreviewState {
-    cache: BTreeMap<Key, CachedPreview>,
+    pub cache: BTreeMap<Key, CachedPreview>,
     pending: Vec<PendingRequest>,
-    pub baselines: Arc<BaselineCache>,
+    swarm: Arc<SwarmCache>,
     /// Whether a computation has started whose result the main loop has not handled yet.
     is_computing: bool,
     /// Whether a request was answered without a current preview, so the client must refresh.
     needs_refresh: bool,
-    /// Files that were saved and not edited since. Their contents never count as half typed.
-    pub saved: BTreeSet<PathBuf>,
 }
 
 impl Server {
@@ -198,23 +196,24 @@ impl Server {
         let others = self.other_snapshots(path);
         let is_live = self.client.settings.is_live;
         let cached = self.previews.cache.get(&snapshot.job.key);
-        // The background thread updates the baseline cache before it sends its result. Until that
-        // result arrives, the baseline cache can have a new commit while the preview has the old
-        // one, so `is_current` cannot be trusted during a computation.
         if let Some(cached) = cached.filter(|it| Arc::ptr_eq(&it.latest, &snapshot))
             && cached.others.iter().map(Arc::as_ptr).eq(others.iter().map(Arc::as_ptr))
-            && !self.previews.is_computing
-            && self.previews.baselines.is_current(&snapshot, is_live, cached.baseline.as_ref())
+            && (!is_live || self.previews.swarm.is_current(cached.running.as_ref()))
         {
             return true;
         }
         if !self.previews.is_computing {
             self.previews.is_computing = true;
-            let workspace = self.projects.workspace(&self.files(), &self.environment);
-            let settings = self.projects.settings.clone();
-            let context = BaselineContext { workspace, settings, is_live };
-            let baselines = Arc::clone(&self.previews.baselines);
-            self.worker.compute_preview(PreviewRequest { snapshot, others, baselines, context });
+            let (projects, environment) = (self.projects.clone(), self.environment.clone());
+            let swarm = Arc::clone(&self.previews.swarm);
+            self.worker.compute_preview(PreviewRequest {
+                snapshot,
+                others,
+                projects,
+                environment,
+                swarm,
+                is_live,
+            });
         }
         false
     }
@@ -222,8 +221,9 @@ impl Server {
     /// Stores a result from the background thread and responds to the requests that it satisfies.
     pub(super) fn handle_preview_result(&mut self, result: PreviewResult) -> io::Result<()> {
         self.previews.is_computing = false;
-        self.previews.store(result);
-        if let Some(failure) = self.previews.baselines.take_failure() {
+        let is_typed = self.is_being_typed(&result.snapshot);
+        self.previews.store(result, is_typed);
+        if let Some(failure) = self.previews.swarm.take_failure() {
             let message = format!("{failure}. Lenses do not compare with the running swarm.");
             self.notify("window/logMessage", json!({ "type": 2, "message": message }))?;
         }
@@ -255,32 +255,26 @@ impl Server {
 }
 
 impl PreviewState {
-    /// Returns whether any file of the stack was saved and not edited since.
-    pub(super) fn is_saved(&self, snapshot: &Snapshot) -> bool {
-        snapshot.job.key.files.iter().any(|it| self.saved.contains(it))
-    }
-
     /// Caches a result, or holds the previous preview if a half-typed entry has broken the stack.
     ///
-    /// A held entry still records the new snapshot and baseline. It therefore counts as current,
+    /// A held entry still records the new snapshot and swarm. It therefore counts as current,
     /// and the same preview is not computed again. A computation that panicked is treated like a
     /// refused stack, with an empty preview.
-    fn store(&mut self, result: PreviewResult) {
-        let PreviewResult { snapshot, others, preview, baseline } = result;
+    fn store(&mut self, result: PreviewResult, is_typed: bool) {
+        let PreviewResult { snapshot, others, preview, running } = result;
         let key = snapshot.job.key.clone();
-        let is_saved = self.is_saved(&snapshot);
         let is_refused = preview.as_ref().is_none_or(|it| it.is_refused);
         if let Some(cached) = self.cache.get_mut(&key)
             && is_refused
             && !cached.preview.is_refused
-            && !is_saved
+            && is_typed
             && is_half_typed(&cached.previewed, &snapshot)
         {
-            (cached.latest, cached.others, cached.baseline) = (snapshot, others, baseline);
+            (cached.latest, cached.others, cached.running) = (snapshot, others, running);
             return;
         }
         let (latest, previewed) = (Arc::clone(&snapshot), snapshot);
         let preview = Arc::new(preview.unwrap_or_default());
-        self.cache.insert(key, CachedPreview { latest, others, previewed, preview, baseline });
+        self.cache.insert(key, CachedPreview { latest, others, previewed, preview, running });
     }
 }

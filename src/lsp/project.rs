@@ -1,23 +1,25 @@
 //! Finds the stacks that open documents belong to, with the same discovery as `check`.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex, OnceLock};
 use std::time::{Duration, Instant};
 
 use swarm_plan_core::source::{Files, Span};
 use swarm_plan_core::stack::environment::Environment;
 
 use crate::deploy::Memory;
+use crate::deploy::report::Baseline;
 use crate::deploy::{StackDeploy, Texts, Workspace};
+use crate::lsp::commit::{Commits, OldStates};
 use crate::lsp::convert::clean;
-use crate::lsp::files::{Document, Overlay, is_folder};
-use crate::lsp::neighbors;
-use crate::repository::disk;
+use crate::lsp::files::{Document, Overlay, SeenDisk};
+use crate::lsp::{lock, neighbors};
 use crate::repository::disk::discover::{self, Kind};
+use crate::repository::disk::{self, Disk, Head, Question};
 use crate::repository::project::{
     Configuration, DeployId, Deployment, Inventories, Project, SettingsFile, Tree,
-    is_named_inventory, root_of,
+    is_named_inventory, is_repository, root_of,
 };
 
 pub(super) use crate::repository::project::NAME as SETTINGS;
@@ -70,9 +72,10 @@ pub(super) struct Projects {
     pub folders: Vec<PathBuf>,
     /// The inventory set in the editor's configuration, which overrides all others.
     pub nodes: Option<String>,
-    /// The projects discovered so far, by root directory.
-    cache: Arc<Mutex<BTreeMap<PathBuf, CachedProject>>>,
-    inventories: Arc<Mutex<Inventories>>,
+    /// The projects discovered so far, by root directory. Like `current`, it is replaced instead of cleared.
+    cache: Arc<Mutex<BTreeMap<PathBuf, Arc<Discovery>>>>,
+    pub commits: Arc<Commits>,
+    pub old_states: Arc<OldStates>,
     /// The inventories and the neighboring stacks that earlier checks have parsed.
     memory: Arc<Memory>,
     /// It is replaced after each change, so that a check of older documents cannot add to it.
@@ -85,13 +88,30 @@ pub(super) struct Current {
     /// A project without stacks, which reads each settings file once.
     settings: Mutex<Option<Project>>,
     pub related: neighbors::Cache,
+    /// The baselines, by their paths.
+    baselines: Mutex<BTreeMap<PathBuf, Arc<[Baseline]>>>,
+    /// What all work except discovery has asked of the disk.
+    pub disk: SeenDisk,
 }
 
-/// A project and the time that its discovery took.
-#[derive(Clone, Debug)]
-struct CachedProject {
+/// A project, and all that it was discovered from.
+#[derive(Debug)]
+struct Discovery {
     project: Arc<Project>,
-    discovery_time: Duration,
+    time: Duration,
+    is_recursive: bool,
+    /// The sorted paths of the files on disk, from the root.
+    listing: Vec<String>,
+    head: Head,
+    disk: SeenDisk,
+    inventories: Mutex<Inventories>,
+    /// The inventories of its stacks, listed on first use.
+    used_nodes: OnceLock<BTreeSet<PathBuf>>,
+}
+
+/// Returns the sorted paths of the files that discovery starts from.
+fn list(root: &Path, is_recursive: bool) -> Vec<String> {
+    if is_recursive { disk::walk::files(root).0 } else { disk::walk::beside(root).0 }
 }
 
 /// Projects that take longer than this to discover are not rediscovered after each edit.
@@ -105,12 +125,58 @@ impl Projects {
     /// Clears the cache, because files may have been added, changed or removed.
     pub(super) fn forget(&mut self) {
         self.current = Arc::default();
-        self.cache.lock().unwrap_or_else(PoisonError::into_inner).clear();
-        self.forget_inventories();
+        self.cache = Arc::default();
+        self.old_states = Arc::default();
     }
 
-    fn forget_inventories(&self) {
-        *self.inventories.lock().unwrap_or_else(PoisonError::into_inner) = Inventories::default();
+    /// Whether a project has another commit checked out than at its discovery. This is cheap.
+    pub(super) fn has_new_commit(&self) -> bool {
+        lock(&self.cache).iter().any(|(root, it)| Head::of(root) != it.head)
+    }
+
+    /// Whether the disk still has what was read, listed and missed. This reads all of it again.
+    pub(super) fn match_the_disk(&self) -> bool {
+        let holds = |disk: &SeenDisk| disk.with_known(|it| it.holds_in(&Disk));
+        holds(&self.current.disk)
+            && lock(&self.cache)
+                .iter()
+                .all(|(root, it)| holds(&it.disk) && list(root, it.is_recursive) == it.listing)
+    }
+
+    /// Passes each question that was asked of the disk to `visit`, which must not read through an [`Overlay`].
+    pub(super) fn for_each_question(&self, mut visit: impl FnMut(Question, &Path)) {
+        let cache = lock(&self.cache);
+        for disk in cache.values().map(|it| &it.disk).chain([&self.current.disk]) {
+            disk.with_known(|it| it.questions().for_each(|(question, path)| visit(question, path)));
+        }
+    }
+
+    /// Returns the roots of the discovered projects that are repositories.
+    pub(super) fn repositories(&self) -> Vec<PathBuf> {
+        lock(&self.cache).keys().filter(|it| is_repository(it, &Disk)).cloned().collect()
+    }
+
+    /// Whether discovery has found this file on disk.
+    pub(super) fn has_listed(&self, path: &Path) -> bool {
+        lock(&self.cache).iter().any(|(root, it)| {
+            path.starts_with(root) && it.listing.binary_search(&it.project.relative(path)).is_ok()
+        })
+    }
+
+    /// Adds a file to the records, because results that came from its document now rest on the disk.
+    pub(super) fn record(&self, path: &Path) {
+        for it in lock(&self.cache).values() {
+            // A failure is recorded too.
+            let _ = it.disk.read(path);
+        }
+    }
+
+    /// Returns the baseline of a deploy, if it has one. One that cannot be read accepts nothing.
+    pub(super) fn baselines(&self, deploy: &StackDeploy, files: &Overlay) -> Arc<[Baseline]> {
+        let Some(path) = deploy.baseline.clone() else { return Arc::default() };
+        let read =
+            || Baseline::all(None, std::slice::from_ref(deploy), files).unwrap_or_default().into();
+        Arc::clone(lock(&self.current.baselines).entry(path).or_insert_with(read))
     }
 
     /// Invalidates the cache after an edit to `path`, which can change the set of stacks.
@@ -119,15 +185,12 @@ impl Projects {
     /// then assumed to remain a stack while the user types.
     pub(super) fn invalidate_after_edit(&mut self, path: &Path) {
         self.current = Arc::default();
-        let mut cache = self.cache.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut cache = lock(&self.cache).clone();
         cache.retain(|_, it| {
-            it.discovery_time > MAX_REDISCOVERY_TIME
-                && it.project.stacks_with(path).next().is_some()
+            it.time > MAX_REDISCOVERY_TIME && it.project.stacks_with(path).next().is_some()
         });
-        drop(cache);
-        if is_named_inventory(path) {
-            self.forget_inventories();
-        }
+        self.cache = Arc::new(Mutex::new(cache));
+        self.old_states = Arc::new(self.old_states.of_stacks_with(path));
     }
 
     /// Returns the project root for `folder` and whether that root is a git repository. The root is
@@ -135,26 +198,34 @@ impl Projects {
     /// else `folder` itself.
     pub(super) fn root(&self, folder: &Path, files: &Overlay) -> (PathBuf, bool) {
         let top = root_of(folder, files);
-        let is_repository = is_folder(&top.join(".git"));
-        let opened = self.folders.iter().filter(|it| folder.starts_with(it));
-        let opened = opened.min_by_key(|it| it.as_os_str().len()).filter(|_| !is_repository);
-        (opened.cloned().unwrap_or(top), is_repository)
+        if Head::is_checked_out_in(&top) {
+            return (top, true);
+        }
+        let opened = self.folders.iter().filter(|it| top.starts_with(it));
+        let root = opened.min_by_key(|it| it.as_os_str().len()).cloned().unwrap_or(top);
+        let is_repository = is_repository(&root, files);
+        (root, is_repository)
     }
 
     /// Returns the project that contains `folder`, discovering it if it is not cached. The project
     /// is empty if its settings cannot be read.
     pub(super) fn project_at(&self, folder: &Path, files: &Overlay) -> Arc<Project> {
+        Arc::clone(&self.discovery(folder, files).project)
+    }
+
+    fn discovery(&self, folder: &Path, files: &Overlay) -> Arc<Discovery> {
         let (root, is_repository) = self.root(folder, files);
-        let mut cache = self.cache.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut cache = lock(&self.cache);
         if let Some(it) = cache.get(&root) {
-            return Arc::clone(&it.project);
+            return Arc::clone(it);
         }
-        let started = Instant::now();
+        let (started, head, disk) = (Instant::now(), Head::of(&root), SeenDisk::default());
+        let files = &files.over(&disk);
         // Recurse only in a repository or a workspace folder. Any other root could contain the
         // whole disk.
         let is_recursive = is_repository || self.folders.contains(&root);
-        let found = if is_recursive { disk::walk::files(&root) } else { disk::walk::beside(&root) };
-        let mut paths = found.0;
+        let listing = list(&root, is_recursive);
+        let mut paths = listing.clone();
         // Include new files that have not been saved yet.
         let opened = files.open_below(&root).filter(|it| is_recursive || !it.contains('/'));
         paths.extend(opened);
@@ -162,9 +233,18 @@ impl Projects {
         paths.dedup();
         let tree = Tree::new(root.clone(), paths, files);
         let project = Arc::new(Project::open(&tree, self.settings.clone()).unwrap_or_default());
-        let it = CachedProject { project: Arc::clone(&project), discovery_time: started.elapsed() };
-        cache.insert(root, it);
-        project
+        let found = Arc::new(Discovery {
+            project,
+            time: started.elapsed(),
+            is_recursive,
+            listing,
+            head,
+            disk,
+            inventories: Mutex::default(),
+            used_nodes: OnceLock::new(),
+        });
+        cache.insert(root, Arc::clone(&found));
+        found
     }
 
     /// Returns the settings that apply to a file.
@@ -173,7 +253,7 @@ impl Projects {
     }
 
     fn configuration(&self, path: &Path, files: &Overlay) -> Option<Arc<Configuration>> {
-        let mut project = self.current.settings.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut project = lock(&self.current.settings);
         let project = project.get_or_insert_with(|| Project::of_settings(self.settings.clone()));
         project.configuration(&self.folder_of(path), files).ok().flatten()
     }
@@ -186,20 +266,6 @@ impl Projects {
     pub(super) fn folder_of(&self, path: &Path) -> PathBuf {
         let folder = path.parent().filter(|it| it.is_absolute());
         folder.unwrap_or(&self.folder).to_owned()
-    }
-
-    /// Returns the inventory for a stack file: the one set in the editor, or else the one that
-    /// `check` would use.
-    fn nodes(
-        &self,
-        file: &Path,
-        settings: Option<&SettingsFile>,
-        files: &Overlay,
-    ) -> Option<PathBuf> {
-        self.named_nodes(file).or_else(|| {
-            let mut cache = self.inventories.lock().unwrap_or_else(PoisonError::into_inner);
-            cache.of(&self.folder_of(file), settings, files)
-        })
     }
 
     /// Resolves the inventory set in the editor. A relative path starts at the innermost workspace
@@ -221,12 +287,15 @@ impl Projects {
         if name == SETTINGS || Some(path) == self.settings.as_ref() {
             return Role::Settings;
         }
-        let project = self.project_at(&self.folder_of(path), files);
-        if project.stacks_with(path).next().is_some() {
+        let found = self.discovery(&self.folder_of(path), files);
+        if found.project.stacks_with(path).next().is_some() {
             return Role::Stack;
         }
         let nodes = || self.settings(path, files).and_then(|it| it.nodes());
-        if is_named_inventory(path) || self.named_nodes(path).or_else(nodes).as_ref() == Some(path)
+        let used = || self.all(path, files).into_iter().filter_map(|it| it.key.nodes).collect();
+        if is_named_inventory(path)
+            || self.named_nodes(path).or_else(nodes).as_ref() == Some(path)
+            || found.used_nodes.get_or_init(used).contains(path)
         {
             return Role::Inventory;
         }
@@ -246,10 +315,15 @@ impl Projects {
         match self.role(document, files) {
             Role::Stack => self.stacks_of(path, files),
             Role::Inventory => {
-                let StackDeploy { levels, settings, .. } = self.alone(path, files).deploy;
+                let StackDeploy { levels, settings, baseline, .. } = self.alone(path, files).deploy;
                 let nodes = Some(path.clone());
-                let job =
-                    Job::of(StackDeploy { settings, levels, nodes, ..StackDeploy::default() });
+                let job = Job::of(StackDeploy {
+                    settings,
+                    baseline,
+                    levels,
+                    nodes,
+                    ..StackDeploy::default()
+                });
                 let stacks = self.all(path, files);
                 let served = stacks.into_iter().filter(|it| it.key.nodes.as_ref() == Some(path));
                 std::iter::once(job).chain(served).collect()
@@ -264,35 +338,59 @@ impl Projects {
 
     /// Returns a job for every stack in the project that contains `path`.
     pub(super) fn all(&self, path: &Path, files: &Overlay) -> Vec<Job> {
-        let project = self.project_at(&self.folder_of(path), files);
-        project.stacks.iter().map(|it| self.job(&project, it, files)).collect()
+        let found = self.discovery(&self.folder_of(path), files);
+        found.project.stacks.iter().map(|it| self.job(&found, it, files)).collect()
+    }
+
+    /// Returns the jobs of the stacks in a workspace folder. Each belongs to the same project as if its file were open.
+    pub(super) fn below(&self, folder: &Path, files: &Overlay) -> Vec<Job> {
+        let mut jobs = Vec::new();
+        for job in self.all(&folder.join(SETTINGS), files) {
+            let Some(file) = job.key.files.iter().find(|it| it.starts_with(folder)) else {
+                continue;
+            };
+            if self.root(&self.folder_of(file), files).0 == job.deploy.root {
+                jobs.push(job);
+            } else {
+                jobs.extend(self.stacks_with(file, files));
+            }
+        }
+        jobs
+    }
+
+    /// Returns the stacks that include `path`.
+    pub(super) fn stacks_with(&self, path: &Path, files: &Overlay) -> Vec<Job> {
+        let found = self.discovery(&self.folder_of(path), files);
+        found.project.stacks_with(path).map(|it| self.job(&found, it, files)).collect()
     }
 
     /// Returns the stacks that include `path`. If there are none, treats the file as its own stack,
     /// on top of its base file if it has one.
     pub(super) fn stacks_of(&self, path: &Path, files: &Overlay) -> Vec<Job> {
-        let project = self.project_at(&self.folder_of(path), files);
-        let found: Vec<_> =
-            project.stacks_with(path).map(|it| self.job(&project, it, files)).collect();
+        let found = self.stacks_with(path, files);
         if found.is_empty() { vec![self.alone(path, files)] } else { found }
     }
 
     /// Returns a job that treats `path` as its own stack.
     fn alone(&self, path: &Path, files: &Overlay) -> Job {
-        let project = self.project_at(&self.folder_of(path), files);
-        self.job(&project, &project.alone(path), files)
+        let found = self.discovery(&self.folder_of(path), files);
+        self.job(&found, &found.project.alone(path), files)
     }
 
-    fn job(&self, project: &Project, stack: &Deployment, files: &Overlay) -> Job {
+    fn job(&self, found: &Discovery, stack: &Deployment, files: &Overlay) -> Job {
+        let project = &*found.project;
         let first = clean(&project.path(stack.files.first().map_or("-", String::as_str)));
         let configuration = self.configuration(&first, files);
-        let settings = configuration.as_deref().map(|it| &*it.file);
         let mut deploy =
             StackDeploy::found(project, stack, configuration.as_deref()).map_paths(|it| clean(&it));
-        deploy.nodes = match &deploy.listed_nodes {
-            Some(listed) => listed.0.clone(),
-            None => self.nodes(&first, settings, files),
-        };
+        deploy.nodes = self.named_nodes(&first);
+        if deploy.nodes.is_none() {
+            deploy.find_nodes(
+                &self.folder_of(&first),
+                &mut lock(&found.inventories),
+                &files.over(&found.disk),
+            );
+        }
         Job::of(deploy)
     }
 

@@ -15,21 +15,44 @@ use crate::rules;
 /// Handles `textDocument/diagnostic`.
 pub(super) fn document(server: &mut Server, params: &DocumentDiagnosticParams) -> Value {
     let path = path_of(&params.text_document.uri);
-    server.refresh_diagnostics(&path);
+    if server.client.wants("diagnostics") {
+        check_users(server, &path);
+    }
     // Schedule a check, which makes the client refresh its hints if a dependency has changed.
     server.deadline.get_or_insert_with(Instant::now);
     report(server, &path, params.previous_result_id.as_deref())
 }
 
+/// Checks the stacks that use a file, or that did at their last check, and the settings.
+fn check_users(server: &mut Server, path: &Path) {
+    let (files, projects) = (server.files(), &server.projects);
+    let mut jobs = match server.documents.get(path) {
+        Some(document) => projects.jobs(document, &files),
+        None => projects.stacks_with(path, &files),
+    };
+    if jobs.is_empty() {
+        let users = server.snapshots.values().filter(|it| it.source(path).is_some());
+        jobs.extend(
+            users
+                .filter_map(|it| it.job.key.files.first())
+                .flat_map(|it| projects.stacks_with(it, &files)),
+        );
+    }
+    for job in jobs {
+        server.current_snapshot(job, &files);
+    }
+    server.check_settings(&files);
+}
+
 /// Returns the diagnostic report for a file, or `unchanged` if the client already has it.
 ///
 /// The result id also covers the document's contents. An editor drops the diagnostics in replaced
-/// text, so they must be sent again after an edit even if they are the same.
+/// or reopened text, so they must be sent again even if they are the same.
 pub(super) fn report(server: &Server, path: &Path, known: Option<&str>) -> Value {
-    let found = server.diagnostic_store.of(path);
+    let found = server.diagnostics(path);
     let mut hasher = DefaultHasher::new();
     found.hash(&mut hasher);
-    server.documents.get(path).map(|it| &it.text).hash(&mut hasher);
+    server.documents.get(path).map(|it| (&it.text, it.opening)).hash(&mut hasher);
     let id = format!("{:016x}", hasher.finish());
     if known == Some(id.as_str()) {
         json!({ "kind": "unchanged", "resultId": id })

@@ -6,7 +6,7 @@ use serde::de::DeserializeOwned;
 use serde_json::Value;
 
 use crate::lsp::server::{RequestError, Server};
-use crate::lsp::{actions, complete, format, hover, navigate, outline, pull, tokens};
+use crate::lsp::{actions, complete, format, hover, navigate, outline, pull, rename, tokens};
 
 /// Runs the handler for `method` and returns its response.
 pub(super) fn answer(
@@ -22,8 +22,8 @@ pub(super) fn answer(
         "textDocument/definition" => with(server, params, navigate::definition),
         "textDocument/references" => with(server, params, navigate::references),
         "textDocument/documentHighlight" => with(server, params, navigate::highlight),
-        "textDocument/prepareRename" => with(server, params, navigate::prepare),
-        "textDocument/rename" => fallible(server, params, navigate::rename),
+        "textDocument/prepareRename" => with(server, params, rename::prepare),
+        "textDocument/rename" => fallible(server, params, rename::rename),
         "textDocument/documentSymbol" => with(server, params, outline::symbols),
         "textDocument/formatting" => with(server, params, format::whole),
         "textDocument/rangeFormatting" => with(server, params, format::range),

@@ -16,10 +16,11 @@ use crate::lsp::client::Client;
 use crate::lsp::files::Document;
 use crate::lsp::preview_requests::{PreviewKind, PreviewState};
 use crate::lsp::project::{Key, Projects};
-use crate::lsp::publish::DiagnosticStore;
+use crate::lsp::publish::Published;
 use crate::lsp::tokens::SentTokens;
 use crate::lsp::transport::{self, Incoming};
 use crate::lsp::trees::TreeCache;
+use crate::lsp::watch::Watching;
 use crate::lsp::worker::Worker;
 use crate::lsp::workspace_diagnostics::WorkspaceRequest;
 use crate::lsp::{Ending, Event, Options, capabilities, requests};
@@ -55,7 +56,12 @@ pub(super) struct Server {
     pub snapshots: BTreeMap<Key, SharedSnapshot>,
     /// The stacks whose inputs have changed since their snapshot was taken.
     pub stale: BTreeSet<Key>,
-    pub diagnostic_store: DiagnosticStore,
+    /// The last snapshot of each stack in which no half-typed line hid a part of the stack.
+    pub last_intact: BTreeMap<Key, SharedSnapshot>,
+    pub published: Published,
+    pub watching: Watching,
+    /// The number of times that a document was opened.
+    pub openings: u64,
     pub previews: PreviewState,
     pub tree_cache: TreeCache,
     /// The semantic tokens that were last sent for each file.
@@ -64,6 +70,8 @@ pub(super) struct Server {
     pub workspace_requests: Vec<WorkspaceRequest>,
     /// The round in which the last `workspace/diagnostic` request started.
     pub reported_round: Option<u64>,
+    /// The files that were checked for the last of these requests.
+    pub reported_files: BTreeSet<PathBuf>,
     /// Whether a dependency other than the stack files has changed, such as an env file, the
     /// settings or the last commit.
     pub dependencies_changed: bool,
@@ -101,15 +109,24 @@ impl Server {
             check_duration: Duration::ZERO,
             snapshots: BTreeMap::new(),
             stale: BTreeSet::new(),
-            diagnostic_store: DiagnosticStore::default(),
+            last_intact: BTreeMap::new(),
+            published: Published::default(),
+            watching: Watching::default(),
+            openings: 0,
             previews: PreviewState::default(),
             tree_cache: TreeCache::default(),
             sent_tokens: BTreeMap::new(),
             workspace_requests: Vec::new(),
             reported_round: None,
+            reported_files: BTreeSet::new(),
             dependencies_changed: false,
             requests_sent: 0,
         }
+    }
+
+    /// Whether the server is initialized, and not shut down.
+    pub(super) fn is_running(&self) -> bool {
+        self.stage == Lifecycle::Running
     }
 
     /// Returns the time at which the main loop must wake up even if no event arrives.
@@ -138,6 +155,9 @@ impl Server {
 
     fn request(&mut self, request: Request) -> io::Result<()> {
         let Request { id, method, params } = request;
+        if self.is_running() {
+            self.follow_disk();
+        }
         if self.stage == Lifecycle::Running && method == "workspace/diagnostic" {
             return self.workspace_request(id, params);
         }
@@ -234,8 +254,7 @@ impl Server {
         self.respond(id, Err(RequestError::new(ErrorCode::RequestCanceled, "cancelled")))
     }
 
-    /// Sends a request to the client, with an id that starts with `kind`. Only responses to
-    /// configuration requests are used.
+    /// Sends a request to the client, with an id that starts with `kind`.
     pub(super) fn send_request(
         &mut self,
         kind: &str,

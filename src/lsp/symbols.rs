@@ -1,13 +1,14 @@
 //! Finds the declarations and uses of names in the files of a stack.
+//!
+//! Aliases and merge keys are followed as Docker follows them, so a name is found where its anchor has it.
 
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 
-use swarm_plan_core::source::{Place, Span, Written};
+use swarm_plan_core::source::Written;
 use swarm_plan_core::value::mount;
 use swarm_plan_core::yaml::{Entry, Key, Node};
 
-use crate::lsp::target::written;
 use crate::lsp::trees::Tree;
 
 /// The kind of object that a name refers to.
@@ -90,11 +91,11 @@ pub(super) fn of(tree: &Tree) -> Vec<Symbol> {
     let mut collector = SymbolCollector { tree, found: Vec::new() };
     let root = &tree.document.root;
     for kind in Kind::DECLARED {
-        for it in kind.section().into_iter().flat_map(|it| own(root.get(it))) {
+        for it in kind.section().into_iter().flat_map(|it| entries(root.get(it))) {
             collector.key(kind, &it.key, true);
         }
     }
-    for service in own(root.get("services")) {
+    for service in entries(root.get("services")) {
         collector.service(&service.node);
     }
     for anchor in &tree.document.anchors {
@@ -104,22 +105,23 @@ pub(super) fn of(tree: &Tree) -> Vec<Symbol> {
         }
     }
     let mut found = collector.found;
-    found.sort_by_key(|it| (it.range.start, it.range.end));
+    found.sort_by_key(|it| (it.range.start, it.range.end, it.kind, !it.is_declaration));
     found.dedup();
     found
 }
 
-/// Returns the entries of a mapping, except those that come from an alias or a merge key.
-fn own(node: Option<&Node>) -> impl Iterator<Item = &Entry> {
-    let map = node.filter(|it| it.place.via.is_none()).and_then(Node::as_map);
-    map.into_iter().flat_map(|it| &it.entries).filter(|it| it.key.via.is_none())
+/// Returns the entries of a mapping.
+pub(super) fn entries(node: Option<&Node>) -> impl Iterator<Item = &Entry> {
+    node.and_then(Node::as_map).into_iter().flat_map(|it| &it.entries)
 }
 
-/// Returns the items of a list, except those that come from an alias.
-fn items(node: Option<&Node>) -> impl Iterator<Item = &Node> {
-    let list = node.filter(|it| it.place.via.is_none()).and_then(Node::as_list);
-    list.into_iter().flatten().filter(|it| it.place.via.is_none())
+/// Returns the items of a list.
+pub(super) fn items(node: Option<&Node>) -> impl Iterator<Item = &Node> {
+    node.and_then(Node::as_list).into_iter().flatten()
 }
+
+/// The directory in which a container finds its secrets.
+pub(super) const SECRETS: &str = "/run/secrets/";
 
 struct SymbolCollector<'a> {
     tree: &'a Tree,
@@ -132,7 +134,7 @@ impl SymbolCollector<'_> {
             for it in items(service.get(key)) {
                 self.value(kind, it);
             }
-            for it in own(service.get(key)) {
+            for it in entries(service.get(key)) {
                 self.key(kind, &it.key, false);
             }
         }
@@ -155,7 +157,7 @@ impl SymbolCollector<'_> {
             self.value(Kind::Config, it);
         }
         let environment = service.get("environment");
-        for it in items(environment).chain(own(environment).map(|it| &it.node)) {
+        for it in items(environment).chain(entries(environment).map(|it| &it.node)) {
             self.path(it, &secrets);
         }
     }
@@ -170,35 +172,38 @@ impl SymbolCollector<'_> {
             return;
         }
         let Some(text) = it.as_text() else { return };
-        let Ok(read) = mount::read(text) else { return };
-        if let (mount::Kind::Volume, Some(source)) = (read.kind, read.source)
-            && let Written::Verbatim(start) = it.place.written
+        // The rest can have variables, with colons of their own.
+        if let Some((source, _)) = text.split_once(':')
+            && mount::read(&format!("{source}:/target"))
+                .is_ok_and(|it| it.kind == mount::Kind::Volume)
+            && !source.contains('$')
         {
-            let start = start as usize;
-            let range = start + source.range.start..start + source.range.end;
-            self.add(Kind::Volume, &source.text, range, false);
+            self.start(Kind::Volume, source, it);
         }
     }
 
     /// Records the secret's name in a `/run/secrets/NAME` path, if it is one of `secrets`.
     fn path(&mut self, it: &Node, secrets: &[&str]) {
-        const FOLDER: &str = "/run/secrets/";
-        let Some(text) = it.as_text().filter(|_| it.place.via.is_none()) else { return };
-        let (Some(at), Written::Verbatim(start)) = (text.find(FOLDER), it.place.written) else {
+        let Some(text) = it.as_text() else { return };
+        let (Some(at), Written::Verbatim(start)) = (text.find(SECRETS), it.place.written) else {
             return;
         };
-        let name = &text[at + FOLDER.len()..];
+        let name = &text[at + SECRETS.len()..];
         if secrets.contains(&name) {
-            let start = start as usize + at + FOLDER.len();
+            let start = start as usize + at + SECRETS.len();
             self.add(Kind::Secret, name, start..start + name.len(), false);
         }
     }
 
     fn value(&mut self, kind: Kind, it: &Node) {
-        if let Some(name) = it.as_text().filter(|_| it.place.via.is_none()) {
-            let range = inner(it.place, written(it));
-            self.add(kind, name, range, false);
+        if let Some(name) = it.as_text() {
+            self.start(kind, name, it);
         }
+    }
+
+    /// Records the name with which a scalar starts.
+    fn start(&mut self, kind: Kind, name: &str, scalar: &Node) {
+        self.add(kind, name, scalar.place.part(0, name.len()).range(), false);
     }
 
     fn key(&mut self, kind: Kind, key: &Key, is_declaration: bool) {
@@ -218,15 +223,5 @@ impl SymbolCollector<'_> {
             let (name, path) = (name.to_owned(), self.tree.path.clone());
             self.found.push(Symbol { kind, name, path, range, is_declaration });
         }
-    }
-}
-
-/// Returns the byte range of a scalar without its quotes.
-fn inner(place: Place, span: Span) -> Range<usize> {
-    match place.written {
-        Written::Verbatim(start) if start as usize > span.start() => {
-            start as usize..span.end().saturating_sub(1)
-        }
-        _ => span.range(),
     }
 }

@@ -6,48 +6,25 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use gen_lsp_types::{
-    DidChangeTextDocumentParams, DidChangeWatchedFilesParams, DidChangeWorkspaceFoldersParams,
-    DidCloseTextDocumentParams, DidOpenTextDocumentParams, DidSaveTextDocumentParams,
+    DidChangeTextDocumentParams, DidChangeWorkspaceFoldersParams, DidCloseTextDocumentParams,
+    DidOpenTextDocumentParams, DidSaveTextDocumentParams,
 };
 use lsp_server::Response;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
-use crate::lsp::client::ClientSettings;
 use crate::lsp::convert::{Lines, path_of};
 use crate::lsp::files::Document;
-use crate::lsp::project::SETTINGS;
+use crate::lsp::project::Key;
 use crate::lsp::server::Server;
 
 /// The time to wait for another keystroke before diagnostics are sent.
-const PAUSE: Duration = Duration::from_millis(50);
-
-/// The files that the client is asked to watch. The actual dependencies of a stack are recorded
-/// while it is checked.
-const WATCHED: &[&str] = &[
-    "**/swarm-plan.toml",
-    "**/*.{yml,yaml}",
-    "**/*.env",
-    "**/.env*",
-    "**/*.{conf,cfg,ini,json}",
-    COMMITS,
-];
-
-/// The reflog, which git updates on every commit. Code lenses compare with the last commit.
-const COMMITS: &str = "**/.git/logs/HEAD";
+pub(super) const PAUSE: Duration = Duration::from_millis(50);
 
 impl Server {
     /// Handles `initialized` by registering file watchers and requesting the configuration.
     pub(super) fn initialized(&mut self) -> io::Result<()> {
-        if self.client.registers_watchers {
-            let watchers: Vec<_> = WATCHED.iter().map(|it| json!({ "globPattern": it })).collect();
-            let method = "workspace/didChangeWatchedFiles";
-            let options = json!({ "watchers": watchers });
-            let registration =
-                json!({ "id": "files", "method": method, "registerOptions": options });
-            let params = json!({ "registrations": [registration] });
-            self.send_request("watch", "client/registerCapability", params)?;
-        }
+        self.start_watching()?;
         self.request_configuration()
     }
 
@@ -64,24 +41,28 @@ impl Server {
     pub(super) fn configured(&mut self, params: &Value) -> io::Result<()> {
         let settings = params.get("settings").filter(|it| it.is_object());
         if let Some(settings) = settings.filter(|_| !self.client.sends_configuration) {
-            self.change_settings(ClientSettings::of(settings));
+            self.change_settings(settings);
         }
         self.request_configuration()
     }
 
-    /// Handles a response from the client. Only configuration responses are used.
+    /// Handles a response from the client.
     pub(super) fn response(&mut self, it: &Response) {
+        // A file can have changed between being read and being watched.
+        if it.id.to_string().contains("watch-") && self.is_running() {
+            self.look_soon();
+        }
         if let Ok(Value::Array(items)) = &it.response_result
             && it.id.to_string().contains("configuration-")
             && let Some(section) = items.first().filter(|it| it.is_object())
         {
-            self.change_settings(ClientSettings::of(section));
+            self.change_settings(section);
         }
     }
 
-    fn change_settings(&mut self, settings: ClientSettings) {
-        self.projects.nodes.clone_from(&settings.nodes);
-        self.client.settings = settings;
+    fn change_settings(&mut self, settings: &Value) {
+        self.client.configure(settings);
+        self.projects.nodes.clone_from(&self.client.settings.nodes);
         self.all_changed();
     }
 
@@ -103,7 +84,11 @@ impl Server {
         let it = params.text_document;
         let path = path_of(&it.uri);
         self.client.remember_uri(&path, &it.uri);
+        self.openings += 1;
         let document = Document {
+            opening: self.openings,
+            is_edited: false,
+            is_saved: false,
             path: path.clone(),
             language: serde_json::to_value(&it.language_id)
                 .ok()
@@ -113,9 +98,12 @@ impl Server {
             lines: Lines::of(&it.text, self.client.encoding),
             text: Arc::new(it.text),
         };
-        self.documents.insert(path.clone(), document);
-        self.diagnostic_store.forget(&path);
-        self.changed(&path);
+        let is_known = document.is_on_disk() && self.projects.has_listed(&path);
+        if self.documents.insert(path.clone(), document).is_some() || !is_known {
+            self.all_changed();
+        }
+        self.published.sent.remove(&path);
+        self.watching.must_look = true;
         // The user is not typing yet, so check immediately.
         self.deadline = Some(Instant::now());
     }
@@ -125,35 +113,35 @@ impl Server {
         let path = path_of(&it.text_document_identifier.uri);
         let encoding = self.client.encoding;
         let Some(document) = self.documents.get_mut(&path) else { return };
-        self.previews.saved.remove(&path);
         document.version = it.version;
         document.change(&params.content_changes, encoding);
-        self.changed(&path);
+        // An editor also reports it as an edit if it reloads a file that another program has changed.
+        (document.is_edited, document.is_saved) = (!document.is_on_disk(), false);
+        if document.is_edited {
+            self.edited(&path);
+        } else {
+            self.all_changed();
+        }
     }
 
     fn saved(&mut self, params: &DidSaveTextDocumentParams) {
-        self.previews.saved.insert(path_of(&params.text_document.uri));
+        if let Some(it) = self.documents.get_mut(&path_of(&params.text_document.uri)) {
+            (it.is_edited, it.is_saved) = (false, true);
+        }
         self.all_changed();
     }
 
     fn close(&mut self, params: &DidCloseTextDocumentParams) {
         let path = path_of(&params.text_document.uri);
         self.sent_tokens.remove(&path);
-        if self.documents.remove(&path).is_some() {
-            // The file on disk applies again, and may differ from the closed document.
-            self.changed(&path);
-            self.deadline = Some(Instant::now());
+        let Some(document) = self.documents.remove(&path) else { return };
+        // The file on disk applies again, and may differ from the closed document.
+        if document.is_on_disk() && self.projects.has_listed(&path) {
+            self.projects.record(&path);
+        } else {
+            self.all_changed();
         }
-    }
-
-    fn watched(&mut self, params: &DidChangeWatchedFilesParams) {
-        // A change on disk can add or remove stacks.
-        self.projects.forget();
-        for it in &params.changes {
-            let path = path_of(&it.uri);
-            self.dependencies_changed |= path.ends_with(".git/logs/HEAD");
-            self.changed(&path);
-        }
+        self.deadline = Some(Instant::now());
     }
 
     fn folders(&mut self, params: &DidChangeWorkspaceFoldersParams) {
@@ -165,30 +153,28 @@ impl Server {
         self.all_changed();
     }
 
-    /// Marks the stacks that depend on `path` as stale and schedules a check.
-    fn changed(&mut self, path: &Path) {
+    /// Handles typing in a document. Any stack can depend on it, through discovery or as a neighbor.
+    fn edited(&mut self, path: &Path) {
         self.projects.invalidate_after_edit(path);
-        let everywhere = path.file_name().is_some_and(|it| it == SETTINGS)
-            || Some(path) == self.projects.settings.as_deref();
-        for (key, it) in &self.snapshots {
-            if everywhere || it.depends_on(path) {
-                self.dependencies_changed |= !key.files.iter().any(|it| it == path);
-                self.stale.insert(key.clone());
-            }
-        }
+        let has_file = |key: &Key| key.files.iter().any(|it| it == path);
+        self.dependencies_changed |= !self.snapshots.keys().all(has_file);
+        self.last_intact.retain(|key, _| has_file(key));
         self.reschedule_check();
     }
 
-    /// Marks all stacks as stale and schedules a check.
-    fn all_changed(&mut self) {
+    /// Forgets all that was read, and schedules a check.
+    pub(super) fn all_changed(&mut self) {
         self.projects.forget();
-        self.stale.extend(self.snapshots.keys().cloned());
-        self.dependencies_changed = true;
+        let is_edited = |it: &PathBuf| self.documents.get(it).is_some_and(|it| it.is_edited);
+        self.last_intact.retain(|key, _| !key.files.iter().any(is_edited));
+        self.dependencies_changed |= self.round > 0 || !self.snapshots.is_empty();
         self.reschedule_check();
     }
 
     /// Abandons the running check, whose inputs are outdated, and schedules a new one.
     fn reschedule_check(&mut self) {
+        self.stale.extend(self.snapshots.keys().cloned());
+        self.published.checking.clear();
         self.round += 1;
         self.worker.abandon(self.round);
         // Start early enough for the check to finish when the pause ends, but wait at least half of

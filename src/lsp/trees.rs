@@ -1,6 +1,6 @@
 //! Caches the parsed YAML of open documents and of the other files in their stacks.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -106,7 +106,8 @@ impl Server {
         if paths.is_empty() {
             paths.push(path.to_owned());
         }
-        paths.dedup();
+        let mut seen = BTreeSet::new();
+        paths.retain(|it| seen.insert(it.clone()));
         paths
     }
 

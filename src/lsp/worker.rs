@@ -1,20 +1,20 @@
 //! Checks stacks and computes deploy previews on background threads, so that the main loop stays
-//! responsive.
+//! responsive. There are at most three: for checks, for the last commit, and for one preview.
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
-use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::mpsc::{self, Sender};
+use std::sync::{Arc, Weak};
 use std::thread;
 
 use swarm_plan_core::stack::environment::Environment;
 
 use crate::lsp::Event;
-use crate::lsp::baseline::{Baseline, BaselineCache, BaselineContext};
-use crate::lsp::check::{self, SharedSnapshot};
+use crate::lsp::check::{self, SharedSnapshot, Snapshot};
 use crate::lsp::files::Overlay;
 use crate::lsp::preview::DeployPreview;
 use crate::lsp::project::{Job, Key, Projects};
+use crate::lsp::swarm::{RunningSwarm, SwarmCache};
 
 /// The stacks to check, with a copy of the open documents.
 #[derive(Debug)]
@@ -24,7 +24,6 @@ pub(super) struct CheckRequest {
     pub files: Overlay,
     pub projects: Projects,
     pub environment: Environment,
-    pub baselines: Arc<BaselineCache>,
 }
 
 /// The result of checking one stack. `snapshot` is `None` if the check panicked.
@@ -39,8 +38,11 @@ pub(super) struct PreviewRequest {
     pub snapshot: SharedSnapshot,
     /// The other stacks that use the same file.
     pub others: Vec<SharedSnapshot>,
-    pub baselines: Arc<BaselineCache>,
-    pub context: BaselineContext,
+    pub projects: Projects,
+    pub environment: Environment,
+    pub swarm: Arc<SwarmCache>,
+    /// Whether the user has enabled comparison with the running swarm.
+    pub is_live: bool,
 }
 
 /// The result of a [`PreviewRequest`]. `preview` is `None` if the computation panicked.
@@ -48,15 +50,18 @@ pub(super) struct PreviewResult {
     pub snapshot: SharedSnapshot,
     pub others: Vec<SharedSnapshot>,
     pub preview: Option<DeployPreview>,
-    /// The baseline that was used. `None` if there was none or it was the saved swarm in the
-    /// inventory.
-    pub baseline: Option<Arc<Baseline>>,
+    /// The running swarm, if the stack was compared with it.
+    pub running: Option<Arc<RunningSwarm>>,
 }
+
+/// A stack to compare with its last commit, unless a later check has replaced it.
+type CompareRequest = (Weak<Snapshot>, Projects, Environment);
 
 /// The main loop's handle to the background threads.
 #[derive(Debug)]
 pub(super) struct Worker {
     work: Sender<CheckRequest>,
+    comparisons: Sender<CompareRequest>,
     /// The current round. The worker abandons jobs from any other round.
     latest: Arc<AtomicU64>,
     events: Sender<Event>,
@@ -72,14 +77,13 @@ pub(super) fn start(events: Sender<Event>) -> Worker {
     let preview_events = events.clone();
     let run = move || {
         for work in receive {
-            let CheckRequest { round, jobs, files, projects, environment, baselines } = work;
+            let CheckRequest { round, jobs, files, projects, environment } = work;
             for job in jobs {
                 if wanted.load(Ordering::Relaxed) != round {
                     break;
                 }
                 let key = job.key.clone();
-                let check_job =
-                    || check::check(job, &projects, &environment, &files).compared_with(&baselines);
+                let check_job = || check::check(job, &projects, &environment, &files);
                 // The panic hook has already printed the error. Continue with the other stacks.
                 let snapshot = catch_unwind(AssertUnwindSafe(check_job)).ok().map(Arc::new);
                 let checked = Box::new(Checked { round, key, snapshot });
@@ -91,7 +95,31 @@ pub(super) fn start(events: Sender<Event>) -> Worker {
     };
     // If the thread cannot start, background checks are lost but requests still work.
     let _ = thread::Builder::new().stack_size(THREAD_STACK_BYTES).spawn(run);
-    Worker { work: send, latest, events: preview_events }
+    Worker {
+        work: send,
+        comparisons: start_comparing(preview_events.clone()),
+        latest,
+        events: preview_events,
+    }
+}
+
+fn start_comparing(events: Sender<Event>) -> Sender<CompareRequest> {
+    let (send, receive) = mpsc::channel::<CompareRequest>();
+    let run = move || {
+        for (snapshot, projects, environment) in receive {
+            let Some(snapshot) = snapshot.upgrade() else { continue };
+            // The panic hook has already printed the error.
+            let _ = catch_unwind(AssertUnwindSafe(|| {
+                snapshot.past(&projects, &environment);
+            }));
+            if !snapshot.consequences().is_empty() && events.send(Event::Compared).is_err() {
+                return;
+            }
+        }
+    };
+    // If the thread cannot start, only the findings about the change are lost.
+    let _ = thread::Builder::new().stack_size(THREAD_STACK_BYTES).spawn(run);
+    send
 }
 
 impl Worker {
@@ -107,25 +135,23 @@ impl Worker {
     pub(super) fn compute_preview(&self, request: PreviewRequest) {
         let events = self.events.clone();
         let run = move || {
-            let PreviewRequest { snapshot, others, baselines, context } = request;
+            let PreviewRequest { snapshot, others, projects, environment, swarm, is_live } =
+                request;
+            let mut running = None;
             let compute = || {
-                let baseline = baselines.get_or_load(&snapshot, &context);
-                let preview = DeployPreview::compute(&snapshot, baseline.as_deref());
-                let more = others.iter().map(|it| {
-                    let baseline = baselines.get_or_load(it, &context);
-                    (it.deploy.label(), DeployPreview::compute(it, baseline.as_deref()))
-                });
-                (preview.and(&snapshot.deploy.label(), &more.collect::<Vec<_>>()), baseline)
+                running = is_live.then(|| swarm.get_or_query()).flatten();
+                let preview = |it: &Snapshot| {
+                    DeployPreview::compute(it, running.as_deref(), it.past(&projects, &environment))
+                };
+                let more: Vec<_> =
+                    others.iter().map(|it| (it.deploy.label(), preview(it))).collect();
+                preview(&snapshot).and(&snapshot.deploy.label(), &more)
             };
             // The panic hook has already printed the error.
-            let computed = catch_unwind(AssertUnwindSafe(compute)).ok();
-            let (preview, baseline) =
-                computed.map_or((None, None), |(preview, baseline)| (Some(preview), baseline));
-            let result = Box::new(PreviewResult { snapshot, others, preview, baseline });
+            let preview = catch_unwind(AssertUnwindSafe(compute)).ok();
+            let result = Box::new(PreviewResult { snapshot, others, preview, running });
             // Sending fails if the main loop has ended. The swarm is not needed then.
-            if events.send(Event::PreviewReady(result)).is_ok()
-                && baselines.refresh_swarm(context.is_live)
-            {
+            if events.send(Event::PreviewReady(result)).is_ok() && swarm.refresh_swarm(is_live) {
                 let _ = events.send(Event::SwarmChanged);
             }
         };
@@ -134,27 +160,19 @@ impl Worker {
         let _ = thread::Builder::new().stack_size(THREAD_STACK_BYTES).spawn(run);
     }
 
-    /// Loads the last commit of a stack on a new thread, and reports whether the stack has findings about its change.
-    pub(super) fn load_commit(
+    /// Queues a stack for the comparison with its last commit.
+    pub(super) fn compare(
         &self,
-        snapshot: SharedSnapshot,
-        baselines: Arc<BaselineCache>,
-        context: BaselineContext,
+        snapshot: &SharedSnapshot,
+        projects: &Projects,
+        environment: &Environment,
     ) {
-        let events = self.events.clone();
-        let run = move || {
-            let load = || {
-                baselines
-                    .get_or_load(&snapshot, &context)
-                    .is_some_and(|it| !snapshot.changes_since(&it).is_empty())
-            };
-            // The panic hook has already printed the error.
-            let has_findings = catch_unwind(AssertUnwindSafe(load)).unwrap_or_default();
-            // Sending fails if the main loop has ended.
-            let _ = events.send(Event::CommitLoaded(snapshot, has_findings));
-        };
-        // If the thread cannot start, only the findings about the change are lost.
-        let _ = thread::Builder::new().stack_size(THREAD_STACK_BYTES).spawn(run);
+        // The thread lives as long as the loop.
+        let _ = self.comparisons.send((
+            Arc::downgrade(snapshot),
+            projects.clone(),
+            environment.clone(),
+        ));
     }
 
     /// Makes `round` the current round, so that the worker skips its remaining jobs.

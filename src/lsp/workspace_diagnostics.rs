@@ -12,7 +12,7 @@ use lsp_server::{ErrorCode, RequestId};
 use serde_json::{Value, json};
 
 use crate::lsp::convert::path_of;
-use crate::lsp::project::{Job, Key, SETTINGS};
+use crate::lsp::project::Job;
 use crate::lsp::pull::report;
 use crate::lsp::server::{RequestError, Server};
 
@@ -44,6 +44,8 @@ impl Server {
                 return self.respond(id, Err(failure));
             }
         };
+        self.watching.must_look |= !self.client.registers_watchers;
+        self.follow_disk();
         let result_ids = params.previous_result_ids.iter();
         self.workspace_requests.push(WorkspaceRequest {
             id,
@@ -82,6 +84,9 @@ impl Server {
             return Ok(());
         }
         let mut request = self.workspace_requests.remove(0);
+        if request.jobs.is_some() && self.reported_round != Some(self.round) {
+            self.collect_jobs(&mut request);
+        }
         let Some(jobs) = &mut request.jobs else {
             self.begin(&mut request)?;
             self.workspace_requests.insert(0, request);
@@ -115,25 +120,27 @@ impl Server {
         Ok(())
     }
 
-    /// Starts a request by collecting the stacks of the open documents and the workspace folders.
-    fn begin(&mut self, request: &mut WorkspaceRequest) -> io::Result<()> {
+    /// Gives a request the stacks of the open documents and the workspace folders. Returns how many are due.
+    fn collect_jobs(&mut self, request: &mut WorkspaceRequest) -> usize {
         self.reported_round = Some(self.round);
         let files = self.files();
         let mut jobs = self.jobs(&files);
-        for folder in self.client.folders.clone() {
-            for job in self.projects.all(&folder.join(SETTINGS), &files) {
-                let is_below = |it: &PathBuf| it.starts_with(&folder);
-                if job.key.files.iter().any(is_below) {
-                    jobs.entry(job.key.clone()).or_insert(job);
-                }
-            }
+        for job in self.client.folders.iter().flat_map(|it| self.projects.below(it, &files)) {
+            jobs.entry(job.key.clone()).or_insert(job);
         }
         self.retain_stacks(|it| jobs.contains_key(it));
-        let is_due = |it: &Key| self.stale.contains(it) || !self.snapshots.contains_key(it);
-        let due = jobs.keys().filter(|it| is_due(it)).count();
+        if !self.client.wants("diagnostics") {
+            jobs.clear();
+        }
+        let due = jobs.keys().filter(|it| self.is_due(it)).count();
         request.count = jobs.len();
         // Reverse the jobs, because they are popped from the end.
         request.jobs = Some(jobs.into_values().rev().collect());
+        due
+    }
+
+    fn begin(&mut self, request: &mut WorkspaceRequest) -> io::Result<()> {
+        let due = self.collect_jobs(request);
         if request.progress.is_none()
             && self.client.shows_progress
             && due >= MIN_STACKS_FOR_PROGRESS
@@ -149,7 +156,10 @@ impl Server {
 
     fn end(&mut self, mut request: WorkspaceRequest) -> io::Result<()> {
         self.progress(request.progress.as_ref(), &json!({ "kind": "end" }))?;
-        let files = self.diagnostic_store.files();
+        // A file that has left all stacks needs an empty report.
+        let checked = self.checked_files();
+        let mut files = std::mem::replace(&mut self.reported_files, checked.clone());
+        files.extend(checked.into_iter().chain(request.result_ids.keys().cloned()));
         let mut items = self.items(&mut request, files);
         if request.partial.is_some() {
             // With partial results, the protocol requires the final response to be empty.

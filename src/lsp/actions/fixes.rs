@@ -5,8 +5,9 @@ use swarm_plan_core::source::{Sources, Span};
 
 use crate::analysis::fix;
 use crate::lsp::actions::{Action, ActionContext};
-use crate::rules::framework::diagnostic::{Edit, Safety};
+use crate::rules::framework::diagnostic::{Edit, Fix, Safety};
 use crate::rules::framework::edit::lines::{lines, steps};
+use crate::rules::{id, words};
 
 /// The kind of the code action that applies all safe fixes.
 pub(super) const ALL: &str = "source.fixAll.swarm-plan";
@@ -16,7 +17,7 @@ const MAX_FINDINGS: usize = 20;
 
 /// Returns a quick fix for each fixable finding in the requested range.
 pub(super) fn of(context: &ActionContext) -> Vec<Action> {
-    let shown = &context.snapshot.findings;
+    let shown = context.snapshot.findings();
     let here = context.snapshot.analysis.diagnostics.iter().enumerate().filter(|(_, it)| {
         it.span.source == context.source
             && it.span.start() <= context.range.end
@@ -38,7 +39,7 @@ pub(super) fn of(context: &ActionContext) -> Vec<Action> {
             title: title(fix.title()),
             kind: "quickfix",
             resolves: Some((it.rule, it.span.range())),
-            is_preferred: fix.safety == Safety::Safe || has_no_deletions(&fix.edits),
+            is_preferred: is_preferred(it.rule, fix),
             edits: fix.edits.clone(),
             external: None,
         });
@@ -46,10 +47,9 @@ pub(super) fn of(context: &ActionContext) -> Vec<Action> {
     found
 }
 
-/// Returns whether no edit is a plain deletion. Such a fix can be marked as preferred, which lets
-/// the editor apply it with a single key.
-fn has_no_deletions(edits: &[Edit]) -> bool {
-    edits.iter().all(|it| !it.replacement.is_empty())
+/// Whether the editor may apply a fix with a single key: it is safe, or corrects a word or the punctuation of YAML.
+fn is_preferred(rule: &str, fix: &Fix) -> bool {
+    fix.safety == Safety::Safe || words::is_spelling(&fix.title) || rule == id::YAML_SYNTAX
 }
 
 fn title(text: &str) -> String {

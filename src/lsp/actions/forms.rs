@@ -15,8 +15,8 @@ use crate::rules::framework::edit::{New, Patch, Site, quoted};
 /// The code action kind of these refactorings.
 pub(super) const KIND: &str = "refactor.rewrite";
 
-/// Returns the refactorings that apply at the start of the requested range.
-pub(super) fn of(context: &ActionContext) -> Vec<Action> {
+/// Returns the refactorings that apply at the start of the requested range, and that none of the `fixes` makes.
+pub(super) fn of(context: &ActionContext, fixes: &[Action]) -> Vec<Action> {
     let offset = context.range.start;
     let files = &context.snapshot.analysis.stack.files;
     let Some(file) = files.iter().find(|it| it.source == context.source) else { return Vec::new() };
@@ -28,7 +28,7 @@ pub(super) fn of(context: &ActionContext) -> Vec<Action> {
     if let Some((path, node)) = item(root, offset) {
         found.extend(other_form(context, &path, node));
     }
-    found.extend(to_secret(context, root, offset));
+    found.extend(to_secret(context, root, offset, fixes));
     found
 }
 
@@ -195,7 +195,12 @@ fn reference_form(node: &Node) -> Option<(&'static str, Form)> {
 
 /// Returns an action that replaces an environment variable with a secret, if the image can read the
 /// value from a file.
-fn to_secret(context: &ActionContext, root: &Node, offset: usize) -> Option<Action> {
+fn to_secret(
+    context: &ActionContext,
+    root: &Node,
+    offset: usize,
+    fixes: &[Action],
+) -> Option<Action> {
     let services = root.get("services")?.as_map()?;
     let service = services.entries.iter().find(|it| holds(it.node.span(), offset))?;
     let environment = service.node.get("environment")?.as_map()?;
@@ -205,6 +210,9 @@ fn to_secret(context: &ActionContext, root: &Node, offset: usize) -> Option<Acti
     })?;
     let image = service.node.get("image")?.as_text()?;
     let file = image::file_variable(image, &entry.key.text)?.name?;
+    if fixes.iter().flat_map(|it| &it.edits).any(|it| it.replacement.contains(&*file)) {
+        return None;
+    }
     let name = entry.key.text.to_lowercase();
     let top = Site::top(context.source, context.text(), root);
     let site = top.find(service.key.span)?;

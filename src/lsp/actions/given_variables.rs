@@ -7,9 +7,9 @@ use swarm_plan_core::source::{SourceId, Span};
 
 use crate::analysis::settings::declare_given;
 use crate::lsp::actions::fixes::between;
+use crate::lsp::actions::unset::VariableNames;
 use crate::lsp::actions::{Action, ActionContext};
 use crate::lsp::project::Projects;
-use crate::lsp::variables::VariableNames;
 use crate::rules::framework::diagnostic::{Diagnostic, Edit};
 
 /// Edits to a file outside the stack, such as the settings file.
@@ -23,7 +23,7 @@ pub(in crate::lsp) struct ExternalEdit {
 /// Returns the actions for an unset variable in the requested range: one that declares all unset
 /// variables, if there are several, and one that declares only this variable.
 pub(super) fn of(context: &ActionContext, projects: &Projects) -> Vec<Action> {
-    let findings = &context.snapshot.findings;
+    let findings = context.snapshot.findings();
     let names = VariableNames::of(&context.snapshot.analysis.stack);
     let is_here = |span: Span| {
         span.source == context.source

@@ -11,7 +11,7 @@ const MAX_FINDINGS: usize = 20;
 /// Returns an action for each rule with a finding in the requested range. A comment is offered only
 /// if it suppresses the finding and leaves the deploy unchanged.
 pub(super) fn of(context: &ActionContext) -> Vec<Action> {
-    let here = context.snapshot.findings.iter().filter(|finding| {
+    let here = context.snapshot.findings().iter().filter(|finding| {
         finding.span.source == context.source
             && finding.span.start() <= context.range.end
             && context.range.start <= finding.span.end()

@@ -6,12 +6,13 @@ mod fixes;
 mod forms;
 mod given_variables;
 mod ignore;
+mod unset;
 
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 
-use gen_lsp_types::{CodeActionParams, TextEdit};
+use gen_lsp_types::{Code, CodeActionParams, Diagnostic, TextEdit};
 use serde_json::{Value, json};
 use swarm_plan_core::source::{SourceId, Sources};
 use swarm_plan_core::stack::verdict;
@@ -20,9 +21,9 @@ use crate::analysis::Analysis;
 use crate::lsp::actions::given_variables::ExternalEdit;
 use crate::lsp::check::SharedSnapshot;
 use crate::lsp::convert::{Lines, path_of};
-use crate::lsp::edits;
 use crate::lsp::files::Overlay;
 use crate::lsp::server::Server;
+use crate::lsp::{diagnostics, edits};
 use crate::rules::framework::diagnostic::Edit;
 
 /// A code action before its conversion to the protocol's format.
@@ -48,19 +49,40 @@ pub(super) struct ActionContext<'a> {
 /// Handles `textDocument/codeAction`.
 pub(super) fn actions(server: &mut Server, params: &CodeActionParams) -> Vec<Value> {
     let path = path_of(&params.text_document.uri);
-    find(server, &path, params).unwrap_or_default()
+    if !server.client.wants("codeActions") || !server.is_stack(&path) {
+        return Vec::new();
+    }
+    let stacks: Vec<_> =
+        server.snapshot(&path).into_iter().chain(server.other_snapshots(&path)).collect();
+    let listed = diagnostics::of(&path, stacks.iter().map(|it| &**it).collect(), &server.client);
+    let mut all: Vec<Value> = Vec::new();
+    for action in stacks.iter().filter_map(|it| find(server, it, &path, &listed, params)).flatten()
+    {
+        // Only quick fixes can differ between the stacks of a file and all be of use.
+        let is_same = |it: &Value| {
+            it["edit"] == action["edit"] && it["kind"] == action["kind"]
+                || it["kind"] != "quickfix" && it["title"] == action["title"]
+        };
+        if !all.iter().any(is_same) {
+            all.push(action);
+        }
+    }
+    all
 }
 
-fn find(server: &mut Server, path: &Path, params: &CodeActionParams) -> Option<Vec<Value>> {
-    if !server.client.wants("codeActions") || !server.is_stack(path) {
-        return None;
-    }
-    let document = server.documents.get(path)?.clone();
-    let snapshot = server.snapshot(path)?;
+/// Returns the actions of one stack. Only the findings that the report has `listed` get quick fixes.
+fn find(
+    server: &Server,
+    snapshot: &SharedSnapshot,
+    path: &Path,
+    listed: &[Diagnostic],
+    params: &CodeActionParams,
+) -> Option<Vec<Value>> {
+    let document = server.documents.get(path)?;
     let source = snapshot.source(path)?;
     let range = document.lines.bytes(&document.text, params.range);
     let files = server.files();
-    let context = ActionContext { snapshot: &snapshot, source, range, files: &files };
+    let context = ActionContext { snapshot, source, range, files: &files };
     let only = serde_json::to_value(&params.context.only).unwrap_or_default();
     let only: Option<Vec<String>> = serde_json::from_value(only).unwrap_or_default();
     let wants = |kind: &str| match &only {
@@ -75,9 +97,16 @@ fn find(server: &mut Server, path: &Path, params: &CodeActionParams) -> Option<V
         found.extend(fixes::of(&context));
         found.extend(given_variables::of(&context, &server.projects));
         found.extend(ignore::of(&context));
+        let is_listed = |(rule, bytes): &(&str, Range<usize>)| {
+            let range = document.lines.range(&document.text, bytes.clone());
+            listed.iter().any(|it| {
+                it.range == range && matches!(&it.code, Some(Code::String(it)) if it == rule)
+            })
+        };
+        found.retain(|it| it.external.is_some() || it.resolves.as_ref().is_some_and(is_listed));
     }
     if wants(forms::KIND) {
-        found.extend(forms::of(&context));
+        found.extend(forms::of(&context, &found));
     }
     if wants(fixes::ALL) {
         found.extend(fixes::all(&context));
@@ -87,7 +116,7 @@ fn find(server: &mut Server, path: &Path, params: &CodeActionParams) -> Option<V
     let action = |it: Action| {
         let edit = match &it.external {
             Some(it) => external(server, it),
-            None => edits::workspace(server, by_file(server, &snapshot, &it.edits)),
+            None => edits::workspace(server, by_file(server, snapshot, &it.edits)),
         };
         let mut action = json!({ "title": it.title, "kind": it.kind, "edit": edit });
         if it.is_preferred {

@@ -2,7 +2,7 @@
 
 mod schema;
 mod value;
-mod variable;
+pub(super) mod variable;
 
 use std::fmt::Write;
 use std::path::Path;

@@ -1,7 +1,9 @@
 //! Hover information for a variable: its value and where it comes from.
 
+use std::collections::BTreeSet;
 use std::fmt::Write;
-use std::path::Path;
+use std::ops::Range;
+use std::path::{Path, PathBuf};
 
 use swarm_plan_core::secret;
 use swarm_plan_core::source::{Place, Span, Written};
@@ -10,6 +12,7 @@ use swarm_plan_core::value::interpolation::{self, VariableUse};
 use crate::deployers::shell_file;
 use crate::lsp::hover::Target;
 use crate::lsp::server::Server;
+use crate::lsp::target::target;
 use crate::lsp::trees::Tree;
 
 /// The longest value that is shown, in characters.
@@ -23,6 +26,29 @@ pub(super) fn at(
     target: &Target,
     offset: usize,
 ) -> Option<(String, Span)> {
+    let (used, span) = use_at(target, offset)?;
+    debug_assert!(span.end() <= tree.text.len());
+    Some((describe(server, path, &used), span))
+}
+
+/// Returns the names in env files that set the variable at `offset`, or `None` if there are none.
+pub(in crate::lsp) fn definitions(
+    server: &mut Server,
+    path: &Path,
+    offset: usize,
+) -> Option<Vec<(PathBuf, Range<usize>)>> {
+    let (used, _) = use_at(&target(&server.tree(path)?.document.root, offset)?, offset)?;
+    let files = server.files();
+    let jobs = server.projects.stacks_of(path, &files);
+    let env_files: BTreeSet<_> = jobs.iter().flat_map(|it| it.deploy.all_env_files()).collect();
+    let found = env_files.into_iter().filter_map(|file| {
+        let all = env_file::parse(&files.text(file)?, Dialect::Shell).assignments;
+        Some((file.clone(), all.into_iter().rfind(|it| it.name == used.written)?.range))
+    });
+    Some(found.collect::<Vec<_>>()).filter(|it| !it.is_empty())
+}
+
+fn use_at(target: &Target, offset: usize) -> Option<(VariableUse, Span)> {
     let text = target.node.as_text().filter(|it| !target.on_key && it.contains('$'))?;
     let Place { written: Written::Verbatim(start), .. } = target.node.place else { return None };
     let start = start as usize;
@@ -31,8 +57,7 @@ pub(super) fn at(
         .into_iter()
         .find(|it| (start + it.range.start..=start + it.range.end).contains(&offset))?;
     let span = Span::new(target.span().source, start + own.range.start, start + own.range.end);
-    debug_assert!(span.end() <= tree.text.len());
-    Some((describe(server, path, &own), span))
+    Some((own, span))
 }
 
 fn describe(server: &mut Server, path: &Path, used: &VariableUse) -> String {

@@ -5,46 +5,84 @@ use std::cell::OnceCell;
 use std::collections::BTreeMap;
 
 use swarm_plan_core::plan::Plan;
-use swarm_plan_core::plan::diff::{Change, Diff, Field, Object, Outcome, Reach, Remark, Stage};
+use swarm_plan_core::plan::diff::{
+    Change, Diff, Field, Object, Outcome, Reach, Remark, ServiceNote, Stage,
+};
 use swarm_plan_core::plural::count;
 
 use crate::output::changes::value::SecretFilter;
-use crate::output::changes::{Comparison, Review, Reviewed, words};
+use crate::output::changes::{Comparison, Reviewed, words};
 use crate::output::plan::{nowhere, time};
 use crate::output::text::few;
 
 /// Returns the summary of each service, keyed by its name in the stack file.
 pub fn service_lines(it: &Comparison) -> BTreeMap<String, String> {
-    Reviewed { comparison: *it, review: &Review::default() }.service_lines()
+    // Finding the secrets is slow, so do it only when a message could contain one.
+    let filter = OnceCell::new();
+    let shown = |text: &str| filter.get_or_init(|| SecretFilter::of(it.hidden)).text(text);
+    let docker =
+        |message: &str| format!("Docker refuses: {}", first_line(&shown(&words::docker(message))));
+    let stop = stop(it.diff).map(&docker);
+    let entry = |change: &Change| {
+        let refused = change.message().filter(|_| change.outcome == Outcome::Fails);
+        let refused = stop.clone().or_else(|| refused.map(|it| docker(it)));
+        Some((change.key.clone()?, refused.unwrap_or_else(|| line(change, it.plan, &shown))))
+    };
+    it.diff.changes().filter(|it| it.object == Object::Service).filter_map(entry).collect()
 }
 
 impl Reviewed<'_> {
-    /// The line of each service with the worst finding that the change introduces for it.
-    pub(crate) fn service_lines(&self) -> BTreeMap<String, String> {
-        // Finding the secrets is slow, so do it only when a message could contain one.
+    /// Returns a few words for each service that the deploy changes or fails at, keyed by its name in the stack file.
+    /// A service's own failure is left out if the reader already knows it, which `is_told` says for such a name.
+    pub(crate) fn service_verdicts(
+        &self,
+        is_told: &dyn Fn(&str) -> bool,
+    ) -> BTreeMap<String, String> {
         let filter = OnceCell::new();
         let shown = |text: &str| filter.get_or_init(|| SecretFilter::of(self.hidden)).text(text);
-        let docker = |message: &str| {
-            format!("Docker refuses: {}", first_line(&shown(&words::docker(message))))
-        };
-        let stop = stop(self.diff).map(&docker);
-        let accepted = |change: &Change| {
-            let mut text = match words::dependency(change) {
-                Some(on) if change.outcome == Outcome::Unknown => format!("{}: {on}", what(change)),
-                _ => line(change, self.plan, &shown),
-            };
-            if let Some(finding) = self.shown().find(|it| it.service == change.key) {
-                text = format!("! {text}; {}: {}", finding.severity, shown(&finding.message));
-                text.extend(finding.help.iter().map(|help| format!("; {}", shown(help))));
-            }
-            text
-        };
+        let (diff, plan) = (self.diff, self.plan);
         let entry = |change: &Change| {
-            let refused = change.message().filter(|_| change.outcome == Outcome::Fails);
-            let refused = stop.clone().or_else(|| refused.map(|it| docker(it)));
-            Some((change.key.clone()?, refused.unwrap_or_else(|| accepted(change))))
+            let key = change.key.as_ref()?;
+            let fails = || {
+                change.outcome == Outcome::Fails
+                    || plan.and_then(|it| pending(it, change)).is_some()
+            };
+            let text = match change.outcome {
+                _ if diff.reach(Stage::Services) == Reach::Not => {
+                    shown(&failure(failing_object(diff, key)?))
+                }
+                Outcome::None => return None,
+                _ if fails() && is_told(key) => return None,
+                Outcome::Fails => shown(&failure(change)),
+                _ => line(change, plan, &shown),
+            };
+            Some((key.clone(), text))
         };
-        self.diff.changes().filter(|it| it.object == Object::Service).filter_map(entry).collect()
+        diff.changes().filter(|it| it.object == Object::Service).filter_map(entry).collect()
+    }
+}
+
+/// Returns a network, secret or config of the service `key` at which the deploy fails.
+fn failing_object<'a>(diff: &'a Diff, key: &str) -> Option<&'a Change> {
+    let task = &diff.specs.services.get(key)?.task_template;
+    diff.changes().filter(|it| it.outcome == Outcome::Fails).find(|change| match change.object {
+        Object::Config => task.container_spec.configs.iter().any(|it| it.name == change.name),
+        Object::Secret => task.container_spec.secrets.iter().any(|it| it.name == change.name),
+        _ => task.networks.iter().any(|it| it.target == change.name),
+    })
+}
+
+/// Says why the deploy fails at an object, without Docker's error.
+fn failure(change: &Change) -> String {
+    let object =
+        format!("{} {}", change.object.word(), change.key.as_ref().unwrap_or(&change.name));
+    match change.fields.iter().find(|it| it.outcome == Outcome::Fails) {
+        _ if change.is_port_taken => "deploy fails: a port is taken".to_owned(),
+        Some(field) if change.object == Object::Service => {
+            format!("deploy fails: {} cannot change", field.name)
+        }
+        Some(_) => format!("deploy fails: {object} cannot change"),
+        None => format!("deploy fails at {object}"),
     }
 }
 
@@ -61,6 +99,9 @@ fn first_line(text: &str) -> &str {
 }
 
 fn line(change: &Change, plan: Option<&Plan>, shown: &dyn Fn(&str) -> String) -> String {
+    if let Some(on) = words::dependency(change).filter(|_| change.outcome == Outcome::Unknown) {
+        return format!("{}: {on}", what(change));
+    }
     if let Some(summary) = plan.and_then(|it| pending(it, change)) {
         return summary;
     }
@@ -134,6 +175,9 @@ fn duration(plan: &Plan, change: &Change) -> Option<String> {
 
 /// Names the keys that restart tasks or might restart them, such as `image changed`.
 fn why(change: &Change) -> Option<String> {
+    if change.service_notes.contains(&ServiceNote::RemovedFirst) {
+        return Some("the deploy removes it first".to_owned());
+    }
     let is_cause = |it: &&Field| it.outcome == change.outcome;
     if !matches!(change.outcome, Outcome::Restart | Outcome::Unknown) {
         return None;

@@ -57,7 +57,19 @@ impl Record {
 
     /// Whether `files` give the same answers.
     pub(crate) fn holds_in(&self, files: &dyn Files) -> bool {
-        self.0.iter().all(|((question, path), it)| question.ask(files, Path::new(path)) == *it)
+        self.holds_where(files, |_, _| true)
+    }
+
+    /// Like [`Self::holds_in`], for the questions that `matter`.
+    pub(crate) fn holds_where(
+        &self,
+        files: &dyn Files,
+        matter: impl Fn(Question, &Path) -> bool,
+    ) -> bool {
+        self.0.iter().all(|((question, path), it)| {
+            let path = Path::new(path);
+            !matter(*question, path) || question.ask(files, path) == *it
+        })
     }
 
     /// Forgets the answers that `files` do not give.
@@ -72,6 +84,7 @@ impl Record {
 }
 
 /// A tree of files that keeps a [`Record`], and answers a repeated question from it.
+#[derive(Debug, Default)]
 pub(crate) struct Recorded<F> {
     files: F,
     /// All answers, and those since the last call of [`Self::take_record`].
@@ -87,6 +100,11 @@ impl<F: Deref<Target: Files>> Recorded<F> {
     /// Returns what was asked since the last call.
     pub(crate) fn take_record(&self) -> Record {
         std::mem::take(&mut self.records().1)
+    }
+
+    /// Passes all answers so far to `read`, which must not ask these files.
+    pub(crate) fn with_known<T>(&self, read: impl FnOnce(&Record) -> T) -> T {
+        read(&self.records().0)
     }
 
     /// Returns all answers so far.

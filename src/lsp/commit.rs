@@ -1,0 +1,162 @@
+//! Compares stacks with the last commit, which is read once for all stacks of a repository.
+
+use std::collections::BTreeMap;
+use std::fmt;
+use std::path::{Path, PathBuf};
+use std::sync::{Arc, Mutex, OnceLock};
+
+use swarm_plan_core::source::Files;
+use swarm_plan_core::stack::environment::Environment;
+
+use crate::analysis::Depth;
+use crate::deploy::change::consequences;
+use crate::deploy::earlier::EarlierProject;
+use crate::deploy::footprint::Loaded;
+use crate::deploy::old_state::OldState;
+use crate::deploy::{Error, StackDeploy, Texts};
+use crate::lsp::check::Snapshot;
+use crate::lsp::lock;
+use crate::lsp::project::{Key, Projects};
+use crate::repository::disk::{Disk, Head, Question};
+use crate::repository::project::{is_repository, root_of};
+use crate::rules::framework::finding::{Finding, Origin};
+
+/// How a stack relates to the last commit.
+#[derive(Debug)]
+pub(super) enum Past {
+    /// There is no commit, it cannot be read, or a saved swarm is the better evidence.
+    Unknown,
+    /// It is deployed in the same way, and reads the same.
+    Same,
+    /// Holds the state that the commit deploys, and the findings about the change.
+    Different(Arc<OldState>, Vec<Finding>),
+}
+
+/// The stacks of a commit, paired with today's.
+struct Commit {
+    earlier: EarlierProject,
+    /// The index of the earlier version of each stack.
+    pairs: BTreeMap<Key, Option<usize>>,
+}
+
+/// A commit that is read on first use. Holds `None` if that fails.
+type LazyCommit = Arc<OnceLock<Option<Mutex<Commit>>>>;
+
+/// The last commit of each repository, by its root.
+#[derive(Default)]
+pub(super) struct Commits(Mutex<BTreeMap<PathBuf, (Head, LazyCommit)>>);
+
+impl fmt::Debug for Commits {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("Commits")
+    }
+}
+
+impl Commits {
+    /// Whether a stack can be compared without searching a commit for stacks, which is slow.
+    pub(super) fn is_ready_for(&self, snapshot: &Snapshot) -> bool {
+        repository(snapshot).is_none_or(|it| self.last(&it).get().is_some())
+    }
+
+    fn last(&self, root: &Path) -> LazyCommit {
+        let mut all = lock(&self.0);
+        let (head, known) = (Head::of(root), all.entry(root.to_owned()).or_default());
+        if known.0 != head {
+            *known = (head, Arc::default());
+        }
+        Arc::clone(&known.1)
+    }
+}
+
+/// What the last commit deploys for the stacks that differ from it.
+#[derive(Debug, Default)]
+pub(super) struct OldStates(Mutex<BTreeMap<Key, KeptState>>);
+
+#[derive(Clone, Debug)]
+struct KeptState {
+    head: Head,
+    deploy: StackDeploy,
+    state: Arc<OldState>,
+}
+
+impl OldStates {
+    /// Returns those that outlast an edit of `path`. A state includes today's nodes and neighbors, so only that of
+    /// the edited stack does.
+    pub(super) fn of_stacks_with(&self, path: &Path) -> Self {
+        let mut all = lock(&self.0).clone();
+        all.retain(|key, _| key.files.iter().any(|it| it == path));
+        Self(Mutex::new(all))
+    }
+}
+
+impl Commit {
+    /// Returns the files of the commit, and the deploy that a stack follows unless it is new.
+    fn version(&mut self, snapshot: &Snapshot) -> Result<(Texts, Option<StackDeploy>), Error> {
+        let (key, today) = (&snapshot.job.key, &snapshot.related);
+        if !self.pairs.contains_key(key) || self.pairs.len() != today.deploys.len() {
+            let deploys: Vec<_> = today.keys.iter().map(|it| today.deploys[it].clone()).collect();
+            self.pairs =
+                today.keys.iter().cloned().zip(self.earlier.pair_again(&deploys)).collect();
+        }
+        let mut new = StackDeploy { name: Some(snapshot.name.clone()), ..snapshot.deploy.clone() };
+        let old = self.earlier.version(self.pairs.get(key).copied().flatten(), &mut new, true)?;
+        Ok((self.earlier.texts(), old))
+    }
+}
+
+/// Returns the root of the repository whose last commit a stack is compared with.
+fn repository(snapshot: &Snapshot) -> Option<PathBuf> {
+    let has_saved_swarm = snapshot.cluster.as_ref().is_some_and(|it| it.running.is_some());
+    if has_saved_swarm || snapshot.files.is_empty() {
+        return None;
+    }
+    let folders = [&snapshot.deploy.root, &snapshot.working_dir].into_iter();
+    folders.map(|it| root_of(it, &Disk)).find(|it| it.is_absolute() && is_repository(it, &Disk))
+}
+
+/// Compares a stack with the last commit, which is read first if necessary.
+pub(super) fn compare(snapshot: &Snapshot, projects: &Projects, variables: &Environment) -> Past {
+    let Some(root) = repository(snapshot) else { return Past::Unknown };
+    let (head, commit) = (Head::of(&root), projects.commits.last(&root));
+    let commit = commit.get_or_init(|| {
+        let earlier = EarlierProject::open(&root, "HEAD", projects.settings.clone()).ok()?;
+        Some(Mutex::new(Commit { earlier, pairs: BTreeMap::new() }))
+    });
+    let Some(Ok((files, old))) = commit.as_ref().map(|it| lock(it).version(snapshot)) else {
+        return Past::Unknown;
+    };
+    let Some(deploy) = old else { return different(snapshot, Arc::new(OldState::absent("HEAD"))) };
+    if deploy.has_same_inputs(&snapshot.deploy) && reads_the_same(snapshot, &*files) {
+        return Past::Same;
+    }
+    let (key, states) = (&snapshot.job.key, &projects.old_states.0);
+    let kept = lock(states)
+        .get(key)
+        .filter(|it| it.head == head && it.deploy.has_same_inputs(&deploy))
+        .map(|it| Arc::clone(&it.state));
+    let state = kept.or_else(|| {
+        let workspace = projects.workspace(&snapshot.tree, variables).with_files(files);
+        let loaded = Loaded::read(deploy.clone(), &workspace).ok()?;
+        let state = Arc::new(OldState::revision(loaded, "HEAD", Depth::Secrets));
+        lock(states).insert(key.clone(), KeptState { head, deploy, state: Arc::clone(&state) });
+        Some(state)
+    });
+    state.map_or(Past::Unknown, |it| different(snapshot, it))
+}
+
+fn reads_the_same(snapshot: &Snapshot, commit: &dyn Files) -> bool {
+    // A check can be content with the size of a config, but a deploy sends its content.
+    snapshot.report.files.iter().all(|it| commit.read(it).ok() == snapshot.tree.read(it).ok())
+        && snapshot
+            .record
+            .holds_where(commit, |it, _| matches!(it, Question::Content | Question::Names))
+}
+
+fn different(snapshot: &Snapshot, old: Arc<OldState>) -> Past {
+    let mut found = consequences(&snapshot.with_unknown_variables(), None, &old, false).findings;
+    found.retain(|new| {
+        new.origin == Origin::Change
+            && !snapshot.report.findings.iter().any(|it| it.is_at_place_of(new))
+    });
+    Past::Different(old, found)
+}

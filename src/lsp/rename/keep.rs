@@ -1,0 +1,166 @@
+//! Keeps what Docker derives from the key of an object: its name in the swarm, and its path in a container.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use swarm_plan_core::source::Span;
+use swarm_plan_core::yaml::{Entry, Node, Value};
+
+use crate::lsp::rename::Rename;
+use crate::lsp::server::Server;
+use crate::lsp::symbols::{Kind, SECRETS, entries, items};
+use crate::lsp::trees::Tree;
+use crate::rules::framework::edit::{New, Patch, Site, quoted};
+
+impl Rename<'_> {
+    /// Adds `name:` to an external object, a volume, or an object whose full name something uses, such as a label of
+    /// Traefik or another stack. Fails with advice if that is not possible.
+    pub(super) fn keep_real_name(&mut self, server: &Server) -> Result<(), String> {
+        let (kind, old) = (self.symbol.kind, self.symbol.name.clone());
+        let Some(section) = kind.section().filter(|_| kind != Kind::Service) else { return Ok(()) };
+        let advice = || {
+            format!(
+                "the {} `{old}` would become another one; first give it the `name:` that it has in the swarm",
+                kind.word()
+            )
+        };
+        let (files, mut texts) = (server.files(), self.texts(server));
+        let all = server.projects.all(&self.symbol.path, &files);
+        texts.extend(all.iter().flat_map(|it| &it.key.files).filter_map(|it| files.text(it)));
+        for tree in self.trees.clone() {
+            let Some(entry) =
+                entries(tree.document.root.get(section)).find(|it| it.key.text == old)
+            else {
+                continue;
+            };
+            let external = entry.node.get("external").filter(|it| it.as_bool() != Some(false));
+            if entry.node.get("name").or_else(|| external?.get("name")).is_some() {
+                continue;
+            }
+            let deploys =
+                self.jobs.iter().map(|it| &it.deploy).filter(|it| it.files.contains(&tree.path));
+            let mut names: BTreeSet<_> =
+                deploys.clone().map(|it| format!("{}_{old}", it.stack_name())).collect();
+            let is_used = names.iter().any(|name| texts.iter().any(|it| mentions(it, name) > 0));
+            let is_guess =
+                !is_used && deploys.clone().any(|it| it.name.is_none() || it.unknown.name);
+            let name = match external {
+                Some(_) => old.clone(),
+                None if kind != Kind::Volume && !is_used => continue,
+                None => names
+                    .pop_first()
+                    .filter(|_| names.is_empty() && !is_guess)
+                    .ok_or_else(advice)?,
+            };
+            self.apply(&tree, with_name(&tree, entry, &name).ok_or_else(advice)?);
+        }
+        Ok(())
+    }
+
+    /// Adds `target:` to the uses of a secret or config that have none, unless each service learns the new path from
+    /// a variable and nothing else has the old one. Fails with advice if that is not possible.
+    pub(super) fn keep_paths(&mut self, server: &Server) -> Result<(), String> {
+        let (kind, old) = (self.symbol.kind, self.symbol.name.clone());
+        let Some(section) = kind.section().filter(|_| matches!(kind, Kind::Secret | Kind::Config))
+        else {
+            return Ok(());
+        };
+        let (trees, path) = (self.trees.clone(), format!("{SECRETS}{old}"));
+        let is_use = |it: &&Node| {
+            it.get("source").unwrap_or(it).as_text() == Some(&*old) && it.get("target").is_none()
+        };
+        let (mut uses, mut are_all_told) = (Vec::new(), kind == Kind::Secret);
+        for tree in &trees {
+            for service in entries(tree.document.root.get("services")) {
+                for item in items(service.node.get(section)).filter(is_use) {
+                    let environment = service.node.get("environment");
+                    let mut values =
+                        items(environment).chain(entries(environment).map(|it| &it.node));
+                    are_all_told &=
+                        values.any(|it| it.as_text().is_some_and(|it| it.ends_with(&path)));
+                    uses.push((tree, item));
+                }
+            }
+        }
+        let mut without_paths = self.edits.clone();
+        without_paths.retain(|(file, start, _), _| {
+            !trees.iter().any(|it| it.path == *file && it.text[..*start].ends_with(SECRETS))
+        });
+        let mentioned: usize = self.texts(server).iter().map(|it| mentions(it, &path)).sum();
+        if are_all_told && mentioned == self.edits.len() - without_paths.len() {
+            return Ok(());
+        }
+        self.edits = without_paths;
+        for (tree, item) in uses {
+            let patch = if item.as_text().is_some() {
+                let name = item.place.part(0, old.len());
+                self.edits.remove(&(tree.path.clone(), name.start(), name.end()));
+                Some(Patch::raw(
+                    item.span(),
+                    format!("{{source: {}, target: {}}}", self.new, quoted(&old)),
+                ))
+            } else {
+                site(tree, item.span()).and_then(|it| it.insert(&["target"], New::text(&old)))
+            };
+            let advice = || {
+                format!(
+                    "the file of the {} `{old}` would move; first give each use a `target:`",
+                    kind.word()
+                )
+            };
+            self.apply(tree, patch.ok_or_else(advice)?);
+        }
+        Ok(())
+    }
+
+    /// Returns the texts of the stack files, env files and configs of the stacks.
+    fn texts(&self, server: &Server) -> Vec<Arc<String>> {
+        let (files, mut paths) = (server.files(), BTreeSet::new());
+        for job in &self.jobs {
+            let Ok(mut inputs) = job
+                .deploy
+                .without_nodes()
+                .read_from(&server.projects.workspace(&files, &server.environment))
+            else {
+                continue;
+            };
+            let stack = inputs.load();
+            paths.extend(inputs.needed_files(&stack));
+        }
+        paths.iter().filter_map(|it| files.text(it)).collect()
+    }
+
+    fn apply(&mut self, tree: &Tree, patch: Patch) {
+        for it in patch.edits {
+            self.edits.insert((tree.path.clone(), it.span.start(), it.span.end()), it.replacement);
+        }
+    }
+}
+
+/// Returns the patch that adds `name:` to a declaration.
+fn with_name(tree: &Tree, entry: &Entry, name: &str) -> Option<Patch> {
+    let node = &entry.node;
+    if let Some(alias) = node.place.via.filter(|_| entry.key.via.is_none()) {
+        return Some(Patch::raw(
+            alias,
+            format!("{{<<: {}, name: {}}}", tree.text.get(alias.range())?, quoted(name)),
+        ));
+    }
+    site(tree, entry.key.span)?.insert(&["name"], New::text(name)).or_else(|| {
+        let space = if node.span().range().is_empty() { " " } else { "" };
+        matches!(node.value, Value::Null)
+            .then(|| Patch::raw(node.span(), format!("{space}{{name: {}}}", quoted(name))))
+    })
+}
+
+fn site(tree: &Tree, span: Span) -> Option<Site<'_>> {
+    Site::top(span.source, &tree.text, &tree.document.root).find(span)
+}
+
+/// Counts how often a text has a name, other than as the start of a longer one.
+fn mentions(text: &str, name: &str) -> usize {
+    let continues = |it: char| it.is_alphanumeric() || "_-".contains(it);
+    text.match_indices(name)
+        .filter(|(at, _)| !text[at + name.len()..].starts_with(continues))
+        .count()
+}

@@ -1,0 +1,167 @@
+//! Renames a service, network, volume, secret, config or anchor, without changing what else the stack deploys.
+
+mod keep;
+mod verify;
+
+use std::collections::BTreeMap;
+use std::ops::Range;
+use std::path::PathBuf;
+
+use gen_lsp_types::{MessageType, PrepareRenameParams, RenameParams, TextEdit};
+use lsp_server::ErrorCode;
+use serde_json::{Value, json};
+use swarm_plan_core::stack::keys::Names;
+
+use crate::lsp::edits;
+use crate::lsp::hosts::Stacks;
+use crate::lsp::navigate::{Cursor, Locator};
+use crate::lsp::project::Job;
+use crate::lsp::server::{RequestError, Server};
+use crate::lsp::symbols::{self, Kind, Symbol};
+use crate::lsp::trees::Tree;
+use crate::output::few;
+
+/// A rename and its edits.
+struct Rename<'a> {
+    symbol: Symbol,
+    new: &'a str,
+    /// The stacks that have the name, and all their files.
+    jobs: Vec<Job>,
+    trees: Vec<Tree>,
+    /// The new text for each file and range of bytes.
+    edits: BTreeMap<(PathBuf, usize, usize), String>,
+}
+
+impl<'a> Rename<'a> {
+    /// Finds the stacks of the symbol's file, and those that share with them a file that has the name.
+    fn new(server: &mut Server, symbol: Symbol, new: &'a str) -> Self {
+        let (files, mut open) = (server.files(), vec![symbol.path.clone()]);
+        let (mut jobs, mut trees) = (BTreeMap::new(), Vec::<Tree>::new());
+        while let Some(path) = open.pop() {
+            for job in server.projects.stacks_of(&path, &files) {
+                for file in &job.key.files {
+                    if trees.iter().all(|it| it.path != *file)
+                        && let Some(tree) = server.tree(file)
+                    {
+                        open.extend(
+                            symbols::all(std::slice::from_ref(&tree), &symbol)
+                                .pop()
+                                .map(|it| it.path),
+                        );
+                        trees.push(tree);
+                    }
+                }
+                jobs.insert(job.key.clone(), job);
+            }
+        }
+        if trees.iter().all(|it| it.path != symbol.path) {
+            trees.extend(server.tree(&symbol.path));
+        }
+        Self { symbol, new, jobs: jobs.into_values().collect(), trees, edits: BTreeMap::new() }
+    }
+}
+
+/// Handles `textDocument/prepareRename`. Returns null if there is no symbol at the position.
+pub(super) fn prepare(server: &mut Server, params: &PrepareRenameParams) -> Value {
+    let cursor = Cursor::at(server, &params.text_document_position_params);
+    let range = cursor.and_then(|it| it.renamed(server)).and_then(|symbol| {
+        let range = Locator::new(server).symbol(&symbol)?.range;
+        Some(json!({ "range": range, "placeholder": symbol.name }))
+    });
+    range.unwrap_or_default()
+}
+
+/// Handles `textDocument/rename`. Fails if the symbol is not declared, if the new name is
+/// invalid or already in use, or if a stack would break.
+pub(super) fn rename(server: &mut Server, params: &RenameParams) -> Result<Value, RequestError> {
+    let fail = |text: String| RequestError::new(ErrorCode::RequestFailed, text);
+    // Files that are not open are edited too.
+    server.watching.must_look = true;
+    server.follow_disk();
+    let cursor = Cursor::at(server, &params.text_document_position_params);
+    let symbol = cursor
+        .and_then(|it| it.renamed(server))
+        .ok_or_else(|| fail("there is no name to rename here".to_owned()))?;
+    let new = params.new_name.as_str();
+    let fits = match symbol.kind {
+        Kind::Anchor => {
+            let bad = |c: char| c.is_whitespace() || "[]{},:*&#".contains(c);
+            !new.is_empty() && !new.contains(bad)
+        }
+        _ => Names::Object.fits(new) && crate::rules::framework::edit::quoted(new) == new,
+    };
+    if !fits {
+        return Err(fail(format!(
+            "`{new}` is not a valid name for a {}; use letters, digits, `.`, `_` and `-`",
+            symbol.kind.word()
+        )));
+    }
+    if symbol.kind == Kind::Network && [new, symbol.name.as_str()].contains(&"default") {
+        return Err(fail("`default` is the network of all services that name none".to_owned()));
+    }
+    let mut rename = Rename::new(server, symbol.clone(), new);
+    let all = symbols::all(&rename.trees, &symbol);
+    if !all.iter().any(|it| it.is_declaration) {
+        let kind = symbol.kind.word();
+        return Err(fail(format!("the {kind} `{}` is not declared", symbol.name)));
+    }
+    let wanted = Symbol { name: new.to_owned(), ..symbol.clone() };
+    if new != symbol.name && symbols::all(&rename.trees, &wanted).iter().any(|it| it.is_declaration)
+    {
+        return Err(fail(format!("the {} `{new}` already exists", symbol.kind.word())));
+    }
+    let mut places: Vec<_> = all.into_iter().map(|it| (it.path, it.range)).collect();
+    let mut warning = None;
+    if symbol.kind == Kind::Service && new != symbol.name {
+        warning = add_hosts(server, &symbol, &rename.trees, &mut places);
+    }
+    rename.edits =
+        places.into_iter().map(|(path, it)| ((path, it.start, it.end), new.to_owned())).collect();
+    if new != symbol.name {
+        rename.keep_real_name(server).map_err(fail)?;
+        rename.keep_paths(server).map_err(fail)?;
+        rename.verify(server).map_err(fail)?;
+    }
+    if let Some(message) = warning {
+        // If the connection is broken, writing the response reports it.
+        let params = json!({ "type": MessageType::Warning, "message": message });
+        server.notify("window/showMessage", params).ok();
+    }
+    let (mut by_file, mut locator) = (BTreeMap::new(), Locator::new(server));
+    for ((path, start, end), text) in rename.edits {
+        if let Some(place) = locator.locate(&path, &(start..end)) {
+            let edits: &mut Vec<TextEdit> = by_file.entry(path).or_default();
+            edits.push(TextEdit::new(place.range, text));
+        }
+    }
+    Ok(edits::workspace(server, by_file))
+}
+
+/// Adds the name of a service in those hosts of its stack files that certainly mean it. Returns a warning
+/// about the other hosts that have the name.
+fn add_hosts(
+    server: &Server,
+    service: &Symbol,
+    trees: &[Tree],
+    names: &mut Vec<(PathBuf, Range<usize>)>,
+) -> Option<String> {
+    let stacks = Stacks::of(server, &service.path);
+    let own = stacks.own_hosts();
+    let (mut left, mut locator) = (Vec::new(), Locator::new(server));
+    for host in stacks.callers(&stacks.services_named(&service.name), own.clone()) {
+        let is_in_stack_file = trees.iter().any(|it| it.path == host.path);
+        if let Some(range) =
+            stacks.certain_name(&host, &service.name, &own).filter(|_| is_in_stack_file)
+        {
+            names.push((host.path, range));
+        } else if host.uses_name
+            && let Some(place) = locator.locate(&host.path, &host.range)
+        {
+            let file = host.path.file_name().unwrap_or_default().display();
+            left.push(format!("{file}:{}", place.range.start.line + 1));
+        }
+    }
+    (!left.is_empty()).then(|| {
+        format!("Check the hosts that still have the name `{}`: {}", service.name, few(&left))
+    })
+}

@@ -1,0 +1,91 @@
+//! Checks the result of a rename before it is offered.
+
+use serde_json::Value;
+use swarm_plan_core::stack::verdict;
+
+use crate::analysis::Analysis;
+use crate::lsp::files::Overlay;
+use crate::lsp::rename::Rename;
+use crate::lsp::server::Server;
+use crate::lsp::symbols::{Kind, SECRETS};
+use crate::rules::framework::diagnostic::Severity;
+
+impl Rename<'_> {
+    /// Fails with the reason if a stack gets a new error, or its specs change in more than the name.
+    pub(super) fn verify(&self, server: &Server) -> Result<(), String> {
+        let trees = [server.files(), self.applied(server.files())];
+        for job in &self.jobs {
+            let [before, after] = trees.each_ref().map(|files| {
+                let workspace = server.projects.workspace(files, &server.environment);
+                // An editor's workspace skips what it cannot read, so this does not fail.
+                let inputs = job.deploy.without_nodes().read_from(&workspace).unwrap_or_default();
+                inputs.analyze(&mut inputs.sources.clone())
+            });
+            let label = job.deploy.label();
+            let count = |of: &Analysis, rule: &str| errors(of).filter(|it| *it == rule).count();
+            if let Some(rule) = errors(&after).find(|it| count(&after, it) > count(&before, it)) {
+                return Err(format!(
+                    "the stack {label} would get the error `{rule}`, so nothing is renamed"
+                ));
+            }
+            let is_accepted = |it: &Analysis| verdict(&it.stack.problems).is_none();
+            if is_accepted(&before)
+                && (!is_accepted(&after) || self.values(&before) != self.values(&after))
+            {
+                return Err(format!(
+                    "more than the name would change in the stack {label}, so nothing is renamed"
+                ));
+            }
+        }
+        Ok(())
+    }
+
+    fn applied(&self, mut files: Overlay) -> Overlay {
+        for tree in &self.trees {
+            let mut text = tree.text.to_string();
+            for ((_, start, end), new) in self.edits.iter().rev().filter(|it| it.0.0 == tree.path) {
+                text.replace_range(*start..*end, new);
+            }
+            files.set(tree.path.clone(), text);
+        }
+        files
+    }
+
+    /// Returns the sorted values of the specs with their keys. Both names are blanked wherever they may differ.
+    fn values(&self, analysis: &Analysis) -> Vec<String> {
+        let mut all = Vec::new();
+        flatten("", &serde_json::to_value(&analysis.specs).unwrap_or_default(), &mut all);
+        let mut names = [self.symbol.name.as_str(), self.new];
+        names.sort_by_key(|it| it.len());
+        let line = |(keys, value): (String, String)| {
+            let has = |key: &str| keys.to_lowercase().contains(key);
+            let may_differ = match self.symbol.kind {
+                Kind::Anchor | Kind::Volume => false,
+                Kind::Service => !has("/containerspec/image") && !has("/containerspec/mounts"),
+                Kind::Network => has("networks"),
+                Kind::Secret => has("/secrets") || value.contains(SECRETS),
+                Kind::Config => has("/configs") || has("/credentialspec"),
+            };
+            let blank = |it: &str| it.replace(names[1], "\0").replace(names[0], "\0");
+            format!("{}={}", blank(&keys), if may_differ { blank(&value) } else { value })
+        };
+        let mut lines: Vec<_> = all.into_iter().map(line).collect();
+        lines.sort_unstable();
+        lines
+    }
+}
+
+fn errors(analysis: &Analysis) -> impl Iterator<Item = &'static str> {
+    analysis.diagnostics.iter().filter(|it| it.severity == Severity::Error).map(|it| it.rule)
+}
+
+/// Lists the scalars below `keys`. Indexes are left out, because Docker sorts some lists by name.
+fn flatten(keys: &str, value: &Value, all: &mut Vec<(String, String)>) {
+    match value {
+        Value::Object(map) => {
+            map.iter().for_each(|(key, it)| flatten(&format!("{keys}/{key}"), it, all))
+        }
+        Value::Array(items) => items.iter().for_each(|it| flatten(keys, it, all)),
+        scalar => all.push((keys.to_owned(), scalar.to_string())),
+    }
+}

@@ -1,0 +1,192 @@
+//! Keeps the last check of each stack, and derives the diagnostics of a file from them.
+//!
+//! Pushed and pulled diagnostics both come from [`Server::diagnostics`].
+
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use gen_lsp_types::Diagnostic;
+use swarm_plan_core::source::Files;
+
+use crate::lsp::check::{self, SharedSnapshot, Snapshot};
+use crate::lsp::diagnostics;
+use crate::lsp::files::{Document, Overlay};
+use crate::lsp::project::{Job, Key, Role};
+use crate::lsp::server::Server;
+use crate::lsp::trees::Tree;
+use crate::lsp::typing::{ChangedLines, hides_services, is_half_typed};
+
+impl Server {
+    /// Returns a view of the file system with the current contents of the open documents.
+    pub(super) fn files(&self) -> Overlay {
+        Overlay::of(self.documents.values(), &self.projects.current.disk)
+    }
+
+    /// Whether a stack has not been checked since the last change.
+    pub(super) fn is_due(&self, key: &Key) -> bool {
+        self.stale.contains(key) || !self.snapshots.contains_key(key)
+    }
+
+    /// Drops the cached results of all stacks for which `is_kept` returns false.
+    pub(super) fn retain_stacks(&mut self, is_kept: impl Fn(&Key) -> bool) {
+        self.snapshots.retain(|it, _| is_kept(it));
+        self.last_intact.retain(|it, _| is_kept(it));
+        self.previews.cache.retain(|it, _| is_kept(it));
+        self.stale.retain(is_kept);
+    }
+
+    /// Whether a file of the stack has edits that are not saved.
+    pub(super) fn is_being_typed(&self, snapshot: &Snapshot) -> bool {
+        snapshot.job.key.files.iter().filter_map(|it| self.documents.get(it)).any(|it| it.is_edited)
+    }
+
+    /// Stores a snapshot. Returns the one that it replaces.
+    pub(super) fn store_snapshot(&mut self, snapshot: SharedSnapshot) -> Option<SharedSnapshot> {
+        // Reuse the parsed files for other requests.
+        for file in &snapshot.analysis.stack.files {
+            let (path, text) =
+                (snapshot.path(file.source), &snapshot.sources.get(file.source).text);
+            if let Some(document) = self.documents.get(&path).filter(|it| *it.text == *text) {
+                let (text, document) = (document.text.clone(), file.document.clone());
+                self.tree_cache.put(Tree { path, text, document });
+            }
+        }
+        if snapshot.known_past().is_none() {
+            self.worker.compare(&snapshot, &self.projects, &self.environment);
+        }
+        let key = snapshot.job.key.clone();
+        let hides_part = self.is_being_typed(&snapshot)
+            && self.last_intact.get(&key).is_some_and(|it| {
+                snapshot.analysis.stack.is_broken() || hides_services(it, &snapshot)
+            });
+        if !hides_part {
+            self.last_intact.insert(key.clone(), Arc::clone(&snapshot));
+        }
+        self.stale.remove(&key);
+        self.snapshots.insert(key, snapshot)
+    }
+
+    /// Returns a current snapshot of the first stack that includes the open document at `path`.
+    /// Checks the stack now if necessary.
+    pub(super) fn snapshot(&mut self, path: &Path) -> Option<SharedSnapshot> {
+        let document = self.documents.get(path)?;
+        let files = self.files();
+        let jobs = self.projects.jobs(document, &files);
+        let job = jobs.into_iter().find(|it| !it.key.files.is_empty())?;
+        Some(self.current_snapshot(job, &files))
+    }
+
+    /// Returns current snapshots of the stacks after the first that include the document at `path`.
+    pub(super) fn other_snapshots(&mut self, path: &Path) -> Vec<SharedSnapshot> {
+        let files = self.files();
+        let jobs = self.documents.get(path).map(|it| self.projects.jobs(it, &files));
+        let jobs = jobs.into_iter().flatten().filter(|it| !it.key.files.is_empty()).skip(1);
+        jobs.map(|job| self.current_snapshot(job, &files)).collect()
+    }
+
+    /// Like [`Self::snapshot`], but accepts a stale snapshot if one is cached.
+    pub(super) fn last_snapshot(&mut self, path: &Path) -> Option<SharedSnapshot> {
+        let files = self.files();
+        let job = self.projects.stacks_of(path, &files).into_iter().next()?;
+        match self.snapshots.get(&job.key) {
+            Some(known) => Some(Arc::clone(known)),
+            None => Some(self.current_snapshot(job, &files)),
+        }
+    }
+
+    /// Returns the role of a file, or [`Role::Nothing`] if it is not open.
+    pub(super) fn role(&self, path: &Path) -> Role {
+        let Some(document) = self.documents.get(path) else { return Role::Nothing };
+        self.projects.role(document, &self.files())
+    }
+
+    /// Returns whether `path` is an open stack file or a draft of one.
+    pub(super) fn is_stack(&self, path: &Path) -> bool {
+        matches!(self.role(path), Role::Stack | Role::Draft)
+    }
+
+    /// Returns the snapshot of a job. Checks the stack now if it is due.
+    pub(super) fn current_snapshot(&mut self, job: Job, files: &Overlay) -> SharedSnapshot {
+        if !self.is_due(&job.key) {
+            return Arc::clone(&self.snapshots[&job.key]);
+        }
+        let snapshot = Arc::new(check::check(job, &self.projects, &self.environment, files));
+        self.store_snapshot(Arc::clone(&snapshot));
+        snapshot
+    }
+
+    /// Returns the checked stack files and settings, and the other files that have findings.
+    pub(super) fn checked_files(&self) -> BTreeSet<PathBuf> {
+        let mut all: BTreeSet<_> = self.published.settings.keys().cloned().collect();
+        for stack in self.snapshots.values() {
+            let findings = stack.report.findings.iter().chain(stack.consequences());
+            all.extend(
+                findings
+                    .map(|it| it.span.source)
+                    .chain(stack.files.iter().copied())
+                    .map(|it| stack.path(it)),
+            );
+        }
+        all
+    }
+
+    /// Returns the sorted diagnostics of a file. Stacks that are due add none.
+    pub(super) fn diagnostics(&self, path: &Path) -> Vec<Diagnostic> {
+        let document = self.documents.get(path);
+        let is_blank = document.is_some_and(|it| !it.is_saved && it.text.trim().is_empty());
+        if is_blank || !self.client.wants("diagnostics") {
+            return Vec::new();
+        }
+        let stacks = self.snapshots.values().map(|it| &**it);
+        let stacks: Vec<_> = stacks
+            .filter(|it| it.source(path).is_some() && !self.stale.contains(&it.job.key))
+            .collect();
+        let mut found = diagnostics::of(path, stacks.clone(), &self.client);
+        self.add_hidden(&mut found, path, &stacks);
+        found.extend(self.published.settings.get(path).into_iter().flatten().cloned());
+        found.extend(document.filter(|_| stacks.is_empty()).and_then(|it| self.draft_hint(it)));
+        found.sort_by_key(|it| (it.range.start, it.range.end));
+        found
+    }
+
+    /// Returns the hint that a new or edited file with services is not checked. A Compose file needs none.
+    fn draft_hint(&self, document: &Document) -> Option<Diagnostic> {
+        const KEY: &str = "services:";
+        let Document { path, text, lines, .. } = document;
+        let (start, _) = text.match_indices(KEY).find(|it| {
+            text[..it.0].chars().next_back().is_none_or(|it| matches!(it, '\n' | '\u{feff}'))
+        })?;
+        let is_needed = !path.file_name()?.to_string_lossy().contains("compose")
+            && self.role(path) == Role::Draft
+            && (document.is_edited || !self.files().is_tracked(path));
+        is_needed.then(|| diagnostics::not_checked(lines.range(text, start..start + KEY.len())))
+    }
+
+    /// Restores earlier diagnostics on unchanged lines, which a half-typed line may hide from the analysis.
+    fn add_hidden(&self, found: &mut Vec<Diagnostic>, path: &Path, stacks: &[&Snapshot]) {
+        fn text<'a>(stack: Option<&&'a Snapshot>, path: &Path) -> Option<&'a str> {
+            let stack = *stack?;
+            Some(&stack.sources.get(stack.source(path)?).text)
+        }
+        let intact = stacks.iter().filter_map(|now| {
+            self.last_intact.get(&now.job.key).filter(|it| is_half_typed(it, now))
+        });
+        let mut intact: Vec<_> = intact.map(|it| &**it).collect();
+        let Some((old, new)) = text(intact.first(), path).zip(text(stacks.first(), path)) else {
+            return;
+        };
+        intact.retain(|it| text(Some(it), path) == Some(old));
+        let changed = ChangedLines::between(old, new);
+        for mut it in diagnostics::of(path, intact, &self.client) {
+            let lines = [it.range.start.line, it.range.end.line];
+            let [Some(start), Some(end)] = lines.map(|it| changed.line(it as usize)) else {
+                continue;
+            };
+            (it.range.start.line, it.range.end.line) = (start as u32, end as u32);
+            if !found.iter().any(|own| own.code == it.code && own.range.start == it.range.start) {
+                found.push(it);
+            }
+        }
+    }
+}

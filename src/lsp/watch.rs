@@ -1,0 +1,160 @@
+//! Follows changes on disk: has the client watch what was read, and looks again after each sign of a change.
+//!
+//! An event only says that it is time to look. The record of what was read decides whether anything has changed.
+
+use std::collections::BTreeSet;
+use std::ffi::OsString;
+use std::io;
+use std::path::{Path, PathBuf};
+use std::time::Instant;
+
+use gen_lsp_types::DidChangeWatchedFilesParams;
+use rustc_hash::FxHashSet;
+use serde_json::{Value, json};
+use swarm_plan_core::source::Files;
+
+use crate::lsp::convert::{clean, path_of, uri_of};
+use crate::lsp::server::Server;
+use crate::lsp::sync::PAUSE;
+use crate::repository::disk::{Disk, Head, Question};
+
+/// The protocol's bits for the events of created and deleted files.
+const CREATED_OR_DELETED: u8 = 0b101;
+
+/// A glob, with the directory in which it starts unless that is any workspace folder.
+type Pattern = (Option<PathBuf>, String);
+
+/// What the client has been asked to watch.
+#[derive(Debug, Default)]
+pub(super) struct Watching {
+    /// Whether the disk may have changed since it was read.
+    pub must_look: bool,
+    is_started: bool,
+    /// The paths that have been given a pattern.
+    covered: FxHashSet<OsString>,
+    patterns: BTreeSet<Pattern>,
+}
+
+impl Server {
+    /// Has the client report the files that come and go, because discovery lists them all.
+    pub(super) fn start_watching(&mut self) -> io::Result<()> {
+        self.watching.is_started = self.client.registers_watchers;
+        self.register(vec![((None, "**/*".to_owned()), false)])
+    }
+
+    /// Has the client watch the files that were read or missed since the last call. Does nothing during a check.
+    pub(super) fn watch(&mut self) -> io::Result<()> {
+        let is_busy = self.deadline().is_some() || !self.published.checking.is_empty();
+        if !self.watching.is_started || is_busy || !self.is_running() {
+            return Ok(());
+        }
+        let (mut new, covered) = (Vec::new(), &mut self.watching.covered);
+        self.projects.for_each_question(|question, path| {
+            if question != Question::Names && !covered.contains(path.as_os_str()) {
+                covered.insert(path.into());
+                new.push(clean(path));
+            }
+        });
+        if new.is_empty() {
+            return Ok(());
+        }
+        let (roots, mut patterns) = (self.projects.repositories(), Vec::new());
+        for root in &roots {
+            new.extend(Head::files_to_watch(root));
+            new.extend([".gitignore", ".ignore"].map(|it| root.join(it)));
+            if !self.is_in_workspace(root) {
+                patterns.push(((Some(root.clone()), "**/*".to_owned()), false));
+            }
+        }
+        patterns.extend(new.iter().filter_map(|it| Some((self.pattern(it, &roots)?, true))));
+        self.register(patterns)
+    }
+
+    fn is_in_workspace(&self, path: &Path) -> bool {
+        self.client.folders.iter().any(|it| path.starts_with(it))
+    }
+
+    /// Returns a pattern for a file. Those with the same extension share one, so that the client gets few. Returns
+    /// `None` for a missing file outside the workspace and the repositories at `roots`.
+    fn pattern(&self, path: &Path, roots: &[PathBuf]) -> Option<Pattern> {
+        // Globs have no escapes that all clients know.
+        let name = path.file_name()?.to_str()?.replace(['*', '[', ']', '{', '}', ',', '\\'], "?");
+        let glob = match name.rsplit_once('.').filter(|it| !it.0.is_empty()) {
+            Some((_, extension)) => format!("**/*.{extension}"),
+            None => format!("**/{name}"),
+        };
+        match roots.iter().find(|it| path.starts_with(it)) {
+            _ if self.is_in_workspace(path) => Some((None, glob)),
+            Some(root) => Some((Some(root.clone()), glob)),
+            None => path.is_file().then(|| (path.parent().map(Path::to_owned), name)),
+        }
+    }
+
+    /// Registers the patterns that the client does not have yet. Each comes with whether edits matter.
+    fn register(&mut self, mut patterns: Vec<(Pattern, bool)>) -> io::Result<()> {
+        patterns.retain(|it| self.watching.patterns.insert(it.0.clone()));
+        if patterns.is_empty() || !self.watching.is_started {
+            return Ok(());
+        }
+        let watcher = |((base, glob), with_edits): (Pattern, bool)| {
+            let glob = match base {
+                None => json!(glob),
+                Some(base) if self.client.watches_elsewhere => {
+                    json!({ "baseUri": uri_of(&base), "pattern": glob })
+                }
+                Some(base) => json!(format!("{}/{glob}", base.display()).replace('\\', "/")),
+            };
+            let mut watcher = json!({ "globPattern": glob });
+            if !with_edits {
+                watcher["kind"] = json!(CREATED_OR_DELETED);
+            }
+            watcher
+        };
+        let watchers: Vec<Value> = patterns.into_iter().map(watcher).collect();
+        let registration = json!({
+            "id": format!("files-{}", self.watching.patterns.len()),
+            "method": "workspace/didChangeWatchedFiles",
+            "registerOptions": { "watchers": watchers },
+        });
+        self.send_request(
+            "watch",
+            "client/registerCapability",
+            json!({ "registrations": [registration] }),
+        )
+    }
+
+    /// Handles `workspace/didChangeWatchedFiles`. Files that Git ignores, such as those of a build, count only if
+    /// they were asked for. An empty list means that anything may have changed.
+    pub(super) fn watched(&mut self, params: &DidChangeWatchedFilesParams) {
+        let paths: FxHashSet<PathBuf> = params.changes.iter().map(|it| path_of(&it.uri)).collect();
+        let is_of_git = |it: &Path| it.iter().any(|it| it == ".git");
+        let mut matters = self.watching.must_look
+            || paths.is_empty()
+            || paths.iter().any(|it| is_of_git(it) || !Disk.is_ignored(it));
+        if !matters {
+            self.projects.for_each_question(|question, path| {
+                let path = clean(path);
+                matters |= path.ancestors().any(|it| paths.contains(it))
+                    || question == Question::Names
+                        && paths.iter().any(|it| it.parent() == Some(&*path));
+            });
+        }
+        if matters {
+            self.look_soon();
+        }
+    }
+
+    /// Schedules a look at the disk. Events often come in bursts, so it waits for a moment.
+    pub(super) fn look_soon(&mut self) {
+        self.watching.must_look = true;
+        self.deadline.get_or_insert_with(|| Instant::now() + PAUSE);
+    }
+
+    /// Forgets all results if another commit is checked out, or if it is time to look and the disk has changed.
+    pub(super) fn follow_disk(&mut self) {
+        let must_look = std::mem::take(&mut self.watching.must_look);
+        if self.projects.has_new_commit() || must_look && !self.projects.match_the_disk() {
+            self.all_changed();
+        }
+    }
+}
