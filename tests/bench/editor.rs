@@ -50,6 +50,8 @@ fn main() {
     for stacks in [200, 1000] {
         among_many_stacks(stacks);
     }
+    println!("\n120 stacks with a script each, of which 100 are open\n");
+    after_a_commit();
 }
 
 fn stack(services: usize) -> String {
@@ -136,10 +138,7 @@ fn measure(what: &str, settings: &str, text: &str) {
 fn lenses(what: &str, settings: &str, text: &str) {
     let folder = folder(settings);
     folder.write("stack.yml", text);
-    for args in ["init -q", "add -A", "-c user.name=a -c user.email=a@example.org commit -qm a"] {
-        let mut git = Command::new("git");
-        assert!(git.args(args.split(' ')).current_dir(folder.path()).status().unwrap().success());
-    }
+    commit(&folder);
     let mut client = Client::in_folder(&folder);
     let uri = folder.uri("stack.yml");
     client.open(&uri, text);
@@ -157,7 +156,7 @@ fn lenses(what: &str, settings: &str, text: &str) {
         client.change(&uri, &json!([{ "range": { "start": at, "end": at }, "text": c }]));
         let lenses = client.ask("textDocument/codeLens", params.clone());
         times.push(start.elapsed());
-        let title = lenses[25]["command"]["title"].as_str().unwrap();
+        let title = lenses[0]["command"]["title"].as_str().unwrap();
         assert!(title.starts_with("restarts 3 tasks"), "{title}");
     }
     print_percentiles("keystroke to lenses", &mut times);
@@ -187,6 +186,48 @@ fn among_many_stacks(stacks: usize) {
     client.findings(&uri);
     println!("  inventory opened           {:>7.1}", millis(start.elapsed()));
     client.shut_down();
+}
+
+/// Measures the diagnostics of a whole workspace, at first and after a commit, next to a run of `check`.
+fn after_a_commit() {
+    let (folder, text) = (Repository::with(&[]), stack(1));
+    for at in 0..120 {
+        folder.write(&format!("app{at}/stack.yml"), &text);
+        folder.write(
+            &format!("bin/deploy-{at}.sh"),
+            format!("docker stack deploy -c app{at}/stack.yml app{at}\n"),
+        );
+    }
+    commit(&folder);
+    let start = Instant::now();
+    folder.run("check");
+    println!("  {:26} {:>7.1}", "check", millis(start.elapsed()));
+    let (mut client, _) = Client::with(&folder, json!({ "textDocument": { "diagnostic": {} } }));
+    let uris: Vec<_> = (0..100).map(|at| folder.uri(&format!("app{at}/stack.yml"))).collect();
+    for uri in &uris {
+        client.open(uri, &text);
+    }
+    for what in ["first findings and lenses", "the same after a commit"] {
+        let start = Instant::now();
+        client.ask("workspace/diagnostic", json!({ "previousResultIds": [] }));
+        for uri in &uris {
+            client.ask("textDocument/codeLens", json!({ "textDocument": { "uri": uri } }));
+        }
+        println!("  {what:26} {:>7.1}", millis(start.elapsed()));
+        commit(&folder);
+    }
+    client.shut_down();
+}
+
+fn commit(folder: &Repository) {
+    for args in [
+        "init -q",
+        "add -A",
+        "-c user.name=a -c user.email=a@example.org commit --allow-empty -qm a",
+    ] {
+        let mut git = Command::new("git");
+        assert!(git.args(args.split(' ')).current_dir(folder.path()).status().unwrap().success());
+    }
 }
 
 /// Sends a request and returns its latency.

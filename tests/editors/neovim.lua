@@ -67,6 +67,53 @@ local function complete(line, word, whole)
   return vim.list_slice(lines(), line + 1, line + #lines() - before)
 end
 
+--- Changes the stack from outside: through its env file, a commit and a switch of branches.
+local function follow_changes(folder)
+  local function write(name, ...) vim.fn.writefile({ ... }, folder .. '/' .. name) end
+  local function git(words) vim.cmd('silent !git -c user.name=test -c user.email=test@example.org ' .. words) end
+  local function errors(count) return function() return #vim.diagnostic.get(buffer, { severity = 1 }) == count end end
+  local function lacks(what) return function() return not shows(what)() end end
+  local function set(line)
+    vim.cmd('split .env')
+    vim.api.nvim_set_current_line(line)
+    vim.cmd('silent write | close')
+  end
+  vim.cmd('close | cd ' .. vim.fn.fnameescape(folder))
+  write('app.yml', 'services:', '  app:', '    image: nginx:1.27', '    deploy:', '      replicas: ${COUNT}')
+  write('deploy.sh', 'set -a; . ./.env', 'docker stack deploy -c app.yml app')
+  write('.env', 'COUNT=2')
+  git('add .')
+  git('commit -qm app')
+  vim.cmd('edit app.yml')
+  buffer = vim.api.nvim_get_current_buf()
+  for _ = 1, 2 do
+    set('COUNT=two')
+    await('the env file brings an error', errors(1), listed)
+    vim.cmd('edit')
+    await('the error outlasts :edit', errors(1), listed)
+    set('COUNT=3')
+    await('the env file repairs it', errors(0), listed)
+    await('the lens follows the env file', shows('starts 1 more task'), screen)
+  end
+  git('commit -qam three')
+  await('a commit removes the lens', lacks('more task'), screen)
+
+  git('switch -qc other')
+  vim.api.nvim_buf_set_lines(buffer, 3, 3, false, { '    portz: []' })
+  vim.cmd('silent write')
+  git('commit -qam broken')
+  await('the other branch has an error', errors(1), listed)
+  set('COUNT=5')
+  git('switch -q -')
+  vim.cmd('checktime')
+  await('the first branch has none', errors(0), listed)
+  await('the first branch has its lens', shows('starts 2 more tasks'), screen)
+  git('switch -q -')
+  vim.cmd('checktime')
+  await('the error is back', errors(1), listed)
+  await('the lens of the first branch is gone', lacks('more task'), screen)
+end
+
 local function steps()
   await('depends_on is found in line 5', function() return found('5:7 depends-on-long-form') end, listed)
 
@@ -121,8 +168,9 @@ local function steps()
   vim.cmd('edit ' .. vim.fn.fnameescape(folder .. '/base.yml'))
   vim.cmd('SwarmPlan')
   await('the plan of both stacks is shown', shows('all 8 tasks can run'), screen)
+  follow_changes(folder)
   local version = vim.version()
-  io.stdout:write(('\nNeovim %d.%d: findings, completion, rename, fix, layout, lens and plan\n'):format(version.major, version.minor))
+  io.stdout:write(('\nNeovim %d.%d: findings, completion, rename, fix, layout, lens, plan and other files\n'):format(version.major, version.minor))
   vim.cmd('quitall!')
 end
 

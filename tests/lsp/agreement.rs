@@ -71,7 +71,7 @@ fn uses_an_inventory_next_to_the_stack() {
     let whole =
         json!({ "start": { "line": 0, "character": 0 }, "end": { "line": 9, "character": 0 } });
     let params = json!({ "textDocument": { "uri": uri }, "range": whole });
-    assert!(!client.ask("textDocument/codeLens", params).as_array().unwrap().is_empty());
+    assert!(!client.ask("textDocument/inlayHint", params).as_array().unwrap().is_empty());
     let (plan, code) = printed(folder.path(), &["plan", "stack.yml"]);
     assert!(plan.contains("cannot run") && code == Some(1), "{plan}");
 
@@ -142,7 +142,7 @@ fn recognizes_stacks_with_any_file_name() {
     }
     let uri = folder.uri("stacks/shop.yml");
     // Only a key for Swarm makes the file a stack, not the name of its directory.
-    assert!(client.short(&uri).is_empty());
+    assert_eq!(client.short(&uri), ["0:0 hint not-checked"]);
     let text = text.replace('‸', "deploy: {mode: global}\n");
     client.replace(&uri, &text);
     let found = client.short(&uri);
@@ -167,7 +167,7 @@ services:
 ";
 
 #[test]
-fn unset_variables_share_one_finding_and_one_fix() {
+fn unset_variables_share_one_fix() {
     for (settings, wanted) in [
         (Some("strict = true\n"), "given = [\"TAG\", \"DB_HOST\", "),
         (Some("strict = true\n[rules]\n"), "strict = true\ngiven = [\"TAG\", "),
@@ -186,12 +186,8 @@ fn unset_variables_share_one_finding_and_one_fix() {
         let uri = folder.uri("stack.yml");
         client.open(&uri, VARIABLES);
         let found = client.findings(&uri);
-        assert_eq!(client.short(&uri), ["2:36 error unset-variable"]);
-        let message = found[0]["message"].as_str().unwrap();
-        assert!(message.starts_with("`TAG` and 8 more variables"), "{message}");
-        assert!(message.contains("`SMTP_PORT`"), "every one is named: {message}");
-        assert_eq!(found[0]["relatedInformation"].as_array().unwrap().len(), 8);
-        // The command line reports each variable separately, and also suggests `given`.
+        assert_eq!(client.short(&uri)[0], "2:36 error unset-variable");
+        assert_eq!(found.len(), 9);
         let (text, _) = printed(folder.path(), &["check", "--format", "json"]);
         let report: Value = serde_json::from_str(&text).unwrap();
         assert_eq!(report["findings"].as_array().unwrap().len(), 9);

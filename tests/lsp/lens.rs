@@ -56,37 +56,30 @@ fn lenses_show_the_effect_of_a_deploy() {
     let mut client = Client::in_folder(&folder);
     let uri = folder.uri("stack.yml");
     client.open(&uri, STACK);
-    assert_eq!(lenses(&mut client, &uri), ["1 no changes", "5 no changes"]);
-    for (old, new, web, agent) in [
-        ("nginx:1.27", "nginx:1.28", "restarts 3 tasks: image changed", "no changes"),
-        (
-            "busybox:1.36",
-            "shopfront:1.4",
-            "no changes",
-            "! restarts all tasks: image changed; warning: `shopfront` is not on Docker Hub, so other nodes cannot pull it; push the image to a registry and use its full name: `REGISTRY/shopfront`",
-        ),
-        ("replicas: 3", "replicas: 5", "starts 2 more tasks, no restart", "no changes"),
-        ("replicas: 3", "replicas: 2", "stops 1 task, no restart", "no changes"),
-        ("replicas: 3", "replicas: 3\n      labels: [a=b]", "no restart", "no changes"),
+    assert_eq!(lenses(&mut client, &uri), [""; 0]);
+    for (old, new, lens) in [
+        ("nginx:1.27", "nginx:1.28", "1 restarts 3 tasks: image changed"),
+        // The warning about this image is only a diagnostic.
+        ("busybox:1.36", "shopfront:1.4", "5 restarts all tasks: image changed"),
+        ("replicas: 3", "replicas: 5", "1 starts 2 more tasks, no restart"),
+        ("replicas: 3", "replicas: 2", "1 stops 1 task, no restart"),
+        ("replicas: 3", "replicas: 3\n      labels: [a=b]", "1 no restart"),
         (
             "image: nginx:1.27",
             "image: nginx:1.28\n    command: [a]\n    environment: {A: b}",
-            "restarts 3 tasks: image, command and environment changed",
-            "no changes",
+            "1 restarts 3 tasks: image, command and environment changed",
         ),
     ] {
         client.replace(&uri, &STACK.replace(old, new));
-        let titles = lenses(&mut client, &uri);
-        let titles: Vec<_> = titles.iter().map(|it| it.split_once(' ').unwrap().1).collect();
-        assert_eq!(titles, [web, agent], "{new}");
+        assert_eq!(lenses(&mut client, &uri), [lens], "{new}");
     }
     let more = format!("{STACK}  new:\n    image: nginx:1.27\n");
     client.replace(&uri, &more);
-    assert_eq!(lenses(&mut client, &uri)[2], "9 new, starts 1 task");
+    assert_eq!(lenses(&mut client, &uri), ["9 new, starts 1 task"]);
     // A new commit becomes the baseline.
     folder.write("stack.yml", &more);
     commit(folder.path());
-    assert_eq!(lenses(&mut client, &uri)[2], "9 no changes");
+    assert_eq!(lenses(&mut client, &uri), [""; 0]);
 }
 
 #[test]
@@ -107,12 +100,15 @@ fn lenses_show_duration_and_pending_tasks_with_an_inventory() {
     assert!(hover.contains("compared with the last commit"), "{hover}");
     let placed = "replicas: 3\n      placement: {constraints: [node.labels.disk == ssd]}";
     client.replace(&uri, &STACK.replace("replicas: 3", placed));
+    assert_eq!(lenses(&mut client, &uri), [""; 0], "a diagnostic says it");
+    let off = "nodes = \"nodes.yml\"\n[rules]\nconstraint-unsatisfiable = \"off\"\nunplaceable-task = \"off\"\n";
+    client.open_as(&folder.uri("swarm-plan.toml"), "toml", off);
     // The update stalls at its first task, and the other tasks keep running.
     let titles = lenses(&mut client, &uri);
     assert_eq!(titles[0], "1 1 of 3 tasks will stay pending: no node has disk=ssd");
     let new = "  new:\n    image: example/a:1\n    deploy: {placement: {constraints: [node.labels.disk == ssd]}}\n";
     client.replace(&uri, &format!("{STACK}{new}"));
-    assert_eq!(lenses(&mut client, &uri)[2], "9 will stay pending: no node has disk=ssd");
+    assert_eq!(lenses(&mut client, &uri)[0], "9 will stay pending: no node has disk=ssd");
 }
 
 #[test]
@@ -124,7 +120,7 @@ fn lenses_open_the_plan_if_the_editor_has_the_command() {
         (Value::Null, "", Value::Null),
     ] {
         let (mut client, _) = Client::with_settings(folder.path(), json!({}), &settings, &[]);
-        client.open(&uri, STACK);
+        client.open(&uri, &STACK.replace("1.27", "1.28"));
         let params = json!({ "textDocument": { "uri": uri } });
         let lens = client.ask("textDocument/codeLens", params)[0]["command"].clone();
         assert_eq!((&lens["command"], &lens["arguments"]), (&json!(command), &arguments));
@@ -132,36 +128,36 @@ fn lenses_open_the_plan_if_the_editor_has_the_command() {
 }
 
 #[test]
-fn lenses_show_a_half_typed_error_only_after_saving() {
+fn lenses_stay_until_a_half_typed_error_is_saved() {
     let folder = repository(&[("stack.yml", STACK)]);
     let refresh = json!({ "workspace": { "codeLens": { "refreshSupport": true } } });
     let (mut client, _) = Client::with(&folder, refresh);
     let uri = folder.uri("stack.yml");
-    client.open(&uri, STACK);
-    let until = |client: &mut Client, expected: [&str; 2]| {
+    let edited = STACK.replace("1.36", "1.37");
+    client.open(&uri, &edited);
+    let until = |client: &mut Client, expected: &[&str]| {
         while lenses(client, &uri) != expected {
             client.wait_for("workspace/codeLens/refresh");
         }
     };
-    until(&mut client, ["1 no changes", "5 no changes"]);
+    until(&mut client, &["5 restarts all tasks: image changed"]);
     for half in ["replicas: x", "replicas", "replicas: ["] {
-        client.replace(&uri, &STACK.replace("replicas: 3", half));
-        until(&mut client, ["1 no changes", "5 no changes"]);
+        client.replace(&uri, &edited.replace("replicas: 3", half));
+        until(&mut client, &["5 restarts all tasks: image changed"]);
     }
-    client.replace(&uri, &STACK.replace("replicas: 3", "replicas: x"));
+    client.replace(&uri, &edited.replace("replicas: 3", "replicas: x"));
     client.notify("textDocument/didSave", json!({ "textDocument": { "uri": uri } }));
-    let refused = "1 Docker refuses: services.web.deploy.replicas must be a integer";
-    until(&mut client, [refused, "5 Docker refuses the file because of line 5"]);
+    until(&mut client, &[]);
     // The editor's file watcher reports a new commit.
     client.replace(&uri, &STACK.replace("nginx:1.27", "nginx:1.28"));
-    until(&mut client, ["1 restarts 3 tasks: image changed", "5 no changes"]);
+    until(&mut client, &["1 restarts 3 tasks: image changed"]);
     folder.write("stack.yml", STACK.replace("nginx:1.27", "nginx:1.28"));
     commit(folder.path());
     client.unread.clear();
     let changes = json!({ "changes": [{ "uri": folder.uri(".git/logs/HEAD"), "type": 2 }] });
     client.notify("workspace/didChangeWatchedFiles", changes);
     client.wait_for("workspace/codeLens/refresh");
-    until(&mut client, ["1 no changes", "5 no changes"]);
+    until(&mut client, &[]);
 }
 
 #[test]
@@ -171,7 +167,7 @@ fn an_unknown_variable_is_not_reported_as_a_change() {
     let mut client = Client::in_folder(&folder);
     let uri = folder.uri("stack.yml");
     client.open(&uri, &text);
-    assert_eq!(lenses(&mut client, &uri), ["1 no changes", "5 no changes"]);
+    assert_eq!(lenses(&mut client, &uri), [""; 0]);
     client.replace(&uri, &text.replace("replicas: 3", "replicas: 4"));
     assert_eq!(lenses(&mut client, &uri)[0], "1 starts 1 more task, no restart");
     client.replace(&uri, &text.replace("nginx:", "httpd:"));
@@ -234,10 +230,10 @@ fn lenses_agree_with_diff_for_every_recorded_swarm() {
         client.open(&uri, &texts[0].1);
         let lenses = lenses(&mut client, &uri);
         let changes = diff["steps"][4]["changes"].as_array().unwrap();
+        let changes: Vec<_> = changes.iter().filter(|it| it["outcome"] != "none").collect();
         assert_eq!(lenses.len(), changes.len(), "{case}: {lenses:?}");
         for change in changes {
             let expected = match change["outcome"].as_str().unwrap() {
-                "none" => "no changes".to_owned(),
                 "restart" => format!("restarts {} task", change["replaced"]),
                 "in_place" | "scale" => "no restart".to_owned(),
                 "create" => "new, starts".to_owned(),

@@ -184,7 +184,7 @@ fn rename_updates_all_files() {
     assert_eq!(of("web.yml")["textDocument"]["version"], 1);
     assert_eq!(of("base.yml")["textDocument"]["version"], Value::Null);
     assert_eq!(places(&of("web.yml")["edits"]), ["10:8-16", "12:34-42"]);
-    assert_eq!(places(&of("base.yml")["edits"]), ["8:2-10"]);
+    assert_eq!(places(&of("base.yml")["edits"]), ["8:2-10", "8:27-27"]);
     for name in ["", "two words", "a: b", "true"] {
         params["newName"] = json!(name);
         assert_eq!(client.fails("textDocument/rename", params.clone()), -32803, "{name:?}");

@@ -71,8 +71,17 @@ fn nothing_else_in_the_stack_changes() {
                 edits => ((*file).to_owned(), applied(text, edits)),
             })
             .collect();
-        assert!(after.iter().all(|it| !it.1.contains(name)), "{name}: {after:?}");
-        let wanted: Value = serde_json::from_str(&before.replace(name, "fresh")).unwrap();
-        assert_eq!(specs(&after), wanted, "{name}");
+        let all = format!("{}{}", after[0].1, after[1].1);
+        // A volume and an external object keep their names in the swarm.
+        let is_kept = ["secone", "conone", "volone"].contains(&name);
+        assert_eq!(all.matches(name).count(), usize::from(is_kept), "{all}");
+        let wanted = match name {
+            "secone" => before
+                .replace("/secone", "/fresh")
+                .replace(r#""Name":"secone""#, r#""Name":"fresh""#),
+            _ if is_kept => before.clone(),
+            _ => before.replace(name, "fresh"),
+        };
+        assert_eq!(specs(&after), serde_json::from_str::<Value>(&wanted).unwrap(), "{name}");
     }
 }

@@ -274,7 +274,7 @@ impl Typist {
 #[test]
 fn typing_a_service_keeps_other_findings_and_lenses() {
     for closes in [false, true] {
-        let folder = lens::repository(&[("stack.yml", SEVEN)]);
+        let folder = lens::repository(&[("stack.yml", &SEVEN.replace("nginx", "httpd"))]);
         let pulls = json!({ "textDocument": { "diagnostic": {} } });
         let (mut client, _) = Client::with(&folder, pulls);
         let uri = folder.uri("stack.yml");
@@ -350,7 +350,7 @@ const BROKEN: [&str; 12] = [
 
 #[test]
 fn a_broken_line_hides_nothing_elsewhere() {
-    let folder = lens::repository(&[("stack.yml", SEVEN)]);
+    let folder = lens::repository(&[("stack.yml", &SEVEN.replace("nginx", "httpd"))]);
     let pulls = json!({ "textDocument": { "diagnostic": {} } });
     let (mut client, _) = Client::with(&folder, pulls);
     let uri = folder.uri("stack.yml");

@@ -24,6 +24,17 @@ local function program(notify)
   notify(text:format(name), vim.log.levels.WARN)
 end
 
+-- Neovim watches no files on Linux, so tell the server when one may have changed. It then looks at all that it has read.
+vim.api.nvim_create_autocmd({ 'BufWritePost', 'FileChangedShellPost', 'FocusGained', 'ShellCmdPost', 'TermLeave', 'TermClose', 'VimResume' }, {
+  group = group,
+  callback = function(event)
+    local changes = event.event == 'BufWritePost' and { { uri = vim.uri_from_fname(event.match), type = 2 } } or {}
+    for _, client in pairs((vim.lsp.get_clients or vim.lsp.get_active_clients)()) do
+      if client.name == 'swarm_plan' then client.rpc.notify('workspace/didChangeWatchedFiles', { changes = changes }) end
+    end
+  end,
+})
+
 --- Shows code lenses and keeps them up to date. Neovim 0.12 and later refresh them automatically.
 local function show_lenses(buffer)
   if vim.lsp.codelens.enable then
@@ -34,7 +45,7 @@ local function show_lenses(buffer)
     if vim.api.nvim_get_current_buf() == buffer then vim.lsp.codelens.refresh({ bufnr = buffer }) end
   end
   vim.api.nvim_create_autocmd(
-    { 'BufEnter', 'BufWritePost', 'TextChanged', 'TextChangedI', 'InsertLeave', 'CursorHold', 'CursorHoldI' },
+    { 'BufEnter', 'BufWritePost', 'FocusGained', 'ShellCmdPost', 'TextChanged', 'TextChangedI', 'InsertLeave', 'CursorHold', 'CursorHoldI' },
     { group = group, buffer = buffer, callback = refresh }
   )
   refresh()

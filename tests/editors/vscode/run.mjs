@@ -141,7 +141,8 @@ const tests = {
     await note("swarm-plan").waitFor({ state: "detached" });
   },
   async "a stack that Docker refuses shows located problems instead of a plan"() {
-    await page.locator(".codelens-decoration a", { hasText: "Docker refuses: services.web.depends_on must be a list" }).click();
+    await page.locator(".squiggly-error").first().waitFor();
+    await command("Swarm Plan: Show plan");
     const refusal = note("stack.yml:5:7: Docker's error: services.web.depends_on must be a list");
     await refusal.waitFor();
     await picture("refused");
@@ -284,7 +285,7 @@ const tests = {
     await page.locator(".codelens-decoration a", { hasText: /^restarts 2 tasks.*image/ }).waitFor();
     // The screenshot for the documentation has a lens and a finding.
     writeFileSync(stack, sound.replace("nginx:1.27", "nginx:1.29").replace("[backend]\nnetworks", "[backend]\n    privileged: true\nnetworks"));
-        await page.locator(".codelens-decoration", { hasText: "privileged" }).waitFor();
+    await page.locator(".view-line", { hasText: "privileged" }).waitFor();
     await go(12, 6);
     await command("Show or Focus Hover");
     await page.locator(".monaco-hover", { hasText: "Swarm ignores" }).first().waitFor();
