@@ -115,6 +115,15 @@ if vim.lsp.enable then
   return
 end
 
+-- Neovim 0.7 keeps the old lenses on the screen if there are no new ones.
+config.handlers['textDocument/codeLens'] = function(failure, lenses, context)
+  local namespace = vim.api.nvim_create_namespace('vim_lsp_codelens:' .. context.client_id)
+  if lenses and #lenses == 0 and vim.api.nvim_buf_is_loaded(context.bufnr) then
+    vim.api.nvim_buf_clear_namespace(context.bufnr, namespace, 0, -1)
+  end
+  vim.lsp.codelens.on_codelens(failure, lenses, context)
+end
+
 local clients = {}
 
 local function start(buffer)
