@@ -17,7 +17,7 @@ use crate::deploy::{Error, StackDeploy, Texts};
 use crate::lsp::check::Snapshot;
 use crate::lsp::lock;
 use crate::lsp::project::{Key, Projects};
-use crate::repository::disk::{Disk, Head, Question};
+use crate::repository::disk::{Disk, Head, Question, Record, Recorded};
 use crate::repository::project::{is_repository, root_of};
 use crate::rules::framework::finding::{Finding, Origin};
 
@@ -39,8 +39,8 @@ struct Commit {
     pairs: BTreeMap<Key, Option<usize>>,
 }
 
-/// A commit that is read on first use. Holds `None` if that fails.
-type LazyCommit = Arc<OnceLock<Option<Mutex<Commit>>>>;
+/// A commit that is read on first use, with what it takes from the disk. Holds `None` if that fails.
+type LazyCommit = Arc<OnceLock<Option<(Mutex<Commit>, Record)>>>;
 
 /// The last commit of each repository, by its root.
 #[derive(Default)]
@@ -56,6 +56,13 @@ impl Commits {
     /// Whether a stack can be compared without searching a commit for stacks, which is slow.
     pub(super) fn is_ready_for(&self, snapshot: &Snapshot) -> bool {
         repository(snapshot).is_none_or(|it| self.last(&it).get().is_some())
+    }
+
+    /// Forgets the commits whose stacks were found with ignored files that have changed since.
+    pub(super) fn forget_outdated(&self) {
+        lock(&self.0).retain(|_, it| {
+            it.1.get().and_then(Option::as_ref).is_none_or(|it| it.1.holds_in(&Disk))
+        });
     }
 
     fn last(&self, root: &Path) -> LazyCommit {
@@ -120,9 +127,10 @@ pub(super) fn compare(snapshot: &Snapshot, projects: &Projects, variables: &Envi
     let (head, commit) = (Head::of(&root), projects.commits.last(&root));
     let commit = commit.get_or_init(|| {
         let earlier = EarlierProject::open(&root, "HEAD", projects.settings.clone()).ok()?;
-        Some(Mutex::new(Commit { earlier, pairs: BTreeMap::new() }))
+        let record = unversioned(&*earlier.texts(), snapshot, projects);
+        Some((Mutex::new(Commit { earlier, pairs: BTreeMap::new() }), record))
     });
-    let Some(Ok((files, old))) = commit.as_ref().map(|it| lock(it).version(snapshot)) else {
+    let Some(Ok((files, old))) = commit.as_ref().map(|it| lock(&it.0).version(snapshot)) else {
         return Past::Unknown;
     };
     let Some(deploy) = old else { return different(snapshot, Arc::new(OldState::absent("HEAD"))) };
@@ -142,6 +150,21 @@ pub(super) fn compare(snapshot: &Snapshot, projects: &Projects, variables: &Envi
         Some(state)
     });
     state.map_or(Past::Unknown, |it| different(snapshot, it))
+}
+
+/// Records the inputs that a commit takes from the disk, such as an ignored `.env`, and those that are still missing.
+fn unversioned(commit: &dyn Files, snapshot: &Snapshot, projects: &Projects) -> Record {
+    let env_files = snapshot.related.deploys.values().flat_map(StackDeploy::all_env_files);
+    let mut asked: Vec<_> = env_files.map(|it| (Question::Content, it.clone())).collect();
+    projects.for_each_question(|question, path| asked.push((question, path.to_owned())));
+    let disk = Recorded::new(&Disk, Record::default());
+    for (question, path) in asked.iter().filter(|it| !commit.is_tracked(&it.1)) {
+        if question == &Question::Content && commit.is_ignored(path) || !path.exists() {
+            // A failure is recorded too.
+            let _ = disk.read(path);
+        }
+    }
+    disk.into_known()
 }
 
 fn reads_the_same(snapshot: &Snapshot, commit: &dyn Files) -> bool {

@@ -127,6 +127,7 @@ impl Projects {
         self.current = Arc::default();
         self.cache = Arc::default();
         self.old_states = Arc::default();
+        self.commits.forget_outdated();
     }
 
     /// Whether a project has another commit checked out than at its discovery. This is cheap.

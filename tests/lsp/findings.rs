@@ -176,8 +176,8 @@ fn ignores_files_that_are_not_stacks() {
             assert!(!client.findings(&uri).is_empty(), "{name} ({language})");
         } else {
             let shown = client.shown.get(&uri).map(|it| it["diagnostics"].clone());
-            let all = shown.iter().flat_map(|it| it.as_array().unwrap());
-            assert!(all.into_iter().all(|it| it["code"] == "not-checked"), "{name} ({language})");
+            let mut all = shown.iter().flat_map(|it| it.as_array().unwrap());
+            assert!(all.all(|it| it["code"] == "not-checked"), "{name} ({language})");
         }
         assert_eq!(client.shut_down().code(), Some(0));
     }

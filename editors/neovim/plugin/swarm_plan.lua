@@ -41,12 +41,20 @@ local function show_lenses(buffer)
     vim.lsp.codelens.enable(true, { bufnr = buffer })
     return
   end
+  local function show(failure, lenses, context)
+    if not vim.api.nvim_buf_is_loaded(buffer) then return end
+    -- Neovim 0.7 keeps the old lenses on the screen if there are no new ones.
+    if lenses and #lenses == 0 then
+      vim.api.nvim_buf_clear_namespace(buffer, vim.api.nvim_create_namespace('vim_lsp_codelens:' .. context.client_id), 0, -1)
+    end
+    vim.lsp.codelens.on_codelens(failure, lenses, context)
+  end
   local function refresh()
-    if vim.api.nvim_get_current_buf() == buffer then vim.lsp.codelens.refresh({ bufnr = buffer }) end
+    vim.lsp.buf_request(buffer, 'textDocument/codeLens', { textDocument = { uri = vim.uri_from_bufnr(buffer) } }, show)
   end
   vim.api.nvim_create_autocmd(
     { 'BufEnter', 'BufWritePost', 'FocusGained', 'ShellCmdPost', 'TextChanged', 'TextChangedI', 'InsertLeave', 'CursorHold', 'CursorHoldI' },
-    { group = group, buffer = buffer, callback = refresh }
+    { group = vim.api.nvim_create_augroup('swarm_plan_lenses_' .. buffer, {}), buffer = buffer, callback = refresh }
   )
   refresh()
 end
@@ -113,15 +121,6 @@ if vim.lsp.enable then
   })
   vim.lsp.enable('swarm_plan')
   return
-end
-
--- Neovim 0.7 keeps the old lenses on the screen if there are no new ones.
-config.handlers['textDocument/codeLens'] = function(failure, lenses, context)
-  local namespace = vim.api.nvim_create_namespace('vim_lsp_codelens:' .. context.client_id)
-  if lenses and #lenses == 0 and vim.api.nvim_buf_is_loaded(context.bufnr) then
-    vim.api.nvim_buf_clear_namespace(context.bufnr, namespace, 0, -1)
-  end
-  vim.lsp.codelens.on_codelens(failure, lenses, context)
 end
 
 local clients = {}

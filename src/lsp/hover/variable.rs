@@ -42,7 +42,7 @@ pub(in crate::lsp) fn definitions(
     let jobs = server.projects.stacks_of(path, &files);
     let env_files: BTreeSet<_> = jobs.iter().flat_map(|it| it.deploy.all_env_files()).collect();
     let found = env_files.into_iter().filter_map(|file| {
-        let all = env_file::parse(&files.text(file)?, Dialect::Shell).assignments;
+        let all = shell_file::as_meant(&files.text(file)?).assignments;
         Some((file.clone(), all.into_iter().rfind(|it| it.name == used.written)?.range))
     });
     Some(found.collect::<Vec<_>>()).filter(|it| !it.is_empty())
