@@ -120,8 +120,9 @@ pub(super) fn definition(server: &mut Server, params: &DefinitionParams) -> Vec<
     let Some(cursor) = Cursor::at(server, &params.text_document_position_params) else {
         return Vec::new();
     };
-let found = variable::definitions(server, &cursor.path, cursor.offset);
-if let Some(found) = found.or_else(|| traefik::definitions(server, &cursor.path, cursor.offset)) {
+    let found = variable::definitions(server, &cursor.path, cursor.offset);
+    if let Some(found) = found.or_else(|| traefik::definitions(server, &cursor.path, cursor.offset))
+    {
         let mut locator = Locator::new(server);
         return found.iter().filter_map(|it| locator.locate(&it.0, &it.1)).collect();
     }

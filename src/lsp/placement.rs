@@ -110,7 +110,10 @@ fn describe_update(it: &Update, lost: Option<String>) -> String {
         120..=7_199 => format!("{}m", seconds.div_ceil(60)),
         _ => format!("{}h", seconds.div_ceil(3_600)),
     };
-    let effect = lost.unwrap_or_else(|| format!("at least {} running", it.course.min_running));
+    let effect = lost.unwrap_or_else(|| match it.course.min_running {
+        0 => "with downtime".to_owned(),
+        least => format!("at least {least} running"),
+    });
     format!("update takes ~{time}, {effect}")
 }
 

@@ -26,12 +26,27 @@ pub fn service_lines(it: &Comparison) -> BTreeMap<String, String> {
     let entry = |change: &Change| {
         let refused = change.message().filter(|_| change.outcome == Outcome::Fails);
         let refused = stop.clone().or_else(|| refused.map(|it| docker(it)));
-        Some((change.key.clone()?, refused.unwrap_or_else(|| line(change, it.plan, &shown))))
+        Some((change.key.clone()?, refused.unwrap_or_else(|| line(change, it.plan, None, &shown))))
     };
     it.diff.changes().filter(|it| it.object == Object::Service).filter_map(entry).collect()
 }
 
 impl Reviewed<'_> {
+    /// Returns words such as `down for 13s`, if all requests fail during the update of a service.
+    fn downtime(&self, change: &Change) -> Option<String> {
+        let (plan, entrances) = (self.plan?, &self.review.connections.entrances);
+        let update = plan
+            .update_of(place(plan, change)?)
+            .filter(|it| it.is_deploy && !it.never_ends() && entrances.is_down(plan, it))?;
+        let without_tasks = || {
+            Some(format!(
+                "down for {}",
+                time(update.below(update.course.initial_running.min(change.tasks?))?)
+            ))
+        };
+        entrances.lost_requests(plan, update).or_else(without_tasks)
+    }
+
     /// Returns a few words for each service that the deploy changes or fails at, keyed by its name in the stack file.
     /// A service's own failure is left out if the reader already knows it, which `is_told` says for such a name.
     pub(crate) fn service_verdicts(
@@ -54,7 +69,7 @@ impl Reviewed<'_> {
                 Outcome::None => return None,
                 _ if fails() && is_told(key) => return None,
                 Outcome::Fails => shown(&failure(change)),
-                _ => line(change, plan, &shown),
+                _ => line(change, plan, self.downtime(change), &shown),
             };
             Some((key.clone(), text))
         };
@@ -98,7 +113,13 @@ fn first_line(text: &str) -> &str {
     text.trim().lines().next().unwrap_or_default()
 }
 
-fn line(change: &Change, plan: Option<&Plan>, shown: &dyn Fn(&str) -> String) -> String {
+/// Describes a change that Docker accepts. A `downtime` takes the place of the duration.
+fn line(
+    change: &Change,
+    plan: Option<&Plan>,
+    downtime: Option<String>,
+    shown: &dyn Fn(&str) -> String,
+) -> String {
     if let Some(on) = words::dependency(change).filter(|_| change.outcome == Outcome::Unknown) {
         return format!("{}: {on}", what(change));
     }
@@ -106,7 +127,7 @@ fn line(change: &Change, plan: Option<&Plan>, shown: &dyn Fn(&str) -> String) ->
         return summary;
     }
     let what = what(change);
-    let (time, why) = (plan.and_then(|it| duration(it, change)), why(change));
+    let (time, why) = (downtime.or_else(|| duration(plan?, change)), why(change));
     let time = time.map(|it| format!(", {it}")).unwrap_or_default();
     format!("{what}{time}{}", why.map(|it| format!(": {}", shown(&it))).unwrap_or_default())
 }
