@@ -14,3 +14,5 @@ sed -i s/app:1/app:2/ stack.yml
 run diff --git HEAD; exits 0; lacks 'secret-in-env-file'
 git rm -q --cached prod.env
 run check; lacks secret-in-env-file
+mv prod.env .env.example; sed -i s/prod.env/.env.example/ deploy.sh; commit
+run check; lacks secret-in-env-file

@@ -9,6 +9,9 @@ use crate::source::{Files, SourceId, Sources, decode};
 use crate::stack::Stack;
 use crate::stack::environment::Environment;
 
+/// The words in the name of a file whose values are only samples.
+const SAMPLES: [&str; 7] = ["dist", "example", "md", "sample", "template", "tmpl", "tpl"];
+
 /// Returns the secrets in the env file at the absolute `path`, if Git tracks it, and a service gets them as variables.
 /// A file with such a secret is added to `sources`.
 pub fn in_loaded_file(
@@ -18,6 +21,10 @@ pub fn in_loaded_file(
     sources: &mut Sources,
     disk: &dyn Files,
 ) -> Vec<Exposure> {
+    let file_name = path.file_name().unwrap_or_default().to_string_lossy();
+    if file_name.split(['.', '-', '_']).any(|it| SAMPLES.contains(&it)) {
+        return Vec::new();
+    }
     let name = path.to_string_lossy();
     // An `env_file` has been searched as a whole.
     if stack.env_files.iter().any(|it| sources.get(*it).name == name) {
