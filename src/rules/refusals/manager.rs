@@ -22,7 +22,7 @@ pub(super) fn word(reporter: &mut ProblemReporter, reason: &Refused, other: Opti
     let problem = reporter.problem;
     if let Some(stack) = reporter.found.stack().filter(|it| is_from_stack_name(problem, it)) {
         let first = stack.problems.iter().find(|it| is_from_stack_name(it, stack));
-        return reporter.emit_with(&table::STACK_NAME_INVALID, |_| {
+        return reporter.emit_with(&table::SERVICE_NAME_INVALID, |_| {
             let name = code(&stack.surroundings.stack_name);
             first.filter(|it| std::ptr::eq(*it, problem)).map(|_| {
                 words(

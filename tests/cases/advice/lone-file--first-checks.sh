@@ -17,7 +17,7 @@ run ports; says 'shop_app, on the network of the host'; lacks '✓|cluster manag
 
 stack 'deploy: {replicas: 2}'
 run check; lacks guessed
-run check -s shop.example --format json; holds '[it["rule"] for it in errors] == ["stack-name-invalid"]'
+run check -s shop.example --format json; holds '[it["rule"] for it in errors] == ["service-name-invalid"]'
 echo 'nodes: {alder: manager, birch: worker}' > two.yml
 run plan -n two.yml --show updates; says 'shop_app.[12] on birch'
 commit
