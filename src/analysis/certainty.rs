@@ -5,7 +5,7 @@ use rustc_hash::FxHashMap;
 use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_core::stack::problem::FileStep;
 use swarm_plan_core::stack::unknown::Partial;
-use swarm_plan_core::stack::{Fact, Problem, Stack, Step, VariableUse};
+use swarm_plan_core::stack::{Fact, Object, Problem, Stack, Step, VariableUse};
 use swarm_plan_core::yaml::Node;
 
 use crate::rules;
@@ -125,9 +125,18 @@ impl<'a> Uncertainty<'a> {
             let partial =
                 self.stack.unknown.partial.as_ref().filter(|_| !self.is_fault_of_file(span))?;
             // Without a deploy command, the other file may just as well be a stack of its own, so warnings stay.
-            let is_unseen = level == Severity::Error || !matches!(partial, Partial::SuppliedBy(_));
+            let is_unseen = level == Severity::Error && !self.is_forgotten_network(span)
+                || !matches!(partial, Partial::SuppliedBy(_));
             Some(Assumption::WholeStack { reason: partial.reason().clone(), is_unseen })
         })
+    }
+
+    /// Whether the stack lacks the network at this span although it declares others, which suggests a slip.
+    fn is_forgotten_network(&self, span: Span) -> bool {
+        let lacks = |it: &Problem| {
+            it.span == span && matches!(it.fact, Fact::Undefined { object: Object::Network, .. })
+        };
+        !self.stack.networks.is_empty() && self.stack.problems.iter().any(lacks)
     }
 
     fn default_at(&self, span: Span) -> Option<Assumption> {

@@ -3,6 +3,7 @@
 use std::borrow::Cow;
 
 use crate::deployers::shell_file::quote;
+use crate::repository::project::path;
 use crate::repository::project::placeholder::{self, Part};
 use crate::repository::project::script::budget::MAX_VALUE;
 use crate::repository::project::shell::run::{NESTING, Runner};
@@ -294,7 +295,7 @@ impl Runner<'_, '_> {
             return text.trim_end_matches('\n').to_owned();
         }
         let word = match printed.sources.first() {
-            Some(it) if !placeholder::is_known(&it.path) && is_specific(&it.path) => {
+            Some(it) if !placeholder::is_known(&it.path) && is_specific(path::name(&it.path)) => {
                 placeholder::excerpt(&placeholder::shown(&it.path).replace('*', "_"))
             }
             Some(it) if printed.is_changed => placeholder::excerpt(&it.path),
