@@ -246,7 +246,10 @@ fn of_swarm(
         planned.swarm.plan(&shown, &what_if, assumptions(&args.assume)?, &show);
     plan.stack = &title;
     drop(bar);
-    let unknown = planned.unknown_placement();
+    let mut unknown = planned.unknown_placement();
+    if matches!(source, NodeSource::File { is_whole: false, .. }) {
+        unknown.push("the unknown keys of the inventory".to_owned());
+    }
     let recovery_varies = !plan.left_to_chance().is_empty();
     let concerns = planned.concerns();
     let doubted = concerns.iter().filter_map(|it| it.doubted_service.as_deref());

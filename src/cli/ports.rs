@@ -242,7 +242,7 @@ fn list(
     let format = output::PortsFormat::from(args.format);
     if !(global.quiet && matrix.is_open() && format == output::PortsFormat::Human) {
         let view = PortsView {
-            inventory: if let NodeSource::File(path) = &source {
+            inventory: if let NodeSource::File { path, .. } = &source {
                 error::shown(path)
             } else {
                 "the swarm".to_owned()

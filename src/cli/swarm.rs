@@ -24,7 +24,11 @@ use crate::secrecy::escape::write_json;
 /// Where the nodes of a swarm come from.
 pub(super) enum NodeSource {
     Live,
-    File(PathBuf),
+    File {
+        path: PathBuf,
+        /// Whether all of its keys were understood.
+        is_whole: bool,
+    },
     /// Holds their number in words, such as `one node`.
     Assumed(String),
 }
@@ -105,8 +109,8 @@ pub(super) fn nodes(
         ));
     }
     let inputs = StackDeploy { nodes: path.clone(), live, ..StackDeploy::default() }.read()?;
-    let is_usable = refusal::check_inventory(&inputs)
-        && !inputs.inventory.iter().any(|it| it.kind.loses_value());
+    let is_usable = refusal::check_inventory(&inputs);
+    let is_whole = !inputs.inventory.iter().any(|it| it.kind.loses_value());
     let cluster =
         inputs.cluster.filter(|_| is_usable).map(Arc::unwrap_or_clone).ok_or(Error::Told)?;
     let is_snapshot = cluster.running.as_ref().is_some_and(|it| it.is_whole);
@@ -114,7 +118,7 @@ pub(super) fn nodes(
     for (deploy, _) in deploys.all.iter_mut().filter(|_| path.is_some()) {
         deploy.shared_paths.clone_from(&inputs.deploy.shared_paths);
     }
-    Ok((cluster, path.map_or(NodeSource::Live, NodeSource::File)))
+    Ok((cluster, path.map_or(NodeSource::Live, |path| NodeSource::File { path, is_whole })))
 }
 
 /// Returns the nodes of a swarm that does not run, without reporting their mistakes. `None` if the inventory

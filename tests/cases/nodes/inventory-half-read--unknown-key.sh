@@ -12,7 +12,12 @@ for inventory in 'nodes: {a: {role: manager, tags: [db]}}' '{nodes: {a: manager}
     echo "$inventory" > nodes.yml
     run check --format short; exits 1; lacks 'stack.yml:[0-9:]+ error'
     run check; says 'looks like this: nodes: node-1'
-    run plan; exits 2; lacks ✓
+    run plan; lacks ✓
 done
+exits 2
 tail -4 <<< "$out" > nodes.yml
 run plan; exits 0
+# A key that resembles no known one costs the tick, but not the answer.
+echo '{owner: me, nodes: {a: {role: manager, labels: [db=true]}}}' > nodes.yml
+run plan; exits 0; says '! .* unknown keys of the inventory'
+run ports; exits 0
