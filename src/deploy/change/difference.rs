@@ -236,7 +236,12 @@ impl Base {
         let removed =
             self.removed.iter().map(|it| (&self.stacks.chosen[it.0], Some(BTreeSet::new())));
         let files = &self.stacks.workspace.files;
-        let others = self.stacks.others.iter().filter(|it| Departed::has_edit(it, files));
+        let paired: BTreeSet<usize> = self.pairs(earlier, report).map(|it| it.0.index).collect();
+        let unjudged = self.pasts.iter().filter_map(|it| match it {
+            Past::Own(index) if !paired.contains(index) => Some(&self.stacks.chosen[*index]),
+            _ => None,
+        });
+        let others = unjudged.chain(&self.stacks.others).filter(|it| Departed::has_edit(it, files));
         for (old, kept) in shrunk.chain(removed).chain(others.map(|it| (it, None))) {
             let name = old.stack_name();
             let departed = Arc::new(Departed::new(old.clone(), Arc::clone(files), kept));
