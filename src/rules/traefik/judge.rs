@@ -92,7 +92,10 @@ fn of_view(view: &View, stack: &Stack) -> (Vec<Fault>, Vec<Fault>) {
             .entry(&fault.service)
             .is_some_and(|it| it.selection == Selection::Read && it.has_tasks);
         let holds = is_sure || view.seen.is_some() && fault.certainty == Certainty::Always;
-        fault.only_if(!is_read || !holds, Certainty::Likely)
+        let may_be_off = view.entry(&fault.service).is_some_and(|it| it.labels.may_be_off());
+        fault
+            .only_if(!is_read || !holds, Certainty::Likely)
+            .only_if(may_be_off, Certainty::Possible)
     };
     let of_proxy = of_proxy.into_iter().map(|it| it.only_if(!is_sure, Certainty::Likely));
     (of_labels.into_iter().map(settle).collect(), of_proxy.collect())

@@ -280,6 +280,11 @@ impl Labels {
         self.tree.children.is_empty() && self.ignored.children.is_empty() && self.faults.is_empty()
     }
 
+    /// Whether `traefik.enable` has an unknown value.
+    pub(super) fn may_be_off(&self) -> bool {
+        self.tree.child("enable").is_some_and(Node::is_unknown)
+    }
+
     /// Whether `traefik.enable` is false.
     pub(crate) fn is_off(&self) -> bool {
         self.tree.boolean_at("enable", true) == Some(false)

@@ -92,8 +92,7 @@ pub(super) fn faults(stack: &Stack) -> &[Fault] {
 /// Returns the Traefik labels of a service of the stack, unless it has none or turns them off.
 pub(crate) fn labels_of<'s>(service: &Named<Service>, stack: &'s Stack) -> Option<&'s Labels> {
     let entry = table(stack).views.first()?.entry(&service.name)?;
-    let is_on = entry.selection != Selection::Off
-        && !entry.labels.tree.child("enable").is_some_and(Node::is_unknown);
+    let is_on = entry.selection != Selection::Off && !entry.labels.may_be_off();
     Some(&entry.labels).filter(|it| is_on && !it.is_empty())
 }
 

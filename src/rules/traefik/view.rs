@@ -80,7 +80,7 @@ impl Entry {
         self.selection.may_be_read()
             && self.has_tasks
             && !self.labels.is_open
-            && !self.labels.tree.child("enable").is_some_and(Node::is_unknown)
+            && !self.labels.may_be_off()
     }
 
     pub(crate) fn definitions(&self, section: Section) -> impl Iterator<Item = Definition<'_>> {
