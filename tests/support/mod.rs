@@ -222,7 +222,17 @@ impl Case {
 
     /// Applies the fixes up to the given level. [`Safety::Unsafe`] applies all of them.
     pub fn fix(&self, max_safety: Safety) -> Fixed {
-        self.with(|sources, files, analyze| fix::fix(&sources, files, max_safety, analyze))
+        self.with(|mut sources, files, analyze| {
+            let mut files = files.to_vec();
+            // The fixes of an env file that the script loads are in that file.
+            if self.beside.contains_key(&Path::new(FOLDER).join("deploy.sh")) {
+                let mut read = sources.clone();
+                analyze(&mut read);
+                let loaded = read.all().filter(|it| it.1.name.ends_with("production.env"));
+                files.extend(loaded.take(1).map(|it| sources.add(&it.1.name, it.1.text.as_str())));
+            }
+            fix::fix(&sources, &files, max_safety, analyze)
+        })
     }
 
     /// Returns a copy of this case with the fixed stack files.
@@ -230,6 +240,12 @@ impl Case {
         let mut case = self.clone();
         for (file, (_, source)) in case.files.iter_mut().zip(fixed.sources.all()) {
             file.1.clone_from(&source.text);
+        }
+        if let Some((_, source)) =
+            fixed.sources.all().find(|it| it.1.name.ends_with("production.env"))
+        {
+            case.beside
+                .insert(Path::new(FOLDER).join("production.env"), source.text.clone().into());
         }
         case
     }

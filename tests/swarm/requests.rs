@@ -110,9 +110,9 @@ fn requests_fail_where_the_plan_says() {
     run("lab/busybox:1");
     write("1", "lab/busybox:2");
     let report = user.ask_live("plan --format json");
-    let plan: Value = serde_json::from_str(&report).expect(&report);
+    let json: Value = serde_json::from_str(&report).expect(&report);
     let predicted = |name: &str, field: &str| {
-        let update = list(&plan["update"]).find(|it| it["service"] == name).expect(&report);
+        let update = list(&json["update"]).find(|it| it["service"] == name).expect(&report);
         u128::from(update["requests"][field].as_u64().expect(&report))
     };
     assert_eq!(predicted("shop_recipe", "some_fail_ms"), 0);

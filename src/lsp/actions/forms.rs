@@ -18,8 +18,10 @@ pub(super) const KIND: &str = "refactor.rewrite";
 /// Returns the refactorings that apply at the start of the requested range, and that none of the `fixes` makes.
 pub(super) fn of(context: &ActionContext, fixes: &[Action]) -> Vec<Action> {
     let offset = context.range.start;
-    let files = &context.snapshot.analysis.stack.files;
-    let Some(file) = files.iter().find(|it| it.source == context.source) else { return Vec::new() };
+    let stack = &context.snapshot.analysis.stack;
+    let Some(file) = stack.files.iter().find(|it| it.source == context.source) else {
+        return Vec::new();
+    };
     if !file.document.errors.is_empty() || !file.document.duplicates.is_empty() {
         return Vec::new();
     }

@@ -92,7 +92,7 @@ impl Rename<'_> {
         }
         self.edits = without_paths;
         for (tree, item) in uses {
-            let patch = if item.as_text().is_some() {
+            let edit = if item.as_text().is_some() {
                 let name = item.place.part(0, old.len());
                 self.edits.remove(&(tree.path.clone(), name.start(), name.end()));
                 Some(Patch::raw(
@@ -108,7 +108,7 @@ impl Rename<'_> {
                     kind.word()
                 )
             };
-            self.apply(tree, patch.ok_or_else(advice)?);
+            self.apply(tree, edit.ok_or_else(advice)?);
         }
         Ok(())
     }

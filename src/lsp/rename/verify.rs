@@ -83,7 +83,7 @@ fn errors(analysis: &Analysis) -> impl Iterator<Item = &'static str> {
 fn flatten(keys: &str, value: &Value, all: &mut Vec<(String, String)>) {
     match value {
         Value::Object(map) => {
-            map.iter().for_each(|(key, it)| flatten(&format!("{keys}/{key}"), it, all))
+            map.iter().for_each(|(key, it)| flatten(&format!("{keys}/{key}"), it, all));
         }
         Value::Array(items) => items.iter().for_each(|it| flatten(keys, it, all)),
         scalar => all.push((keys.to_owned(), scalar.to_string())),

@@ -5,8 +5,6 @@
 //! A task whose networks all have `internal: true` gets no gateway. It cannot reach a public address, and Docker does
 //! not open its ports in host mode. The task still runs, and Swarm reports no error.
 //!
-//! A port of the routing mesh adds the network `ingress`, and with it a gateway.
-//!
 //! ## Example
 //!
 //! ```yaml bad
@@ -32,6 +30,8 @@
 //! networks:
 //!   inner: {internal: true}
 //! ```
+//!
+//! A port of the routing mesh adds the network `ingress`, and with it a gateway.
 //!
 //! ## Source
 //!

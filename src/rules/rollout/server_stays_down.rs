@@ -6,9 +6,6 @@
 //! for complete, and `condition: on-failure` does not replace it. The service stays down, also after
 //! another deploy of the same file.
 //!
-//! Without a health check, the finding is an info: it takes `docker stop`, or a program that ends by
-//! itself. An orderly restart of Docker does not cause it.
-//!
 //! ## Example
 //!
 //! ```yaml bad
@@ -35,6 +32,9 @@
 //! ```
 //!
 //! With `--live`, the rule also reports any server whose tasks have ended.
+//!
+//! Without a health check, the finding is an info: it takes `docker stop`, or a program that ends by
+//! itself. An orderly restart of Docker does not cause it.
 //!
 //! ## Source
 //!

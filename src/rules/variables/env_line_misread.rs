@@ -17,7 +17,7 @@
 //! services:
 //!   web:
 //!     image: example/web:3.0
-//!     environment: {OPTS: "${OPTS}"}
+//!     environment: {OPTS: "${OPTS:--Xmx512m}"}
 //! ```
 //!
 //! ```env production.env bad

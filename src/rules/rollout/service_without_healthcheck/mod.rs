@@ -6,9 +6,6 @@
 //! then stops the old task, even if the new one cannot answer yet. It never rolls back a version that starts but
 //! does not work.
 //!
-//! This is info. In the change that adds it, it is a warning if an update relies on the check, and the Dockerfile
-//! or the registry shows that your own image has none.
-//!
 //! ## Example
 //!
 //! ```yaml bad
@@ -42,6 +39,9 @@
 //!     deploy:
 //!       update_config: {order: start-first, failure_action: rollback}
 //! ```
+//!
+//! This is info. In the change that adds it, it is a warning if an update relies on the check, and the Dockerfile
+//! or the registry shows that your own image has none.
 //!
 //! ## Source
 //!
