@@ -57,4 +57,3 @@ pub(super) enum Old {
     Snapshot(Arc<Snapshot>, PathBuf),
     Live(Arc<Snapshot>),
 }
-
