@@ -96,6 +96,7 @@ impl Change {
             revisions.push(Arc::new(revision.with_unversioned(unversioned.clone())));
         }
         let paths = ChangedPaths::new(request, &project.root, revisions.first().cloned());
+        paths.drop_unchanged_sources(&mut today.chosen);
         today.workspace.memory = Arc::new(Memory::of_whole_stacks());
         let mut change = Self {
             paths,

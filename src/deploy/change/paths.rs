@@ -83,6 +83,17 @@ impl ChangedPaths {
         })
     }
 
+    /// Spares many stacks the search for the sources of their unknown values, if none of those has changed.
+    pub(super) fn drop_unchanged_sources(&self, deploys: &mut [StackDeploy]) {
+        let [first, _, ..] = deploys else { return };
+        let sources = Arc::clone(&first.value_sources);
+        let is_changed = |it: &Path| if self.is_commit { self.has(it) } else { self.differs(it) };
+        let Some(empty) = sources.emptied_unless(&Disk, is_changed).map(Arc::new) else { return };
+        for deploy in deploys.iter_mut().filter(|it| Arc::ptr_eq(&it.value_sources, &sources)) {
+            deploy.value_sources = Arc::clone(&empty);
+        }
+    }
+
     /// Whether a given path is in a directory.
     fn is_given_below(&self, directory: &Path) -> bool {
         let Some(given) = &self.given else { return false };

@@ -1,6 +1,7 @@
 //! Finds the scripts and pipelines that lead to a deploy, and the files that they name.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::PoisonError;
 
 use crate::repository::project::kind::{Kind, kind};
 use crate::repository::project::path;
@@ -43,22 +44,77 @@ impl Link {
         part.name.as_ref().is_none_or(|it| self.parts.contains(it))
     }
 
-    /// Whether a text calls this file, which has the path `file`.
-    fn is_called_by(&self, file: &str, text: &str) -> bool {
-        let name = command(file);
-        let has_targets = matches!(name, "make" | "just" | "task");
-        let has_target = |line: &str| {
-            line.ends_with(name)
-                || line.contains('$')
-                || self.parts.iter().any(|it| calls(line, it))
-        };
-        text.contains(name)
-            && text.lines().any(|it| {
-                calls(it, name)
-                    && !is_message(it)
-                    && (!has_targets || self.parts.is_empty() || has_target(it))
-            })
+    /// Whether a line that has the [`command`] `name` of this file reaches the deploy.
+    fn is_reached_by(&self, name: &str, line: &str) -> bool {
+        !matches!(name, "make" | "just" | "task")
+            || self.parts.is_empty()
+            || line.ends_with(name)
+            || line.contains('$')
+            || self.parts.iter().any(|it| calls(line, it))
     }
+}
+
+/// A line of a script that has the [`command`] of another file.
+#[derive(Debug)]
+struct Call {
+    script: String,
+    /// The index of the script's part.
+    part: usize,
+    line: String,
+}
+
+/// The chains that were built, and what they have in common.
+#[derive(Debug, Default)]
+pub(super) struct Chains {
+    built: BTreeMap<Start, Chain>,
+    /// By command.
+    calls: BTreeMap<String, Vec<Call>>,
+    /// By a script and the first line of a part: the files that it names, each after its mention.
+    named: BTreeMap<(String, usize), Vec<(String, String)>>,
+}
+
+impl Chains {
+    /// Returns the first lines of the parts that call a file of the chain, by their scripts.
+    fn callers(
+        &mut self,
+        chain: &Chain,
+        scripts: &BTreeMap<String, Script>,
+    ) -> BTreeMap<String, BTreeSet<usize>> {
+        let mut callers: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
+        for (path, link) in chain {
+            let name = command(path);
+            let found =
+                self.calls.entry(name.to_owned()).or_insert_with(|| calls_of(name, scripts));
+            for call in
+                found.iter().filter(|it| it.script != *path && link.is_reached_by(name, &it.line))
+            {
+                let part = &scripts[&call.script][call.part];
+                // A script that has its own name in a message does not call its namesake.
+                if name != command(&call.script)
+                    || path.contains('/') && part.text.contains(path::folder(path))
+                {
+                    callers.entry(call.script.clone()).or_default().insert(part.line);
+                }
+            }
+        }
+        callers
+    }
+}
+
+/// Returns the lines that have a command.
+fn calls_of(name: &str, scripts: &BTreeMap<String, Script>) -> Vec<Call> {
+    let mut found = Vec::new();
+    for (script, parts) in scripts {
+        for (part, it) in parts.iter().enumerate().filter(|it| it.1.text.contains(name)) {
+            let lines = it.text.lines().filter(|it| calls(it, name) && !is_message(it));
+            found.extend(lines.map(|it| Call {
+                script: script.clone(),
+                part,
+                line: it.to_owned(),
+            }));
+        }
+    }
+    found
 }
 
 /// Returns the word by which other files call a script, an action or a role.
@@ -85,8 +141,12 @@ fn is_run_of(run: &str, file: &str, part: Option<&str>) -> bool {
 }
 
 impl ValueSources {
-    /// Builds the chain of a deploy.
+    /// Returns the chain of a deploy.
     pub(super) fn chain(&self, start: &Start, scripts: &BTreeMap<String, Script>) -> Chain {
+        let mut known = self.chains.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(chain) = known.built.get(start) {
+            return chain.clone();
+        }
         let mut chain = Chain::new();
         let starts = start.runs.iter().filter_map(|it| it.split(' ').next());
         for file in starts.chain([start.place.0.as_str()]) {
@@ -98,10 +158,11 @@ impl ValueSources {
         let size = |chain: &Chain| chain.values().map(|it| 1 + it.parts.len()).sum::<usize>();
         for round in 0..=MAX_DEPTH {
             let before = size(&chain);
+            let callers = if round > 0 { known.callers(&chain, scripts) } else { BTreeMap::new() };
             for (file, script) in scripts {
-                let is_member = chain.contains_key(file);
-                if is_member || round > 0 && !is_foreign(file) {
-                    let link = self.link(file, script, start, &chain);
+                let (is_member, calling) = (chain.contains_key(file), callers.get(file));
+                if is_member || calling.is_some() && !is_foreign(file) {
+                    let link = self.link(file, script, start, is_member, calling);
                     chain.extend(link.map(|it| (file.clone(), it)));
                 }
             }
@@ -114,15 +175,15 @@ impl ValueSources {
             for file in std::mem::take(&mut next) {
                 let parts =
                     scripts.get(&file).into_iter().flatten().filter(|it| chain[&file].has(it));
-                let lines = parts.flat_map(|it| it.text.lines()).filter(|it| !is_message(it));
-                for pattern in lines.flat_map(paths).collect::<BTreeSet<_>>() {
-                    let mention = pattern.split('*').max_by_key(|it| it.len()).unwrap_or_default();
-                    for named in
-                        self.named(&file, &pattern).into_iter().filter(|it| !is_foreign(it))
-                    {
+                for part in parts.collect::<Vec<_>>() {
+                    let found = known
+                        .named
+                        .entry((file.clone(), part.line))
+                        .or_insert_with(|| self.named_in(&file, part));
+                    for (mention, named) in found.iter().filter(|it| !is_foreign(&it.1)) {
                         next.extend((!chain.contains_key(named)).then(|| named.clone()));
                         let link = chain.entry(named.clone()).or_default();
-                        link.mentions.insert(mention.to_owned());
+                        link.mentions.insert(mention.clone());
                         // The hidden jobs of an included file can be templates for any job.
                         let names = scripts
                             .get(named)
@@ -135,24 +196,38 @@ impl ValueSources {
             }
         }
         chain.retain(|file, _| start.place.1 > 0 || *file != start.place.0);
+        known.built.insert(start.clone(), chain.clone());
         chain
     }
 
-    /// Returns the link for a script if it is in the chain, or calls a file of it.
-    fn link(&self, file: &str, script: &Script, start: &Start, chain: &Chain) -> Option<Link> {
+    /// Returns the files that a part of a script names, each after its mention.
+    fn named_in(&self, script: &str, part: &Part) -> Vec<(String, String)> {
+        let lines = part.text.lines().filter(|it| !is_message(it));
+        let mut found = Vec::new();
+        for pattern in lines.flat_map(paths).collect::<BTreeSet<_>>() {
+            let mention = pattern.split('*').max_by_key(|it| it.len()).unwrap_or_default();
+            found.extend(
+                self.named(script, &pattern).into_iter().map(|it| (mention.to_owned(), it.clone())),
+            );
+        }
+        found
+    }
+
+    /// Returns the link for a script if it is in the chain, or has parts that call a file of it. `calling` has
+    /// their first lines.
+    fn link(
+        &self,
+        file: &str,
+        script: &Script,
+        start: &Start,
+        is_member: bool,
+        calling: Option<&BTreeSet<usize>>,
+    ) -> Option<Link> {
         let is_own =
             |it: &Part| start.runs.iter().any(|run| is_run_of(run, file, it.name.as_deref()));
         let is_foreign =
             |it: &Part| self.runs.iter().any(|run| is_run_of(run, file, it.name.as_deref()));
-        let is_caller = |it: &Part| {
-            chain.iter().any(|(path, link)| {
-                // A script that has its own name in a message does not call its namesake.
-                let is_namesake = command(path) == command(file)
-                    && !(path.contains('/') && it.text.contains(path::folder(path)));
-                path != file && !is_namesake && link.is_called_by(path, &it.text)
-            })
-        };
-        let is_member = chain.contains_key(file);
+        let is_caller = |part: &Part| calling.is_some_and(|it| it.contains(&part.line));
         let prepares = |it: &Part| {
             mentions_deploy(&it.text) || it.text.contains("envsubst") || it.text.contains("dotenv:")
         };

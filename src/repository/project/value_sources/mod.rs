@@ -8,8 +8,8 @@ mod parts;
 mod settings;
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::PathBuf;
-use std::sync::{Mutex, OnceLock, PoisonError};
+use std::path::{Path, PathBuf};
+use std::sync::{Mutex, OnceLock};
 
 pub(crate) use chain::Start;
 use indexmap::IndexSet;
@@ -20,7 +20,7 @@ use crate::repository::project::facts::Discovered;
 use crate::repository::project::kind::{Kind, is_vendored, kind};
 use crate::repository::project::script::budget::MAX_VALUE;
 use crate::repository::project::script::calls;
-use crate::repository::project::value_sources::chain::{Chain, Link, command};
+use crate::repository::project::value_sources::chain::{Chain, Chains, Link, command};
 use crate::repository::project::value_sources::parts::{Part, split};
 use crate::repository::project::value_sources::settings::{
     is_condition, is_message, references, settings, words,
@@ -52,7 +52,7 @@ pub(crate) struct ValueSources {
     /// The env files of the deploys that start with each stack file.
     env_files: BTreeMap<String, BTreeSet<String>>,
     scripts: OnceLock<BTreeMap<String, Script>>,
-    chains: Mutex<BTreeMap<Start, Chain>>,
+    chains: Mutex<Chains>,
 }
 
 /// The values of one deploy that are not known. Paths are relative to the root.
@@ -120,6 +120,24 @@ impl ValueSources {
         all
     }
 
+    /// Returns sources without any file if a change has none of these, which saves building the chains.
+    /// `is_changed` gets absolute paths.
+    pub(crate) fn emptied_unless(
+        &self,
+        files: &dyn Files,
+        is_changed: impl Fn(&Path) -> bool,
+    ) -> Option<Self> {
+        let all = self
+            .script_paths
+            .iter()
+            .chain(&self.deploying)
+            .chain(self.env_files.values().flatten())
+            .chain(&self.files);
+        let is_large = |it: &Path| files.size(it).is_ok_and(|it| it > MAX_VALUE as u64);
+        let is_kept = all.map(|it| self.root.join(it)).all(|it| is_large(&it) || !is_changed(&it));
+        is_kept.then(|| Self { root: self.root.clone(), ..Self::default() })
+    }
+
     /// Returns the absolute paths of the files in which going from `old` to `new` alters one of the open values.
     pub(crate) fn altered(
         &self,
@@ -138,6 +156,9 @@ impl ValueSources {
             .zip(texts)
             .map(|((path, link), texts)| Versions::of(path, link, texts))
             .collect();
+        if files.iter().all(|it| it.texts[0] == it.texts[1]) {
+            return Vec::new();
+        }
         let mut names = open.variables.clone();
         for it in &open.placeholders {
             names.extend(references(it).into_iter().map(str::to_owned));
@@ -179,14 +200,11 @@ impl ValueSources {
             .get(&start.place.0)
             .and_then(|it| it.iter().rfind(|it| it.line <= start.place.1));
         start.place.1 = part.map_or(start.place.1, |it| it.line);
-        let mut chains = self.chains.lock().unwrap_or_else(PoisonError::into_inner);
-        let mut chain =
-            Chain::clone(chains.entry(start).or_insert_with_key(|it| self.chain(it, scripts)));
-        drop(chains);
+        let mut chain = self.chain(&start, scripts);
         let is_above = |folder: &str| {
             [&open.stack_file, &open.start.place.0]
                 .iter()
-                .any(|it| std::path::Path::new(it).starts_with(folder))
+                .any(|it| Path::new(it).starts_with(folder))
         };
         let is_of_ansible = open.placeholders.iter().any(|it| it.starts_with("{{"))
             || chain
