@@ -257,7 +257,7 @@ impl<'a> Versions<'a> {
                 link.mentions.is_empty() && kind(path).is_some() && !path.contains("vars")
             })
         });
-        let [old, new] = [old, new].map(|it| split(path, &it.unwrap_or_default()));
+        let [old, new] = of_both(&[old, new], |it| split(path, it.as_deref().unwrap_or_default()));
         let lacks = |parts: &[Part], part: &Part| parts.iter().all(|it| it.name != part.name);
         let is_renamed = new.iter().any(|it| link.has(it) && lacks(&old, it));
         let leads = |it: &&Part| link.has(it) || is_renamed && lacks(&new, it);
@@ -265,6 +265,13 @@ impl<'a> Versions<'a> {
             .map(|parts| parts.iter().filter(leads).map(|it| it.text.as_str()).collect());
         Self { path, link, texts }
     }
+}
+
+/// Maps the versions before and after a change, and calls `map` only once if they are equal.
+fn of_both<T: PartialEq, U: Clone>([old, new]: &[T; 2], map: impl Fn(&T) -> U) -> [U; 2] {
+    let first = map(old);
+    let second = if old == new { first.clone() } else { map(new) };
+    [first, second]
 }
 
 /// Returns for each file, before and after the change, the texts that decide the values of `names` and `placeholders`.
@@ -282,7 +289,7 @@ fn relevant(
         settings(text, names).into_iter().chain(replacing.map(|it| it.trim().to_owned())).collect()
     };
     let mut found: Vec<[IndexSet<String>; 2]> =
-        files.iter().map(|it| it.texts.each_ref().map(own)).collect();
+        files.iter().map(|it| of_both(&it.texts, own)).collect();
     let values: Vec<String> = found
         .iter()
         .flat_map(|it| &it[1])
@@ -324,8 +331,11 @@ fn relevant(
             let mentioned =
                 loaded.iter().filter(|it| it.link.mentions.iter().any(|it| text.contains(it)));
             found.extend(mentioned.map(|it| it.path.to_owned()));
+            let callees: Vec<&str> =
+                callees.iter().copied().filter(|it| text.contains(it)).collect();
             for line in text
                 .lines()
+                .filter(|line| callees.iter().any(|it| line.contains(it)))
                 .filter(|it| !is_message(it) && !it.contains("docker ") && !it.contains("name:"))
             {
                 let called = callees

@@ -7,7 +7,7 @@ const GLOBAL_KEYS: [&str; 6] =
     ["before_script", "default", "include", "spec", "variables", "workflow"];
 
 /// Consecutive lines of a file, without comments and empty lines.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct Part {
     /// The name of the job or target, or `None` for lines that apply to all.
     pub(super) name: Option<String>,
