@@ -25,6 +25,12 @@ impl Default for Version {
 impl Version {
     /// Reads the tag of an image. A tag without a patch number follows the newest patch.
     pub(super) fn of(image: &str) -> Self {
+        // In `v2.${MINOR}`, the start is known.
+        let start = image::tag(image).and_then(|it| it.split_once(".$")).map(|it| it.0);
+        let start = start.filter(|it| !it.contains('$')).map(image::version).unwrap_or_default();
+        if !start.is_empty() {
+            return Self { low: release(&start, 0), high: release(&start, LAST) };
+        }
         let tag = image::tag(image).filter(|it| !it.contains('$'));
         let mut numbers = tag.map(image::version).unwrap_or_default();
         if numbers.is_empty() {
