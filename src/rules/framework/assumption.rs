@@ -84,8 +84,10 @@ impl Assumption {
             Self::NoBaseFile | Self::StandIn | Self::UnreadLinesDoNotMatter => None,
             Self::WholeStack { is_unseen: true, .. } => {
                 let rule = rule?;
-                // No other file takes a secret back.
-                let can_be_repaired = finding.severity == Severity::Error && !rule.is_of_secrets;
+                // No other file takes a secret back, and one rarely closes a page.
+                let can_be_repaired = finding.severity == Severity::Error
+                    && !rule.is_of_secrets
+                    && !rule.traits.needs_visitors;
                 (!rule.is_of_absence && !can_be_repaired).then_some(Severity::Warning)
             }
             _ => Some(Severity::Warning),
