@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::cluster::running::Running;
+use swarm_plan_core::image::repository;
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::plan::{Assumptions, Plan};
 use swarm_plan_core::source::{Sources, Span};
@@ -259,6 +260,11 @@ fn identify(findings: &mut [Finding], stack: &Stack, sources: &Sources, environm
         let hash = values.entry(it.place.span).or_default();
         *hash = step(*hash, environment.get(&it.name).map_or("", String::as_str));
     }
+    let images = stack.services.iter().filter_map(|it| {
+        let name = repository(&it.image.as_ref()?.value);
+        (!name.contains('$')).then(|| (it.name.value.as_str(), step(0, name)))
+    });
+    let images: BTreeMap<&str, u64> = images.collect();
     for finding in findings {
         // Each wrong value needs a correction of its own. Other findings are about the written text.
         let depends_on_values = finding.is_certain && finding.stops != Stops::Nothing;
@@ -280,6 +286,15 @@ fn identify(findings: &mut [Finding], stack: &Stack, sources: &Sources, environm
             };
             finding.subjects.push(subject);
         }
-        finding.identities = finding.subjects.iter().map(|it| Identity::of(it, marked)).collect();
+        let identity = |subject: &Subject| {
+            let image = match subject {
+                Subject::Key { service: Some(name), .. } if !marked.is_secret => {
+                    images.get(name.as_str()).copied()
+                }
+                _ => None,
+            };
+            Identity { image, ..Identity::of(subject, marked) }
+        };
+        finding.identities = finding.subjects.iter().map(identity).collect();
     }
 }

@@ -1,7 +1,8 @@
 //! Matches the findings of two states: a change adds, keeps or repairs each of them.
 //!
 //! 1. A finding with the rule, the subject and the value of an earlier one is old.
-//! 2. So is one with the rule and the content of a finding that the change removes, because it has moved.
+//! 2. So is one with the rule and the content of a finding that the change removes, because it has moved. It does not
+//!    move to a service with another image.
 //! 3. All others are new. So is a finding with a further subject, or with a higher level.
 
 use std::cmp::Reverse;
@@ -134,7 +135,14 @@ impl<'a> Tally<'a> {
             }
             let mut taken = FxHashSet::default();
             later.retain(|(at, entry)| {
-                let same = likeness.key(entry, false).and_then(|it| candidates.get_mut(&it)?.pop());
+                let fits = |other: &usize| {
+                    let images = earlier[*other].identity.image.zip(entry.identity.image);
+                    !matches!(likeness, Likeness::Moved) || images.is_none_or(|it| it.0 == it.1)
+                };
+                let same = likeness.key(entry, false).and_then(|key| {
+                    let all = candidates.get_mut(&key)?;
+                    all.iter().rposition(fits).map(|it| all.remove(it))
+                });
                 are_new[*at] |= same.is_some_and(|it| earlier[it].severity < entry.severity);
                 taken.extend(same);
                 same.is_none()

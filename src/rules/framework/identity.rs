@@ -12,6 +12,8 @@ pub(crate) struct Identity {
     pub value: Option<u64>,
     /// All that stays the same if it moves to another service or stack; `None` if that is not known.
     pub content: Option<u64>,
+    /// The repository of its service's image, if it can move only with that service. It is not saved.
+    pub image: Option<u64>,
     pub privacy: Privacy,
 }
 
@@ -67,7 +69,7 @@ impl Identity {
                 (stacks.iter().fold(claim, |hash, it| step(hash, it)), None, claim, of_name)
             }
         };
-        Self { subject, value, content: Some(content), privacy }
+        Self { subject, value, content: Some(content), image: None, privacy }
     }
 
     /// Returns what a report may say of it, or `None` if that is nothing. The report masks its text if it
@@ -91,6 +93,7 @@ impl SavedSubject {
             subject: hash(&self.id)?,
             value: self.value.as_ref().and_then(hash),
             content: self.content.as_ref().and_then(hash),
+            image: None,
             privacy: Privacy::None,
         })
     }
