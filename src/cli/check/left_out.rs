@@ -68,7 +68,7 @@ fn describe_skipped(file: &LeftOut) -> String {
 
 fn describe_reason(file: &LeftOut) -> Cow<'static, str> {
     Cow::Borrowed(match &file.reason {
-        Reason::Development => "it is for Compose; see `swarm-plan convert`",
+        Reason::Development => "it is for Compose; see `swarm-plan convert --help`",
         Reason::Sample if is_retired(&file.path) => "its path shows that it is retired",
         Reason::NoServices => "it has no `services`",
         Reason::NoSign => "nothing deploys it, and it has no key that only Swarm reads",
