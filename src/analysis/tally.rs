@@ -87,7 +87,7 @@ pub(crate) fn is_of_leaks(rule: &str) -> bool {
 
 fn entries(home: u64, finding: &Finding, can_leave: bool) -> Vec<Entry<'static>> {
     let mut identities = finding.identities.clone();
-    // Another use of the same name is no further subject.
+    // Repeated uses of one name count as one subject.
     identities.sort_unstable();
     identities.dedup();
     let (rule, severity) = (finding.rule, finding.severity);

@@ -49,7 +49,7 @@ const BY_LOCATION: &[Matcher] = &[
     |it| MatchKey { line: it.range.start.line, ..it.match_key() },
 ];
 
-/// Returns whether one of the `saved` findings accepts each finding of `stacks` that is no copy. A saved finding
+/// Returns whether one of the `saved` findings accepts each finding of `stacks`, except duplicates. A saved finding
 /// accepts at most one. Their fingerprints have paths from `folder`.
 pub(crate) fn accepted(saved: &[SavedFinding], stacks: &[StackReport], folder: &Path) -> Vec<bool> {
     let found = findings(stacks, folder);
@@ -70,7 +70,7 @@ pub(crate) fn accepted(saved: &[SavedFinding], stacks: &[StackReport], folder: &
     accepted
 }
 
-/// Converts the findings that are no copies to their saved form.
+/// Converts the findings to their saved form, and skips duplicates.
 fn findings(stacks: &[StackReport], folder: &Path) -> Vec<SavedFinding> {
     let parts = stacks.iter().map(|stack| {
         let (listed, copies): (Vec<_>, Vec<_>) =

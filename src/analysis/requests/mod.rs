@@ -1,4 +1,4 @@
-//! What requests see of an update. [`Entrance`] is their way to a service, and [`Outage`] the time in which they fail.
+//! How an update affects requests. [`Entrance`] is their route to a service, and [`Outage`] the time in which they fail.
 
 mod outage;
 mod remedy;
@@ -28,7 +28,7 @@ const REFRESH: u64 = 15_000;
 pub(crate) enum Way {
     /// No way from the outside is known.
     None,
-    /// The routing mesh, or a proxy that uses the virtual address. Both follow the tasks at once.
+    /// The routing mesh, or a proxy that uses the virtual address. Both notice task changes immediately.
     VirtualAddress,
     HostPort,
     /// Traefik holds the addresses of the tasks, and reads them again after `refresh` milliseconds. `edit` ends
@@ -104,7 +104,7 @@ impl Entrances {
 }
 
 impl Entrance {
-    /// Returns the most milliseconds for which Traefik still uses a task that has been told to stop.
+    /// Returns the longest time, in milliseconds, that Traefik keeps using a task that has been told to stop.
     pub(crate) fn lag(&self) -> Option<u64> {
         let Way::Traefik { refresh, .. } = self.way else { return None };
         refresh.checked_sub(WITHDRAWAL).filter(|it| *it > 0)

@@ -25,7 +25,7 @@ pub struct Recipe {
     pub arguments: Variables,
 }
 
-/// What the scripts of a repository prepare for one stack, above all its images.
+/// What the scripts of a repository prepare for one stack, mainly its images.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Builds {
     /// The builds of all scripts.
