@@ -55,6 +55,7 @@ mod covered;
 mod dollars;
 pub(crate) mod engines;
 mod entry;
+mod execution;
 mod files;
 mod fixes;
 mod former;

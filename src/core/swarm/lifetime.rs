@@ -7,6 +7,7 @@ use crate::stack::Service;
 use crate::stack::field::known_items;
 use crate::swarm::spec::ServiceSpec;
 use crate::value::shell::is_shell;
+use crate::value::shell::script_index;
 
 /// How long the program of a service is meant to run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -214,7 +215,7 @@ const ONE_SHOT_COMMANDS: &[(&str, &[&str])] = &[
 /// `words` are those of the entrypoint and of the command.
 pub fn one_shot_word(words: &[&str]) -> Option<usize> {
     let script = words.iter().position(|it| it.starts_with('-') && it.ends_with('c'));
-    let script = script.map(|at| at + 1);
+    let script = script.and_then(|at| Some(at + script_index(&words[at..])?));
     if let Some(at) = script.filter(|at| words.get(*at).is_some_and(|it| it.trim().contains(' '))) {
         let steps = words[at].split([';', '\n']).flat_map(|it| it.split("&&"));
         let steps = steps.map(|it| it.split("||").next().unwrap_or(it).trim());

@@ -39,7 +39,9 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::execution::{Program, programs};
 use crate::rules::files::{config_path, secret_path};
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{New, Patch};
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -70,7 +72,8 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         if may_run || reference.place.is_unset() {
             continue;
         }
-        let message = if started.contains(&target.as_str()) {
+        let program = started.iter().find(|it| it.word.value == target);
+        let message = if program.is_some() {
             format!("the container cannot execute {}", path(&target))
         } else if image(service).is_some_and(|it| wants_executable(&it.value, &target)) {
             format!("the image ignores {}, which is not executable", path(&target))
@@ -84,19 +87,20 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             None => site.and_then(|it| it.insert(&["mode"], New::Inline("0555".to_owned()))),
         };
         found
+            .draft()
+            .assuming(program.is_some_and(|it| !it.is_certain).then_some(Assumption::Likely))
             .report(place, message)
             .help("add `mode: 0555` to the config in the service")
             .fix(Patch::risky(patch, "allow everyone to execute it"));
     }
 }
 
-/// Returns the programs that the container executes directly: the first words of its entrypoint,
-/// command and health check.
-fn started(service: &Service) -> Vec<&str> {
+/// Returns the programs that the container executes directly, including that of its health check.
+fn started(service: &Service) -> Vec<Program<'_>> {
     let test = service.healthcheck.as_ref().filter(|it| !it.test_is_shell);
     let test = test.and_then(|it| it.test.get(1));
-    let entrypoint = service.entrypoint.as_ref().and_then(|it| it.first());
-    // An image's entrypoint script usually ends by executing the command.
-    let command = service.command.as_ref().and_then(|it| it.first());
-    [entrypoint, command, test].into_iter().flatten().map(|it| it.value.as_str()).collect()
+    test.map(|word| Program { word, is_certain: true })
+        .into_iter()
+        .chain(programs(service))
+        .collect()
 }

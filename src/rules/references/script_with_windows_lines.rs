@@ -43,9 +43,9 @@ use swarm_plan_core::image::program::Role;
 use swarm_plan_core::image::{has_role, wants_executable};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
-use swarm_plan_core::value::shell::is_shell;
 
 use crate::rules::calls::config::marked_for_nginx;
+use crate::rules::execution::runs_file;
 use crate::rules::files::config_path;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
@@ -104,17 +104,12 @@ fn check_mark(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 
 /// Whether the container runs a file as a script.
 fn is_run(service: &Service, target: &str) -> bool {
-    let mut words = [&service.entrypoint, &service.command].into_iter().flatten();
-    let by_words = words.any(|words| {
-        let at = words.iter().position(|it| it.value == target);
-        at.is_some_and(|at| at == 0 || is_shell(&words[at - 1].value))
-    });
     let in_text = |it: &str| {
         ending(target) == Some("sh")
             && it.split(|c: char| c.is_whitespace() || ";&|\"'".contains(c)).any(|it| it == target)
     };
     let mut texts = [&service.entrypoint, &service.command].into_iter().flatten().flatten();
-    by_words
+    runs_file(service, target)
         || texts.any(|it| it.value.contains(' ') && in_text(&it.value))
         || image(service).is_some_and(|it| wants_executable(&it.value, target))
 }

@@ -33,8 +33,8 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::is_true;
 use swarm_plan_core::stack::{Service, Stack};
-use swarm_plan_core::value::shell::is_shell;
 
+use crate::rules::execution::{ShellScript, shell_script};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::may_be_job;
@@ -52,14 +52,10 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    let words: Vec<_> = service.entrypoint.iter().chain(&service.command).flatten().collect();
-    let [first, option, script, ..] = words.as_slice() else { return };
-    if is_shell(&first.value)
-        && option.value.ends_with('c')
-        && !script.value.contains("exec ")
-        && !is_true(&service.init)
-        && !may_be_job(service)
-    {
+    let Some(ShellScript { text: script, is_first: true, .. }) = shell_script(service) else {
+        return;
+    };
+    if !script.value.contains("exec ") && !is_true(&service.init) && !may_be_job(service) {
         found
             .report(script.place, "the shell might not forward the stop signal to the program")
             .help("write `exec` before the command, or add `init: true`");
