@@ -1,7 +1,7 @@
 //! Finds what the findings of a stack assume about its unknown inputs, such as the default of a variable, and
 //! removes the fixes that could be wrong.
 
-use rustc_hash::FxHashMap;
+use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_core::stack::problem::FileStep;
 use swarm_plan_core::stack::unknown::Partial;
@@ -11,10 +11,11 @@ use swarm_plan_core::yaml::Node;
 use crate::rules;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::{Diagnostic, Safety, Severity};
-use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::{Group, Rule};
+use crate::rules::framework::finding::{Finding, Origin};
+use crate::rules::framework::rule::{Group, Rule, Stops};
 use crate::rules::framework::subject::Subject;
 use crate::rules::framework::suppression::Directive;
+use crate::rules::words::is_spelling;
 
 /// The parts of one stack that are unknown or assumed.
 #[derive(Debug)]
@@ -26,6 +27,8 @@ pub(super) struct Uncertainty<'a> {
     /// The spans of the problems from the loader and the converter, and whether each file has the
     /// problem by itself, before the files are merged.
     problems: FxHashMap<Span, bool>,
+    /// The spans of the problems that no step of the deploy repairs. Empty if it has no such step.
+    typos: FxHashSet<Span>,
 }
 
 impl<'a> Uncertainty<'a> {
@@ -42,13 +45,17 @@ impl<'a> Uncertainty<'a> {
                 && !rules::is_compose_only(problem);
             *problems.entry(problem.span).or_default() |= is_of_file;
         }
-        Self { stack, sources, uses, problems }
+        let mut typos = FxHashSet::default();
+        if !stack.unknown.steps.is_empty() {
+            typos.extend(stack.problems.iter().filter(|it| rules::is_typo(it)).map(|it| it.span));
+        }
+        Self { stack, sources, uses, problems, typos }
     }
 
     /// Adds to each finding what it assumes, and removes the fixes that could be wrong.
     pub(super) fn add_assumptions(&self, findings: &mut Vec<Finding>) {
         for finding in findings.iter_mut() {
-            let assumption = self.about_role(finding);
+            let assumption = self.about_role(finding).or_else(|| self.about_steps(finding));
             finding.assumptions.extend(assumption);
         }
         let unknown = &self.stack.unknown;
@@ -84,8 +91,29 @@ impl<'a> Uncertainty<'a> {
             .then_some(Assumption::Reachable)
     }
 
+    /// Returns what an error assumes about a step of the deploy that is not understood.
+    fn about_steps(&self, finding: &Finding) -> Option<Assumption> {
+        let step = self.stack.unknown.steps.first()?;
+        let entry = rules::find(finding.rule)?;
+        let is_of_file = finding.origin == Origin::State
+            && finding.conflict().is_none()
+            && entry.rule.group != Group::Secrets
+            && self.stack.files.iter().any(|it| it.source == finding.span.source);
+        let can_be_repaired =
+            entry.traits.stops == Stops::Deploy || rules::is_of_absence(entry.rule);
+        let is_typo = self.typos.contains(&finding.span)
+            || finding.fix.as_ref().is_some_and(|it| is_spelling(&it.title));
+        (is_of_file && can_be_repaired && !is_typo).then(|| Assumption::NotRepairedBy(step.clone()))
+    }
+
+    /// Whether Docker may not meet a problem: a step can repair it, or the deploy can set its variable.
+    pub(super) fn doubts(&self, problem: &Problem) -> bool {
+        !self.stack.unknown.steps.is_empty() && !self.typos.contains(&problem.span)
+            || self.rests_on_default(problem)
+    }
+
     /// Whether Docker has a problem only with the value that a variable is assumed to have.
-    pub(super) fn rests_on_default(&self, problem: &Problem) -> bool {
+    fn rests_on_default(&self, problem: &Problem) -> bool {
         let is_of_value = problem.refusal.as_ref().is_some_and(|it| match it.step {
             Step::File(_, step) => step > FileStep::Interpolate,
             step => step > Step::Read,

@@ -169,12 +169,11 @@ fn convert(
     let is_partial = stack.unknown.partial.is_some();
     // The tool that merges them may be Compose, which understands more keys.
     let certain = stack.problems.iter().filter(|it| !is_partial || !rules::is_compose_only(it));
-    // `check` only warns of a default that Docker refuses, because the deploy may set the variable.
+    // `check` only warns of a refusal that the deploy may prevent.
     let uncertainty = OnceCell::new();
     let refusals = certain.filter(|it| it.refusal.is_some());
-    let (doubtful, certain): (Vec<_>, Vec<_>) = refusals.partition(|it| {
-        uncertainty.get_or_init(|| Uncertainty::new(stack, sources)).rests_on_default(it)
-    });
+    let (doubtful, certain): (Vec<_>, Vec<_>) = refusals
+        .partition(|it| uncertainty.get_or_init(|| Uncertainty::new(stack, sources)).doubts(it));
     for key in doubtful.iter().filter_map(|it| it.service.as_ref()) {
         let is_refused = certain.iter().any(|it| it.service.as_ref() == Some(key));
         if let Some(spec) = specs.services.get(key).filter(|_| !is_refused) {

@@ -25,6 +25,7 @@ pub(crate) mod neighbors;
 mod not_checked;
 pub(crate) mod old_state;
 mod paths;
+mod reach;
 mod read;
 pub(crate) mod report;
 pub(crate) mod review;
@@ -60,7 +61,7 @@ use crate::deployers::{Flags, Method};
 use crate::repository::disk;
 use crate::repository::project::{
     Configuration, DeployId, Deployment, Evidence, Origin, Project, Route, SettingsFile,
-    SkippedInventory, ValueSources, deployed_by, label,
+    SkippedInventory, deployed_by, label,
 };
 
 /// The deploy of one stack. Paths are as the user sees them, and `-` is standard input.
@@ -136,8 +137,12 @@ pub(crate) struct StackDeploy {
     pub is_stray: bool,
     /// The ways in which the repository deploys the stack.
     pub routes: Vec<Route>,
-    /// The files from which its unknown values may come.
-    pub value_sources: Arc<ValueSources>,
+    /// The names of the files in which it is saved on its way to Docker.
+    pub saved_as: Vec<String>,
+    /// The changed files that may reach it, if a change is judged.
+    pub reach: Option<Arc<reach::Reach>>,
+    /// Whether a change gives it the port of a stack that it was planned with, or gives its port to one.
+    pub has_disputed_port: bool,
 }
 
 /// The absolute path of the inventory of one stack, or `None` if the stack is to have none.
@@ -167,7 +172,7 @@ impl StackDeploy {
             root: project.root.clone(),
             method: facts.method,
             routes: facts.routes,
-            value_sources: Arc::clone(&project.value_sources),
+            saved_as: facts.saved_as,
             evidence: facts.evidence,
             comment: facts.comment,
             from: Some(stack.from.clone()),

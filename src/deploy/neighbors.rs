@@ -10,7 +10,7 @@ use crate::deploy::footprint::{Created, Footprint, Loaded, Purpose};
 use crate::deploy::{StackDeploy, Workspace, together};
 use crate::repository::disk::{absolute, is_handed_over};
 use crate::repository::project::Origin;
-use crate::repository::project::{Home, Member, Route, related_stacks};
+use crate::repository::project::{Home, Member, Site, related_stacks};
 
 /// Gives each deploy its neighbors among `deploys` and `others`, which are the stacks of the repository
 /// that the user has not chosen.
@@ -85,22 +85,18 @@ fn relate(
     let mentions: Vec<_> = homes.iter().map(|it| mentions_networks(it, workspace)).collect();
     let has_external = mentions.iter().any(|it| it.1);
     let members =
-        homes.into_iter().zip(&all).zip(mentions).map(|((home, deploy), (networks, _))| {
-            // The commands of a document are only examples.
-            let routes = if home.by.is_some() { deploy.routes.clone() } else { Vec::new() };
-            Member {
-                home,
-                routes,
-                may_share_network: networks && has_external,
-                evidence: deploy.evidence,
-                is_for_development: deploy.node_signs.is_for_development,
-                place: match &deploy.from {
-                    Some(Origin::Deployed { path, line } | Origin::Settings { path, line }) => {
-                        Some((path.clone(), *line))
-                    }
-                    _ => None,
-                },
-            }
+        homes.into_iter().zip(&all).zip(mentions).map(|((home, deploy), (networks, _))| Member {
+            home,
+            routes: deploy.site().routes.to_vec(),
+            may_share_network: networks && has_external,
+            evidence: deploy.evidence,
+            is_for_development: deploy.node_signs.is_for_development,
+            place: match &deploy.from {
+                Some(Origin::Deployed { path, line } | Origin::Settings { path, line }) => {
+                    Some((path.clone(), *line))
+                }
+                _ => None,
+            },
         });
     let members: Arc<[Member]> = members.collect();
     let inventories: BTreeSet<_> = deploys.iter().filter_map(|it| it.nodes.as_ref()).collect();
@@ -189,10 +185,16 @@ impl<'a> Objects<'a> {
 impl StackDeploy {
     /// Whether two deploys have different inventories or targets, or are for different environments.
     pub(crate) fn is_apart_from(&self, other: &Self) -> bool {
-        let meets = |own: &Route| other.routes.iter().any(|it| own.meets(it));
-        let has_routes = !self.routes.is_empty() && !other.routes.is_empty();
-        self.nodes.as_ref().zip(other.nodes.as_ref()).is_some_and(|it| it.0 != it.1)
-            || has_routes && !self.routes.iter().any(meets)
+        self.site().is_apart_from(other.site())
+    }
+
+    /// Returns what shows where the stack runs. The commands of a document are only examples.
+    pub(crate) fn site(&self) -> Site<'_> {
+        Site {
+            nodes: self.nodes.as_deref(),
+            routes: if self.script().is_some() { &self.routes } else { &[] },
+            is_for_development: self.node_signs.is_for_development,
+        }
     }
 }
 
@@ -205,7 +207,7 @@ fn home(deploy: &StackDeploy, is_live: bool) -> Home {
         by: deploy.script().map(|it| deploy.root.join(it)),
         files: files.collect(),
         nodes,
-        is_named: deploy.is_named,
+        is_named: deploy.is_named || deploy.has_disputed_port,
     }
 }
 

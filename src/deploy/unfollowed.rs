@@ -5,18 +5,21 @@ use std::path::{Path, PathBuf};
 
 use swarm_plan_core::source::{Files, clean, decode};
 use swarm_plan_core::stack::Stack;
-use swarm_plan_core::stack::field::known_items;
-
 use swarm_plan_core::stack::model::text;
+use swarm_plan_core::stack::unknown::Partial;
 
 use crate::analysis::not_checked::GivenUp;
 use crate::deploy::Inputs;
+use crate::deploy::reach::Unknowns;
 use crate::repository::disk;
 use crate::repository::disk::changes::changes_below;
-use crate::repository::project::{Evidence, OpenValues, Origin, Start};
+use crate::repository::project::{Evidence, Origin, path};
 
 /// The most files of one mount that are compared.
 const MAX_FILES: usize = 2000;
+
+/// The most directories above a checkout on a node.
+const MAX_DEPTH: usize = 32;
 
 impl Inputs {
     /// Returns the paths of the files that differ from the commit `old`, and that a service of `stack` mounts
@@ -28,9 +31,11 @@ impl Inputs {
         old: &dyn Files,
         restarts: &dyn Fn(&str) -> bool,
     ) -> Vec<String> {
-        let mounted =
-            mounted(stack, restarts).into_iter().filter(|it| old.committed(it).len() <= MAX_FILES);
-        let mounted = mounted.filter_map(|it| changes_below(it, old).next());
+        let mounted = self
+            .mounted(stack, Some(old), restarts)
+            .into_iter()
+            .filter(|it| old.committed(it).len() <= MAX_FILES);
+        let mounted = mounted.filter_map(|it| changes_below(&it, old).next());
         let filtered = self.needed_files(stack).into_iter().filter(|it| old.hides_change(it));
         mounted
             .chain(filtered)
@@ -46,15 +51,18 @@ impl Inputs {
         old: &dyn Files,
         restarts: &dyn Fn(&str) -> bool,
     ) -> Vec<GivenUp> {
-        let large =
-            mounted(stack, restarts).into_iter().filter(|it| old.committed(it).len() > MAX_FILES);
+        let large = self
+            .mounted(stack, Some(old), restarts)
+            .into_iter()
+            .filter(|it| old.committed(it).len() > MAX_FILES);
         let reason = "the mount has too many files to compare";
-        large.map(|it| GivenUp { path: self.shown_path(it.into()), line: None, reason }).collect()
+        large.map(|it| GivenUp { path: self.shown_path(it), line: None, reason }).collect()
     }
 
-    /// Returns the files in which the change may alter a value of the stack that is unknown, or has its default.
+    /// Returns the files in which the change may alter an unknown value of the stack, or the result of an unknown step.
     fn altered_sources(&self, stack: &Stack, old: &dyn Files) -> Vec<PathBuf> {
         let deploy = &self.deploy;
+        let Some(reach) = &deploy.reach else { return Vec::new() };
         let passed =
             stack.services.iter().flat_map(|it| &it.environment).filter(|it| it.value.is_none());
         let used = stack.variables.iter().map(|it| &it.name).chain(passed.map(|it| &it.name.value));
@@ -62,8 +70,24 @@ impl Inputs {
             !self.environment.contains_key(*it) || stack.unknown_variables.contains(*it)
         };
         let mut variables: BTreeSet<String> = used.filter(is_open).cloned().collect();
-        let mut placeholders: Vec<&str> = stack.unknown.marks.iter().map(String::as_str).collect();
-        if variables.is_empty() && placeholders.is_empty() {
+        let mut placeholders = stack.unknown.marks.clone();
+        let steps = stack.unknown.steps.clone();
+        let name = |it: &String| path::name(it).to_owned();
+        let mut products: BTreeSet<_> = stack.files_elsewhere.iter().map(name).collect();
+        if let Some(Partial::MissingFile(file)) = &stack.unknown.partial {
+            products.insert(name(file));
+        }
+        if !steps.is_empty() {
+            products.extend(deploy.saved_as.iter().cloned());
+        }
+        if !variables.is_empty() {
+            products.extend(deploy.method.absent_env_files.iter().map(name));
+        }
+        if variables.is_empty()
+            && placeholders.is_empty()
+            && steps.is_empty()
+            && products.is_empty()
+        {
             return Vec::new();
         }
         let absolute = |path: &PathBuf| Some(clean(&disk::absolute(path).ok()?));
@@ -76,7 +100,7 @@ impl Inputs {
                     .replace('\\', "/"),
             )
         };
-        let Some(stack_file) = deploy.files.first().and_then(inside) else { return Vec::new() };
+
         // The comparison shows a variable that is new in the stack.
         let texts = deploy.files.iter().map(|it| decode(old.read(&absolute(it)?).ok()?).ok());
         if let Some(text) = texts.collect::<Option<String>>().filter(|_| !stack.tool.is_merged) {
@@ -85,28 +109,55 @@ impl Inputs {
         }
         let is_deployed = deploy.evidence == Evidence::Deployed;
         let place = match &deploy.from {
-            Some(Origin::Deployed { path, line }) if is_deployed => (path.clone(), *line),
-            _ => (stack_file.clone(), 0),
+            Some(Origin::Deployed { path, line }) if is_deployed => Some((path.clone(), *line)),
+            _ => None,
         };
         let runs = deploy.routes.iter().filter(|_| is_deployed).map(|it| it.run.clone()).collect();
         let loaded = deploy.method.loaded.files.iter().map(|it| it.path.clone());
         let env_files = loaded.chain(deploy.all_env_files().filter_map(inside)).collect();
-        let loads_more = is_deployed && deploy.given.others;
-        let open = OpenValues {
-            start: Start { runs, place },
-            stack_file,
+        let service_files = &self.object_files(stack) | &self.service_env_files(stack);
+        reach.of_deploy(&Unknowns {
+            place,
+            runs,
+            stack_files: deploy.files.iter().filter_map(inside).collect(),
+            env_files,
+            service_files: service_files.iter().filter_map(inside).collect(),
             variables,
             placeholders,
-            env_files,
-            loads_more,
-        };
-        deploy.value_sources.altered(&open, old, &*self.disk.0)
+            steps,
+            products,
+            lacks_source: false,
+        })
     }
-}
 
-/// Returns the sources of the bind mounts, except those of the services that `restarts` accepts.
-pub(super) fn mounted<'a>(stack: &'a Stack, restarts: &dyn Fn(&str) -> bool) -> BTreeSet<&'a Path> {
-    let services = stack.services.iter().filter(|it| !restarts(&it.name.value));
-    let binds = services.flat_map(|it| &it.volumes).filter(|it| text(it.kind.as_ref()) == "bind");
-    binds.flat_map(|it| known_items(&it.source)).map(|it| Path::new(&it.value)).collect()
+    /// Returns the sources of the bind mounts, except those of the services that `restarts` accepts.
+    ///
+    /// The nodes often have a checkout. So a path outside the repository stands for the longest path of the commit
+    /// `old` in which it ends, if that has at least two parts.
+    pub(super) fn mounted(
+        &self,
+        stack: &Stack,
+        old: Option<&dyn Files>,
+        restarts: &dyn Fn(&str) -> bool,
+    ) -> BTreeSet<PathBuf> {
+        let root = &self.deploy.root;
+        let in_checkout = |path: &Path| {
+            let (old, parts) = (old?, path.iter().collect::<Vec<_>>());
+            let mut ends = (1..parts.len().saturating_sub(1))
+                .take(MAX_DEPTH)
+                .map(|at| root.join(parts[at..].iter().collect::<PathBuf>()));
+            ends.find(|it| !old.committed(it).is_empty())
+        };
+        let services = stack.services.iter().filter(|it| !restarts(&it.name.value));
+        let sources = services.flat_map(|it| &it.volumes).filter_map(|mount| {
+            let source = mount.source.as_ref()?;
+            let path = Path::new(&source.value);
+            if source.place.is_unset() || !path.starts_with(root) {
+                in_checkout(path)
+            } else {
+                (text(mount.kind.as_ref()) == "bind").then(|| path.to_owned())
+            }
+        });
+        sources.collect()
+    }
 }

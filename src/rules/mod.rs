@@ -91,6 +91,7 @@ pub use part::{is_of_absence, is_part};
 pub(crate) use placement::placing::eligible;
 pub(crate) use placement::swarm_api_not_on_manager::needs_manager;
 pub(crate) use placement::unknown::disturbs_others;
+pub(crate) use refusals::causes::{is_typo, may_need_compose, needs_compose};
 pub(crate) use refusals::is_compose_key;
 pub(crate) use refusals::is_compose_only;
 pub use refusals::is_refusal;

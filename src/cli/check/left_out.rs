@@ -2,11 +2,13 @@
 
 use std::borrow::Cow;
 use std::fmt::Write as _;
+use std::path::Path;
 
 use crate::analysis::not_checked::{Gap, Kind, NotChecked};
 use crate::cli::terminal;
+use crate::deploy::read_text;
 use crate::output::{About, escaped};
-use crate::repository::project::{LeftOut, Reason, is_retired};
+use crate::repository::project::{LeftOut, Reason, is_retired, resembles_stack};
 
 /// The maximum number of skipped files listed in the error "no stack files found".
 const MAX_LISTED_FILES: usize = 5;
@@ -32,8 +34,14 @@ pub(in crate::cli) fn not_checked(left_out: &[LeftOut]) -> NotChecked {
 }
 
 /// Whether a skipped file is unlikely to be deployed to a swarm.
-pub(in crate::cli) fn is_minor(file: &LeftOut) -> bool {
+fn is_minor(file: &LeftOut) -> bool {
     matches!(file.reason, Reason::Development | Reason::Sample | Reason::NoServices)
+}
+
+/// Whether the report of a change names a skipped file that the change edits.
+pub(in crate::cli) fn is_worth_naming(file: &LeftOut) -> bool {
+    !is_minor(file)
+        || read_text(Path::new(&file.path)).is_ok_and(|it| resembles_stack(&file.path, &it))
 }
 
 /// Returns the line that `-v` prints for a stack: its name, its files and its origin.

@@ -11,7 +11,7 @@ mod repeated_options;
 mod stack_selection;
 
 pub(super) use arguments::{Arguments, Section};
-pub(super) use left_out::{is_minor as is_minor_file, not_checked as skipped_files};
+pub(super) use left_out::{is_worth_naming, not_checked as skipped_files};
 
 use std::path::Path;
 

@@ -99,7 +99,7 @@ pub(super) fn select(args: &Arguments, global: &Global) -> Result<Selected, Erro
             |path: &Path| stacks.chosen.iter().flat_map(|it| &it.files).any(|it| it == path);
         left_out.retain(|it| {
             let path = Path::new(&it.path);
-            !left_out::is_minor(it) && change.edits(path) && !is_checked(path)
+            change.edits(path) && left_out::is_worth_naming(it) && !is_checked(path)
         });
         skipped.clone_from(&change.gaps);
     }

@@ -98,7 +98,7 @@ pub(super) fn pairs(
         // "No changes" must not seem to cover the edit of a file that was taken for one of Compose.
         let is_quiet = change.relations.iter().all(|it| *it < Relation::Touched);
         let is_listed = |it: &LeftOut| {
-            !check::is_minor_file(it) || is_quiet && it.reason == Reason::Development
+            check::is_worth_naming(it) || is_quiet && it.reason == Reason::Development
         };
         skipped.retain(|it| is_listed(it) && change.edits(Path::new(&it.path)));
         gaps = check::skipped_files(&skipped);

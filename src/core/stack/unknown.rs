@@ -25,6 +25,8 @@ pub struct Unknown {
     pub name: bool,
     /// The evidence that the files are only a part of the stack.
     pub partial: Option<Partial>,
+    /// The programs that get the files before Docker does, and may change them in any way.
+    pub steps: Vec<String>,
     /// Strings in the stack files that a script replaces before the deploy, such as `__TAG__`.
     pub marks: Vec<String>,
     /// Whether the marks are the placeholders of a template.
@@ -35,6 +37,13 @@ pub struct Unknown {
     pub shared: bool,
     /// The files that may supply what the stack lacks. `None` if a deploy command lists its files.
     pub candidates: Option<Arc<Candidates>>,
+}
+
+impl Unknown {
+    /// Whether Docker gets these files as they are, and no others.
+    pub fn is_final(&self) -> bool {
+        self.partial.is_none() && self.steps.is_empty()
+    }
 }
 
 /// The values of a loaded stack that only its deploy knows.
@@ -180,6 +189,14 @@ impl Candidates {
             }
         }
         declarations
+    }
+}
+
+impl Stack {
+    /// Whether a service uses a network, volume, secret or config that the files do not declare.
+    #[doc(hidden)]
+    pub fn has_undeclared_object(&self) -> bool {
+        undeclared(self).iter().any(|(section, _)| *section != "services")
     }
 }
 

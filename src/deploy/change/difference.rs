@@ -72,6 +72,7 @@ impl Change {
             let (earlier, whole) = base.report(today, report, relations);
             let gone = base.subtract((&earlier, &whole), report, relations);
             if number == 0 {
+                super::excuses::confirm_refusals(base, today, &earlier, report);
                 difference.repaired = repaired(&gone, report);
                 base.add_departed(&earlier, report, &mut today.chosen);
                 base.describe(earlier, (today, report), &self.paths.searched, &mut difference);

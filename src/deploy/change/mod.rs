@@ -6,6 +6,7 @@
 mod base;
 mod consequences;
 mod difference;
+mod excuses;
 mod lost;
 mod paths;
 
@@ -18,12 +19,12 @@ use std::sync::Arc;
 
 use swarm_plan_core::parallel::in_parallel;
 
-use crate::analysis::not_checked::NotChecked;
+use crate::analysis::not_checked::{Kind, NotChecked};
 use crate::deploy::change::base::Base;
 use crate::deploy::change::paths::ChangedPaths;
 use crate::deploy::earlier::{self, EarlierProject};
 use crate::deploy::report::Stacks;
-use crate::deploy::{Error, Memory, StackDeploy, Texts};
+use crate::deploy::{Error, Memory, StackDeploy, Texts, relative};
 use crate::repository::disk::ReadAhead;
 use crate::repository::project::Project;
 
@@ -96,7 +97,8 @@ impl Change {
             revisions.push(Arc::new(revision.with_unversioned(unversioned.clone())));
         }
         let paths = ChangedPaths::new(request, &project.root, revisions.first().cloned());
-        paths.drop_unchanged_sources(&mut today.chosen);
+        let mut unread = paths.trace(project, &mut today.chosen);
+        unread.retain(|file| request.directory.as_ref().is_some_and(|it| file.starts_with(it)));
         today.workspace.memory = Arc::new(Memory::of_whole_stacks());
         let mut change = Self {
             paths,
@@ -105,6 +107,10 @@ impl Change {
             is_local: false,
             gaps: NotChecked::default(),
         };
+        change.gaps.add(
+            Kind::ChangedFiles,
+            unread.into_iter().map(|it| relative(it).display().to_string()),
+        );
         change.relate(today);
         if !change.has_any() && !change.paths.may_alter_search() {
             return Ok(change);
@@ -114,7 +120,7 @@ impl Change {
             let is_first = change.bases.is_empty();
             if is_first {
                 change.is_local = earlier.project().has_deploys_of(project);
-                change.gaps = lost::stack_files(&earlier, project);
+                change.gaps.extend(&lost::stack_files(&earlier, project));
             }
             let project = Some(&mut *project).filter(|_| is_first);
             change.bases.push(Base::new(earlier, request, today, project)?);
@@ -125,6 +131,7 @@ impl Change {
             *relation = base.relation(at, &today.chosen[at]).max(*relation);
         }
         base.reuse(today, |at| change.relations[at] == Relation::Apart);
+        excuses::keep_swarms(base, today, &change.relations);
         // The stacks that are not chosen were not asked what they read.
         change.is_local &=
             today.others.is_empty() && !change.relations.contains(&Relation::Bystander);

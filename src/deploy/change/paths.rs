@@ -9,12 +9,13 @@ use swarm_plan_core::source::Files;
 use swarm_plan_core::stack::Stack;
 
 use crate::deploy::change::{Relation, Request};
+use crate::deploy::reach::Reach;
 use crate::deploy::report::{Reads, Stacks};
-use crate::deploy::unfollowed::mounted;
 use crate::deploy::{Inputs, StackDeploy, Workspace, full_path};
 use crate::repository::disk::revision::Revision;
+use crate::repository::disk::touched;
 use crate::repository::disk::{Disk, Question, ReadAhead, is_in_index};
-use crate::repository::project::Origin;
+use crate::repository::project::{Origin, Project};
 
 /// The paths that differ from a base, or those that the user gives in their place.
 pub(super) struct ChangedPaths {
@@ -83,15 +84,27 @@ impl ChangedPaths {
         })
     }
 
-    /// Spares many stacks the search for the sources of their unknown values, if none of those has changed.
-    pub(super) fn drop_unchanged_sources(&self, deploys: &mut [StackDeploy]) {
-        let [first, _, ..] = deploys else { return };
-        let sources = Arc::clone(&first.value_sources);
-        let is_changed = |it: &Path| if self.is_commit { self.has(it) } else { self.differs(it) };
-        let Some(empty) = sources.emptied_unless(&Disk, is_changed).map(Arc::new) else { return };
-        for deploy in deploys.iter_mut().filter(|it| Arc::ptr_eq(&it.value_sources, &sources)) {
-            deploy.value_sources = Arc::clone(&empty);
+    /// Tells the deploys which changed files may reach them. Returns the absolute paths of those that reach a deploy
+    /// that is no stack.
+    pub(super) fn trace(
+        &self,
+        project: &Project,
+        deploys: &mut [StackDeploy],
+    ) -> BTreeSet<PathBuf> {
+        let Some(base) = &self.base else { return BTreeSet::new() };
+        let mut changed = base.staged().changed.clone();
+        match &self.given {
+            Some(given) if !given.iter().any(|it| it.is_dir()) => changed.extend(
+                given.iter().filter(|it| it.starts_with(&self.root)).map(|it| project.relative(it)),
+            ),
+            _ => changed.extend(touched::since_index(&self.root, &project.overview.files)),
         }
+        changed.retain(|it| self.given.is_none() || self.has(&project.path(it)));
+        let reach = Reach::new(project, deploys, base, changed).map(Arc::new);
+        for deploy in deploys {
+            deploy.reach.clone_from(&reach);
+        }
+        reach.map(|it| it.of_gaps(project)).unwrap_or_default()
     }
 
     /// Whether a given path is in a directory.
@@ -169,8 +182,9 @@ impl ChangedPaths {
     /// Whether a file has changed that only the deploy or a container reads.
     fn has_unread_input(&self, inputs: &Inputs, stack: &Stack) -> bool {
         let is_given = self.given.is_some();
-        let mut mounts = mounted(stack, &|_| false).into_iter();
-        mounts.any(|it| it.starts_with(&self.root) && self.is_given_below(it))
+        let old = self.base.as_deref().map(|it| it as &dyn Files);
+        let mut mounts = inputs.mounted(stack, old, &|_| false).into_iter();
+        mounts.any(|it| it.starts_with(&self.root) && self.is_given_below(&it))
             || self.base.as_deref().is_some_and(|base| {
                 let changed = inputs.unfollowed_changes(stack, base, &|_| is_given);
                 changed.iter().any(|it| !is_given || self.has(Path::new(it)))

@@ -17,6 +17,7 @@ mod path;
 mod recorded;
 mod remembered;
 pub mod revision;
+pub(crate) mod touched;
 pub mod walk;
 
 use std::fs::{self, File};

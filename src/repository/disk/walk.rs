@@ -104,6 +104,13 @@ pub(super) fn reason(text: &str) -> String {
     without_number(&text).trim_start_matches("./").to_owned()
 }
 
+/// Returns the path from `root` of the file that a path below it leads to, unless that is outside.
+pub(crate) fn link_target(root: &Path, path: &str) -> Option<String> {
+    let link = Some(root.join(path))
+        .filter(|it| !path.starts_with('/') && !path.starts_with("..") && it.is_file())?;
+    slashed(link.canonicalize().ok()?.strip_prefix(root.canonicalize().ok()?).ok()?)
+}
+
 #[cfg(test)]
 #[expect(clippy::unwrap_used, reason = "a test may panic")]
 mod tests {

@@ -1,9 +1,10 @@
 //! The files that deploy commands name, and that the repository does not have.
 
 use crate::repository::project::Evidence;
+use crate::repository::project::facts::Discovered;
 use crate::repository::project::script_facts::{ScriptFacts, Wanted};
 use crate::repository::project::shell::Source;
-use crate::repository::project::world::World;
+use crate::repository::project::world::{World, has_glob};
 use crate::repository::project::{path, placeholder};
 
 /// A file that a command would deploy if it existed. Paths are relative to the root.
@@ -13,7 +14,7 @@ pub(crate) struct AbsentFile {
     pub script: String,
     /// The one-based line of the deploy.
     pub line: usize,
-    /// Whether a script runs the command, and none generates the file.
+    /// Whether a script runs the command, none generates the file, and discovery has not found it elsewhere.
     pub is_needed: bool,
     /// The path from each directory in which the command may run.
     paths: Vec<String>,
@@ -33,7 +34,7 @@ impl AbsentFile {
 }
 
 /// Returns the absent files of all deploy commands, and those from which their scripts generate a file.
-pub(super) fn find(world: &World, facts: &ScriptFacts) -> Vec<AbsentFile> {
+pub(super) fn find(world: &World, facts: &ScriptFacts, stacks: &[Discovered]) -> Vec<AbsentFile> {
     let mut absent = Vec::new();
     for deploy in &facts.deploys {
         let paths = |source: &Source| {
@@ -60,10 +61,21 @@ pub(super) fn find(world: &World, facts: &ScriptFacts) -> Vec<AbsentFile> {
         let is_made = |file: &String| {
             facts.made.iter().any(|it| path::name(&it.file.path) == path::name(file))
         };
+        let is_found = |file: &String| {
+            let mut own = stacks.iter().filter(|it| {
+                it.facts
+                    .routes
+                    .iter()
+                    .any(|it| it.run == deploy.run && it.position == deploy.position)
+            });
+            own.any(|it| it.stack.files.iter().any(|it| path::name(it) == path::name(file)))
+        };
+        let is_explained =
+            |it: &String| !placeholder::is_known(it) || has_glob(it) || is_made(it) || is_found(it);
         absent.extend(missing.map(|paths| AbsentFile {
             script: deploy.path.clone(),
             line: deploy.line,
-            is_needed: deploy.evidence == Evidence::Deployed && !paths.iter().any(is_made),
+            is_needed: deploy.evidence == Evidence::Deployed && !paths.iter().any(is_explained),
             paths,
         }));
     }

@@ -181,6 +181,10 @@ fn merge(kept: &mut Discovered, other: Discovered) {
     kept.commands.append(&mut commands);
     kept.processing.then(&processing);
     let old = &mut kept.stack;
+    // A command that gets the files as they are is refused for certain.
+    if (old.from == new.from) != facts.unknown.steps.is_empty() {
+        kept.facts.unknown.steps = facts.unknown.steps;
+    }
     old.given.names.extend(new.given.names);
     old.given.others |= new.given.others;
     if old.name.is_none() {

@@ -30,6 +30,8 @@ pub(crate) struct DeployFacts {
     pub(crate) routes: Vec<Route>,
     /// For a stack of the settings, the env files that its deploy command sources.
     pub(crate) sourced: Vec<String>,
+    /// The names of the files in which the stack is saved on its way to Docker.
+    pub(crate) saved_as: Vec<String>,
 }
 
 /// The keys of a `[[stacks]]` entry that say how its stack is deployed.

@@ -7,6 +7,7 @@ use crate::repository::project::deployment::{Deployment, Origin};
 use crate::repository::project::path;
 use crate::repository::project::script_facts::ScriptFacts;
 use crate::repository::project::tree::Tree;
+use crate::repository::project::words::words;
 use crate::repository::project::world::World;
 use crate::repository::project::writes;
 
@@ -82,4 +83,13 @@ pub(super) fn is_always_set(name: &str, from: &str) -> bool {
     };
     matches!(name, "HOME" | "PATH" | "PWD" | "USER" | "LOGNAME" | "SHELL")
         || own.iter().any(|it| name.starts_with(it))
+}
+
+/// Returns whether a missing env file has a sample next to it, as `live.env` has in `live.sample`.
+pub(super) fn has_sample(world: &World, file: &str) -> bool {
+    let is_sample = |word: &String| EXAMPLES.contains(&word.as_str());
+    let own = |name: &str| words(name).into_iter().filter(|it| it != "env" && !is_sample(it));
+    let mut siblings = world.below(path::folder(file), false).filter(|it| !it.contains('/'));
+    file.contains("env")
+        && siblings.any(|it| words(it).iter().any(is_sample) && own(it).eq(own(path::name(file))))
 }

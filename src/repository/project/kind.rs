@@ -4,7 +4,7 @@ use crate::repository::project::path;
 
 /// The format in which a file is read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Kind {
+pub(crate) enum Kind {
     /// Any YAML file, such as a stack, a CI workflow or a playbook.
     Yaml,
     Shell,
@@ -51,12 +51,12 @@ const DEPLOYS: [&str; 12] = [
     "rollout",
 ];
 
-pub(super) fn is_vendored(path: &str) -> bool {
+pub(crate) fn is_vendored(path: &str) -> bool {
     path::folder(path).split('/').any(|it| VENDORED.contains(&it))
 }
 
 /// Returns the format of a file, or `None` if discovery does not need to read it.
-pub(super) fn kind(path: &str) -> Option<Kind> {
+pub(crate) fn kind(path: &str) -> Option<Kind> {
     let name = path::name(path);
     let (stem, ending) = match name.rsplit_once('.') {
         Some(("", _)) | None => (name, ""),

@@ -39,14 +39,19 @@ pub(super) fn find(
 ) -> Vec<Match> {
     let mut found = world.find(&source.folders, wanted, among);
     let Some(literal) = literal_paths(source, wanted).into_iter().next() else { return found };
-    let is_in_repository = world.has_folder(path::folder(&literal));
-    if !is_in_repository || found.iter().all(|it| it.path == literal) {
+    if found.iter().all(|it| it.path == literal) {
+        return found;
+    }
+    let is_local = !deploy.is_document && deploy.trail.host.is_none();
+    let is_ignored = is_local && world.tree.texts.is_ignored(&world.tree.path(&literal));
+    if !is_ignored && !world.has_folder(path::folder(&literal)) {
         return found;
     }
     let script = world.tree.text(&deploy.path).unwrap_or_default();
     let downloads = |line: &str| is_download(line) && line.contains(path::name(&literal));
-    let is_made_here =
-        is_generated(world, &literal) || !deploy.is_document && script.lines().any(downloads);
+    let is_made_here = is_ignored
+        || is_generated(world, &literal)
+        || !deploy.is_document && script.lines().any(downloads);
     let relative = path::join("", &placeholder::settled(wanted).unwrap_or_default());
     let directory = path::folder(&deploy.path);
     let is_tooling = directory.split('/').any(|it| it.starts_with('.') || TOOLING.contains(&it));

@@ -8,7 +8,7 @@ use memchr::memmem;
 use regex::Regex;
 
 use crate::repository::project::locate::TEMPLATES;
-use crate::repository::project::shell::{Substitution, substitutions};
+use crate::repository::project::shell::{Substitution, substitutions, used};
 use crate::rules::words::typos;
 
 /// The usual spellings of a mark.
@@ -36,7 +36,18 @@ const MAX_MARKS: usize = 200;
 /// A program that is not understood may replace everything that is spelled like a mark.
 pub(super) fn replaced_by(words: &[String], text: &str) -> BTreeSet<String> {
     let Some((program, arguments)) = words.split_first() else { return BTreeSet::new() };
-    if matches!(program.as_str(), "envsubst" | "grep" | "egrep" | "head" | "tail" | "tr") {
+    if program == "envsubst" {
+        let names: Vec<String> = arguments.iter().flat_map(|it| used(it)).collect();
+        let is_replaced = |key: &&str| {
+            !key.contains(':') && (names.is_empty() || used(key).all(|it| names.contains(&it)))
+        };
+        return variable_keys(text)
+            .filter(is_replaced)
+            .take(MAX_MARKS)
+            .map(str::to_owned)
+            .collect();
+    }
+    if matches!(program.as_str(), "grep" | "egrep" | "head" | "tail" | "tr") {
         return BTreeSet::new();
     }
     let lines: Vec<&str> = text.lines().filter(|it| !it.trim_start().starts_with('#')).collect();
@@ -207,9 +218,11 @@ fn placeholder_names(image: &str) -> impl Iterator<Item = &str> {
 
 /// Returns the keys that contain a variable, which only a template can replace.
 pub(super) fn variable_keys(text: &str) -> impl Iterator<Item = &str> {
-    let lines = text.contains("${").then(|| text.lines()).into_iter().flatten();
-    let keys = lines.filter_map(|it| it.trim().strip_suffix(':'));
-    keys.filter(|it| it.contains("${") && !it.starts_with(['#', '-']))
+    let lines = text.lines().filter(|it| it.contains('$')).map(str::trim);
+    let keys =
+        lines.filter_map(|it| it.split_once(": ").map(|it| it.0).or_else(|| it.strip_suffix(':')));
+    keys.filter(|it| it.contains('$') && !it.contains([' ', '#']))
+        .map(|it| it.trim_matches(['"', '\'']))
 }
 
 /// Returns whether a string has one of the usual spellings of a mark, or is a word in upper case.

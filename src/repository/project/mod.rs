@@ -26,14 +26,14 @@ mod gather;
 mod heuristics;
 mod instructions;
 mod inventory;
-mod kind;
+pub(crate) mod kind;
 mod label;
 mod listed;
 mod locate;
 mod marks;
 mod neighbors;
 mod open;
-mod path;
+pub(crate) mod path;
 mod pattern;
 mod placeholder;
 mod read;
@@ -46,10 +46,12 @@ mod script_facts;
 mod settings;
 mod shell;
 
+mod overview;
 mod stack_file;
+mod steps;
 mod tree;
 mod unknown;
-mod value_sources;
+pub(crate) mod way;
 mod words;
 mod world;
 mod writes;
@@ -65,15 +67,19 @@ pub(crate) use inventory::{SkippedInventory, mark_as_assumed};
 pub(crate) use label::{DeployId, is_in_label, label};
 pub(crate) use marks::template_marks;
 pub use neighbors::{Home, deployed_by, neighbors};
-pub(crate) use neighbors::{Member, related_stacks};
+pub(crate) use neighbors::{Member, ingress_ports, related_stacks};
 pub use open::{Failure, Project, root_of};
+pub(crate) use overview::{DeployGap, Overview};
 pub(crate) use resolve::is_template;
 pub(crate) use role::is_retired;
-pub(crate) use route::Route;
+pub(crate) use route::{Route, Site};
+pub(crate) use script::{calls, mentions_deploy};
 pub(crate) use settings::Configuration;
 pub use settings::{NAME, SettingsCache, SettingsFile, Unreadable, is_repository};
+pub(crate) use stack_file::resembles_stack;
+pub(crate) use steps::only_reads;
 pub use tree::Tree;
-pub(crate) use value_sources::{OpenValues, Start, ValueSources};
+pub(crate) use words::{EnvironmentSet, words};
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -106,7 +112,7 @@ struct Discovery {
     /// The scripts and deploy commands that are not followed.
     given_up: Vec<GivenUp>,
     absent: Vec<AbsentFile>,
-    value_sources: ValueSources,
+    overview: Overview,
 }
 
 fn discover(tree: &Tree) -> Discovery {
@@ -123,7 +129,7 @@ fn discover(tree: &Tree) -> Discovery {
 
     let facts = interpret_scripts(&world, &scripts, &possible_callers);
 
-    let (commands, missing_bases, mut given_up) = resolve_deploys(&world, &facts);
+    let (commands, missing_bases, mut given_up, gaps) = resolve_deploys(&world, &facts);
     given_up.extend(facts.given_up.iter().cloned());
 
     let all_scripts: Vec<&Script> = scripts.iter().chain(&possible_callers).collect();
@@ -139,6 +145,8 @@ fn discover(tree: &Tree) -> Discovery {
         guessed.into_iter().map(|it| with_comment(world, it)).collect()
     });
 
+    left_out.extend(heuristics::take_refuted(&world, &context, &mut stacks));
+    left_out.sort_by(|a, b| a.path.cmp(&b.path));
     complete_stacks(&world, &facts, &tools, &context, &mut stacks);
 
     forgotten::record_commands(&world, &mut stacks);
@@ -148,15 +156,12 @@ fn discover(tree: &Tree) -> Discovery {
     left_out.extend(unreadable.map(|path| LeftOut { path, reason: Reason::Unreadable }));
 
     let nodes = role::NodesByEnvironment::new(&world, &all_scripts, &context);
-    let value_sources = ValueSources::new(&world, all_scripts.iter().map(|it| &it.path), &stacks);
-    Discovery {
-        stacks,
-        left_out,
-        nodes,
-        given_up,
-        value_sources,
-        absent: absent::find(&world, &facts),
-    }
+    let scripts =
+        scripts.into_iter().chain(possible_callers).filter(|it| it.kind != Kind::Document);
+    let scripts = scripts.map(|it| (it.path, it.text)).collect();
+    let overview = Overview { files: tree.files.clone(), scripts, gaps };
+    let absent = absent::find(&world, &facts, &stacks);
+    Discovery { stacks, left_out, nodes, given_up, absent, overview }
 }
 
 /// Returns the contents of the shell scripts and Makefiles that deploy, remove or edit a stack, build an image,
@@ -221,11 +226,13 @@ fn interpret_scripts(
 /// Maps each file that cannot be checked to the missing or generated file that it is deployed with.
 type MissingBases = BTreeMap<String, String>;
 
-/// Resolves the deploy commands to candidates for stacks. Also returns the commands that lead to no file.
+/// Resolves the deploy commands to candidates for stacks. Also returns the commands that lead to no file, and all
+/// that lead to no stack.
 fn resolve_deploys(
     world: &World,
     facts: &ScriptFacts,
-) -> (Vec<Discovered>, MissingBases, Vec<GivenUp>) {
+) -> (Vec<Discovered>, MissingBases, Vec<GivenUp>, Vec<DeployGap>) {
+    let mut gaps = Vec::new();
     let (mut stacks, mut missing_bases) = (Vec::new(), MissingBases::new());
     // A command can be reached in several ways.
     let mut is_lost = BTreeMap::new();
@@ -235,6 +242,9 @@ fn resolve_deploys(
             || resolved.incomplete.iter().any(|it| !it.0.is_empty());
         *is_lost.entry((&deploy.path, deploy.line)).or_insert(true) &=
             !has_files && deploy.evidence == Evidence::Deployed;
+        if deploy.evidence == Evidence::Deployed && resolved.deployments.is_empty() {
+            gaps.push(DeployGap::of(world, facts, deploy));
+        }
         stacks.extend(resolved.deployments);
         for (files, missing) in resolved.incomplete {
             missing_bases.extend(files.into_iter().map(|it| (it, missing.clone())));
@@ -245,7 +255,7 @@ fn resolve_deploys(
         line: Some(line),
         reason: "the file that it deploys was not found",
     });
-    (stacks, missing_bases, given_up.collect())
+    (stacks, missing_bases, given_up.collect(), gaps)
 }
 
 /// Collects the facts about the repository that the heuristics need.
@@ -300,7 +310,7 @@ fn keep_requested(world: &mut World, stacks: &mut Vec<Discovered>) {
 }
 
 /// Classifies the files that no stack in `deployed` includes. Returns those that look like stacks,
-/// and the others sorted by path.
+/// and the others.
 fn guess_stacks(
     world: &World,
     context: &RepositoryContext,
@@ -326,7 +336,6 @@ fn guess_stacks(
         .filter(|(path, file)| !file.has_services && heuristics::is_called_stack(path))
         .map(|(path, _)| LeftOut { path: path.clone(), reason: Reason::NoServices });
     left_out.extend(only_resources);
-    left_out.sort_by(|a, b| a.path.cmp(&b.path));
     (stacks, left_out)
 }
 

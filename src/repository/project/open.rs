@@ -24,8 +24,8 @@ use crate::repository::project::settings::{
 };
 use crate::repository::project::words::GENERIC;
 use crate::repository::project::{
-    DeployFacts, DeployId, Deployment, Discovery, Evidence, LeftOut, Origin, Reason, Tree,
-    ValueSources, discover, forgotten, label, listed, name_of,
+    DeployFacts, DeployId, Deployment, Discovery, Evidence, LeftOut, Origin, Overview, Reason,
+    Tree, discover, forgotten, label, listed, name_of,
 };
 
 /// The stacks of a repository, both discovered and listed in the settings.
@@ -44,8 +44,7 @@ pub struct Project {
     pub(crate) given_up: Vec<GivenUp>,
     /// The files that deploy commands name in vain.
     pub(crate) absent: Vec<AbsentFile>,
-    /// The files that can give values to the deploys.
-    pub(crate) value_sources: Arc<ValueSources>,
+    pub(crate) overview: Arc<Overview>,
     settings: SettingsCache,
     /// The directories that were searched, relative to the root. Empty if all were searched.
     asked: BTreeSet<String>,
@@ -112,12 +111,12 @@ impl Project {
                 listed.push(found);
             }
         }
-        let Discovery { stacks: found, left_out, nodes, given_up, absent, value_sources } =
+        let Discovery { stacks: found, left_out, nodes, given_up, absent, overview } =
             discover(tree);
         project.nodes = nodes;
         project.given_up = given_up;
         project.absent = absent;
-        project.value_sources = Arc::new(value_sources);
+        project.overview = Arc::new(overview);
         project.left_out = left_out;
         let entries: Vec<_> = listed.iter().flat_map(|it| project.entries(it)).collect();
         let (named, unlisted) = listed::describe(tree, &entries, &found);

@@ -9,12 +9,12 @@ const ROOT: &str = "//";
 pub(super) const ROOTED: &str = "//.";
 
 /// Returns the directory of a path, which is empty for the root.
-pub(super) fn folder(path: &str) -> &str {
+pub(crate) fn folder(path: &str) -> &str {
     last_slash(path).map_or("", |it| &path[..it])
 }
 
 /// Returns the last component of a path.
-pub(super) fn name(path: &str) -> &str {
+pub(crate) fn name(path: &str) -> &str {
     last_slash(path).map_or(path, |it| &path[it + 1..])
 }
 

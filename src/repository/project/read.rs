@@ -17,7 +17,7 @@ use crate::repository::project::kind::{Kind, kind};
 use crate::repository::project::path;
 use crate::repository::project::script::budget::MAX_SCRIPT;
 use crate::repository::project::script::{self, Script, read_script};
-use crate::repository::project::stack_file::StackFile;
+use crate::repository::project::stack_file::{StackFile, resembles_stack};
 use crate::repository::project::tree::Tree;
 
 const THREADS: usize = 4;
@@ -101,6 +101,12 @@ fn classify(tree: &Tree, path: &str, kind: Kind) -> Option<(String, FileClass)> 
             .or_else(|| summary(tree.path(path), &text));
         if let Some((stack_file, text)) = read {
             return Some((path.to_owned(), FileClass::StackFile(stack_file, Some(text))));
+        }
+        if resembles_stack(path, &text)
+            && !script::lists(path, kind, &text)
+            && StackFile::hides_services(&text)
+        {
+            return Some((path.to_owned(), FileClass::StackFile(StackFile::broken(), None)));
         }
     }
     let mentions_deploy = script::mentions_deploy(&text)

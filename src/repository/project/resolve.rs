@@ -28,6 +28,7 @@ use crate::repository::project::shell::{
     Exported, Output, Processing, Rendering, Source, bind_selection, is_name,
 };
 use crate::repository::project::stack_file::StackFile;
+use crate::repository::project::steps;
 use crate::repository::project::world::{Among, Match, World, has_glob, is_specific};
 
 /// The maximum number of file combinations for one command.
@@ -406,6 +407,9 @@ impl Resolver<'_, '_> {
             |text: &String| placeholder::settled(text).is_some_and(|it| !has_glob(&it));
         match deploy.evidence {
             _ if reading.files.is_empty() => None,
+            Evidence::Deployed if deploy.has_unread_list && !deploy.paths().all(is_literal) => {
+                Some(Evidence::Resembles)
+            }
             Evidence::Deployed if !reading.is_elsewhere => Some(Evidence::Deployed),
             _ if !deploy.paths().all(|it| {
                 is_literal(it) || placeholder::is_known(path::name(it)) && !deploy.is_document
@@ -425,6 +429,13 @@ impl Resolver<'_, '_> {
         let deploy = self.deploy;
         let mut facts = DeployFacts { evidence, ..DeployFacts::default() };
         facts.unknown.partial = self.partial(&reading);
+        // The filters after Compose have a model of their own.
+        let none = Processing::default();
+        let processing =
+            if reading.processing.compose.is_some() { &none } else { &reading.processing };
+        facts.unknown.steps =
+            steps::before(self.world, self.facts, deploy, &reading.files, processing);
+        facts.saved_as.clone_from(&reading.processing.saved_as);
         let mut trail = deploy.trail.clone();
         for (name, value) in &reading.values {
             trail.take(format_args!("${name}"), value);
@@ -442,10 +453,9 @@ impl Resolver<'_, '_> {
         });
         let is_filtered = !reading.processing.filters.is_empty();
         let name = deploy.name.as_ref().map(|it| placeholder::bind(it, &reading.values));
-        let name = name
-            .as_deref()
-            .and_then(placeholder::settled)
-            .filter(|it| is_stack_name(it) && evidence > Evidence::Resembles);
+        let name = name.as_deref().and_then(placeholder::settled).filter(|it| {
+            is_stack_name(it) && (evidence > Evidence::Resembles || deploy.has_unread_list)
+        });
         let Exported { values, loaded, given, others, mut env_files, absent_env_files } =
             self.exported(&reading);
         let mut seen = BTreeSet::new();

@@ -117,11 +117,16 @@ pub(crate) fn is_retired(file: &str) -> bool {
     ];
     // Next to another word, these are a part of a name, as in `mail-archive`.
     const ALONE: [&str; 6] = ["archive", "archives", "attic", "graveyard", "legacy", "old"];
-    let is_certain = |all: &[String]| all.iter().any(|it| CERTAIN.contains(&it.as_str()));
+
     let is_filler = |it: &str| {
         GENERIC.contains(&it)
             || matches!(it, "stacks" | "apps" | "configs" | "files")
             || it.chars().all(|it| it.is_ascii_digit() || it == 'z')
+    };
+    // Between other words, one says what the stack does, as in `prune-unused-images`.
+    let is_certain = |all: &[String]| {
+        let mut own = all.iter().filter(|it| !is_filler(it));
+        [own.next(), own.next_back()].iter().flatten().any(|it| CERTAIN.contains(&it.as_str()))
     };
     let is_alone = |all: &[String], among: &[&str]| {
         let mut own = all.iter().filter(|it| !is_filler(it)).peekable();
@@ -138,7 +143,7 @@ pub(crate) fn is_retired(file: &str) -> bool {
 }
 
 /// Whether the name of a file says that it is for a swarm.
-fn is_named_for_swarm(file: &str) -> bool {
+pub(super) fn is_named_for_swarm(file: &str) -> bool {
     stem_words(file).iter().any(|it| it == "stack" || it == "swarm")
 }
 
@@ -225,7 +230,7 @@ impl NodesByEnvironment {
         let own = EnvironmentSet::named_in(stack.files.iter().chain(&stack.name).chain(&targets));
         NodeSigns {
             has_second_node: !is_for_development
-                && self.with_second_node.iter().any(|it| !it.is_apart_from(own)),
+                && self.with_second_node.iter().any(|it| !it.differs_from(own)),
             is_for_development,
             is_complete: true,
             ..NodeSigns::default()

@@ -1,6 +1,7 @@
 //! The ways in which a repository deploys a stack: where to, in which run, and under which conditions.
 
 use std::collections::BTreeSet;
+use std::path::Path;
 
 use crate::repository::project::placeholder;
 use crate::repository::project::words::EnvironmentSet;
@@ -82,7 +83,7 @@ impl Route {
     pub(crate) fn meets(&self, other: &Self) -> bool {
         let chosen = |it: &Self| EnvironmentSet::named_in(it.branches.iter().map(|it| &it.arm));
         let is_apart = self.target.differs_from(&other.target)
-            || self.excludes(other) && chosen(self).is_apart_from(chosen(other));
+            || self.excludes(other) && chosen(self).differs_from(chosen(other));
         !is_apart
     }
 
@@ -92,5 +93,40 @@ impl Route {
             other.branches.iter().any(|it| it.condition == own.condition && it.arm != own.arm)
         };
         self.run == other.run && self.branches.iter().any(differs)
+    }
+}
+
+/// All that shows where a stack runs.
+#[derive(Clone, Copy)]
+pub(crate) struct Site<'a> {
+    /// The path of its inventory.
+    pub(crate) nodes: Option<&'a Path>,
+    pub(crate) routes: &'a [Route],
+    pub(crate) is_for_development: bool,
+}
+
+impl<'a> Site<'a> {
+    /// Returns the pairs of routes on which both stacks can reach one swarm.
+    pub(super) fn meetings(self, other: Self) -> impl Iterator<Item = (&'a Route, &'a Route)> {
+        let pairs =
+            self.routes.iter().flat_map(move |own| other.routes.iter().map(move |it| (own, it)));
+        pairs.filter(|(own, other)| own.meets(other))
+    }
+
+    /// Whether one run deploys both stacks to the same target.
+    pub(super) fn is_in_run_of(self, other: Self) -> bool {
+        self.meetings(other).any(|(one, other)| {
+            one.run == other.run && one.target == other.target && !one.excludes(other)
+        })
+    }
+
+    /// Whether the stacks have different inventories or targets, or only one runs on a developer's machine.
+    pub(crate) fn is_apart_from(self, other: Self) -> bool {
+        let has_routes = !self.routes.is_empty() && !other.routes.is_empty();
+        self.nodes.zip(other.nodes).is_some_and(|(own, other)| own != other)
+            || has_routes && self.meetings(other).next().is_none()
+            || self.is_for_development != other.is_for_development
+                && self.nodes.is_none()
+                && !self.is_in_run_of(other)
     }
 }

@@ -17,6 +17,7 @@ use crate::repository::project::script::budget::{Budget, SEARCH};
 use crate::repository::project::shell::{
     Exported, FileEdit, Output, ParsedScripts, Source, State, Trail,
 };
+use crate::repository::project::steps::UnreadStep;
 
 /// The most versions of one generated file that are followed.
 const MAX_VERSIONS: usize = 16;
@@ -47,6 +48,10 @@ pub(super) struct ScriptFacts {
     pub(super) builds: BuildFacts,
     /// Commands that can edit a YAML file in place.
     pub(super) edits: Vec<FileEdit>,
+    /// The commands that are not understood, once for each file that they get.
+    pub(super) steps: Vec<UnreadStep>,
+    /// The number of running loops whose list could not be read.
+    pub(super) unread_loops: usize,
     /// The logins so far in the file that is being read.
     pub(super) logins: Vec<Login>,
     /// The overlay networks that this file has created so far.
@@ -84,6 +89,8 @@ pub(super) struct DeployCommand {
     pub(super) others: bool,
     /// Whether a command that was not understood may have set or exported variables.
     pub(super) is_opaque: bool,
+    /// Whether a loop over a list that could not be read chooses its files.
+    pub(super) has_unread_list: bool,
     pub(super) method: Method,
     /// Why only a part of the stack is known, as a clause such as "`a.yml` is a template".
     pub(super) partial: Option<String>,
@@ -136,7 +143,7 @@ pub(super) struct Moment {
 
 impl Moment {
     /// Returns the number of earlier deploys, if a run can pass this point and then reach `deploy`.
-    fn before(&self, deploy: &DeployCommand) -> Option<usize> {
+    pub(super) fn before(&self, deploy: &DeployCommand) -> Option<usize> {
         let differs = |(condition, arm): &(String, String)| {
             deploy.trail.branches.iter().any(|it| it.condition == *condition && it.arm != *arm)
         };
@@ -210,6 +217,7 @@ impl ScriptFacts {
     /// Keeps only the last of equal writes and starts, which each path through a script repeats.
     pub(super) fn without_repetitions(mut self) -> Self {
         keep_last(&mut self.made);
+        keep_last(&mut self.steps);
         keep_last(&mut self.started);
         self
     }
@@ -223,6 +231,7 @@ impl ScriptFacts {
             all.started.extend_from_slice(&it.started);
             all.builds.extend(&it.builds);
             all.edits.extend_from_slice(&it.edits);
+            all.steps.extend_from_slice(&it.steps);
             all.unreadable.extend_from_slice(&it.unreadable);
             all.given_up.extend_from_slice(&it.given_up);
         }
@@ -304,17 +313,25 @@ impl ScriptFacts {
     pub(super) fn wrote(&mut self, place: &Place, state: &State, path: &str, from: Output) {
         let count = self.made.len();
         self.made(place, state.source(path), from);
-        if let Some(made) = self.made.get_mut(count).filter(|it| !it.from.renderings.is_empty()) {
-            made.moment = Some(Moment {
-                run: self.run.clone(),
-                position: self.deploys.len() - self.first_of_run,
-                branches: state
-                    .trail
-                    .branches
-                    .iter()
-                    .map(|it| (it.condition.clone(), it.arm.clone()))
-                    .collect(),
-            });
+        if self.made.get(count).is_some_and(|it| !it.from.renderings.is_empty()) {
+            self.made[count].moment = Some(self.moment(state));
+        }
+    }
+
+    fn moment(&self, state: &State) -> Moment {
+        let branches = state.trail.branches.iter().map(|it| (it.condition.clone(), it.arm.clone()));
+        let position = self.deploys.len() - self.first_of_run;
+        Moment { run: self.run.clone(), position, branches: branches.collect() }
+    }
+
+    /// Records that a program that is not understood gets a word, if that can be the path of a stack file.
+    pub(super) fn unread_step(&mut self, state: &State, program: &str, word: &str) {
+        let path = word.rsplit('=').next().unwrap_or(word).trim_end_matches('/');
+        let is_path = word.contains(".y") || word.contains('/') || !placeholder::is_known(word);
+        if is_path && !self.is_example && !path.contains(' ') && self.budget.spend(256 + path.len())
+        {
+            let (file, moment) = (state.source(path), self.moment(state));
+            self.steps.push(UnreadStep { program: program.to_owned(), file, moment });
         }
     }
 
@@ -390,6 +407,7 @@ impl ScriptFacts {
             given,
             others,
             is_opaque: state.is_opaque,
+            has_unread_list: self.unread_loops > 0,
             method,
             partial: None,
         });

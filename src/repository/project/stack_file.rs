@@ -5,13 +5,15 @@ use std::collections::BTreeSet;
 use memchr::memmem;
 use swarm_plan_core::source::SourceId;
 use swarm_plan_core::stack::assumed_nodes::text_shows_second_node as shows_second_node;
-use swarm_plan_core::yaml::{self, Map, Node, Value};
+use swarm_plan_core::yaml::{self, Entry, Map, Node, Value};
 
 use crate::repository::project::marks::{marks, template_marks};
 use crate::repository::project::resolve::is_stack_name;
+use crate::repository::project::role::is_named_for_swarm;
 use crate::repository::project::scan::scan;
 use crate::repository::project::script;
 use crate::repository::project::shell::{options, positionals, used};
+use crate::rules::words::nearest;
 
 /// A summary of a file with services, or of one that only adds networks, volumes, secrets or
 /// configs.
@@ -155,11 +157,7 @@ impl StackFile {
             return (has_services && is_unreadable).then_some(stack_file);
         };
         if !has_services {
-            let known = |it: &str| {
-                matches!(it, "version" | "name" | "networks" | "volumes" | "secrets" | "configs")
-                    || it.starts_with("x-")
-            };
-            return root.entries.iter().all(|it| known(&it.key.text)).then(Self::default);
+            return root.entries.iter().all(|it| is_top_level(&it.key.text)).then(Self::default);
         }
         let services = root.get("services")?.as_map()?;
         let is_compose = services.entries.iter().any(|entry| {
@@ -197,7 +195,34 @@ impl StackFile {
 
     /// Returns whether `text` appears to be intended as a stack, even if it is broken.
     pub(super) fn is_meant(text: &str) -> bool {
-        has_key(text, "services") || Self::names_images(text)
+        has_key(text, "services") || Self::hides_services(text)
+    }
+
+    /// Returns whether `text` has services that a slip hides, and is not the file of another program.
+    pub(super) fn hides_services(text: &str) -> bool {
+        if !Self::names_images(text)
+            || ["apiVersion", "jobs", "stages", "- name", "- hosts"]
+                .iter()
+                .any(|it| has_key(text, it))
+        {
+            return false;
+        }
+        let document = yaml::parse(SourceId::default(), text);
+        let is_service = |it: &Node| {
+            it.get("image").and_then(Node::as_text).is_some() && it.get("script").is_none()
+        };
+        let has_services = |it: &Entry| {
+            it.key.text == "services"
+                || nearest(&it.key.text, ["services"]).is_some()
+                || is_service(&it.node)
+                || it
+                    .node
+                    .as_map()
+                    .is_some_and(|it| it.entries.iter().all(|it| is_service(&it.node)))
+        };
+        let fits = |it: &Entry| is_top_level(&it.key.text) || has_services(it);
+        !document.errors.is_empty()
+            || document.root.as_map().is_some_and(|it| it.entries.iter().all(fits))
     }
 
     /// Returns whether `text` has an indented `image:` key.
@@ -241,6 +266,31 @@ impl StackFile {
         }
         stack_file
     }
+}
+
+/// Whether a stack file can have this key next to `services`.
+fn is_top_level(key: &str) -> bool {
+    matches!(key, "version" | "name" | "networks" | "volumes" | "secrets" | "configs")
+        || key.starts_with("x-")
+}
+
+/// Whether a file names an image, and is named like a stack or has a sign of Swarm. It need not be valid YAML.
+pub(crate) fn resembles_stack(path: &str, text: &str) -> bool {
+    const SIGNS: [&str; 6] = [
+        "placement:",
+        "_config:",
+        "mode: global",
+        "mode: replicated",
+        "replicas:",
+        "endpoint_mode:",
+    ];
+    let has_sign = || {
+        text.contains("driver: overlay")
+            || text.contains(" deploy:") && SIGNS.iter().any(|it| text.contains(it))
+    };
+    text.contains("image:")
+        && !has_key(text, "apiVersion")
+        && (is_named_for_swarm(path) || has_sign())
 }
 
 /// Returns whether `text` has `key` at the start of a line or directly after a `{`.

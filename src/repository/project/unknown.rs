@@ -11,7 +11,7 @@ use swarm_plan_core::stack::unknown::{Candidates, Elsewhere, Partial};
 use crate::repository::project::Evidence;
 use crate::repository::project::deployment::{Deployment, LeftOut, Origin, Reason};
 use crate::repository::project::facts::Discovered;
-use crate::repository::project::gather::missing_files;
+use crate::repository::project::gather::{has_sample, missing_files};
 use crate::repository::project::kind::Kind;
 use crate::repository::project::locate::{copied_paths, is_download};
 use crate::repository::project::marks;
@@ -58,6 +58,7 @@ pub(super) fn record(
         let missing = missing_files(world, stack, &facts.method);
         let mut created = submodules.clone();
         created.extend(stack.made.iter().map(|it| tree.path(it)));
+        created.extend(missing.iter().filter(|it| has_sample(world, it)).map(|it| tree.path(it)));
         let misplaced = written_from_root(world, stack, &missing);
         created.extend(files_beside_copy(world, scripts, stack, missing));
         created.retain(|it| !misplaced.contains(it));

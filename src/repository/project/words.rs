@@ -23,7 +23,7 @@ const SPELLINGS: [(&str, &str); 6] = [
 pub(super) const GENERIC: &[&str] = &["stack", "compose", "docker", "swarm", "service", "services"];
 
 /// Returns the words of a path or a name, in lowercase.
-pub(super) fn words(text: &str) -> Vec<String> {
+pub(crate) fn words(text: &str) -> Vec<String> {
     let words = text.split(|it: char| !it.is_alphanumeric()).filter(|it| !it.is_empty());
     words.map(str::to_lowercase).collect()
 }
@@ -35,17 +35,17 @@ pub(super) fn environment(word: &str) -> Option<usize> {
 
 /// The kinds of environments that some names mention, with a bit for each [`environment`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct EnvironmentSet(u8);
+pub(crate) struct EnvironmentSet(u8);
 
 impl EnvironmentSet {
     /// Returns the environments among the words of paths or names.
-    pub(super) fn named_in(texts: impl IntoIterator<Item = impl AsRef<str>>) -> Self {
+    pub(crate) fn named_in(texts: impl IntoIterator<Item = impl AsRef<str>>) -> Self {
         let all = texts.into_iter().flat_map(|it| words(it.as_ref()));
         Self(all.filter_map(|it| environment(&it)).fold(0, |all, it| all | 1 << it))
     }
 
     /// Whether both name environments, and none in common.
-    pub(super) fn is_apart_from(self, other: Self) -> bool {
+    pub(crate) fn differs_from(self, other: Self) -> bool {
         self.0 != 0 && other.0 != 0 && self.0 & other.0 == 0
     }
 

@@ -237,6 +237,30 @@ impl<'t> World<'t> {
         found
     }
 
+    /// Like [`Self::find`] for a file. If the path is one of the repository, no file elsewhere takes its place.
+    pub(super) fn find_without_namesakes(&self, folders: &[String], wanted: &str) -> Vec<Match> {
+        let mut found = self.find(folders, wanted, Among::Files);
+        if !placeholder::is_known(wanted) || has_glob(wanted) {
+            return found;
+        }
+        let start = folders.first().map_or("", |it| it);
+        let full = path::join(start, wanted);
+        let folder = path::folder(&full);
+        let is_inside = !full.starts_with(['/', '~']) && !full.starts_with("..");
+        found.retain(|file| {
+            // A checkout on a server has the directories of the repository.
+            let mut ends = folder.match_indices('/').map(|(at, _)| &folder[at + 1..]);
+            folders.iter().any(|it| path::join(it, wanted) == file.path)
+                || !(is_inside
+                    && (self.has_folder(start)
+                        || self.tree.texts.is_ignored(&self.tree.path(&full))))
+                    && ends
+                        .find(|it| self.has_folder(it))
+                        .is_none_or(|it| it == path::folder(&file.path))
+        });
+        found
+    }
+
     fn search(&self, folders: &[String], wanted: &str, among: Among) -> Vec<Match> {
         let defaults = placeholder::settled(wanted);
         // A completely unknown path could be anywhere, so do not match every file of the directory.
@@ -271,7 +295,7 @@ impl<'t> World<'t> {
         self.note(|| Lookup::Has(path.to_owned(), among));
         match among {
             Among::StackFiles => self.stack_files.contains_key(path),
-            Among::Files => self.tree.has(path),
+            Among::Files => self.tree.has(path) || self.tree.has_link(path),
             Among::Folders => {
                 path.is_empty()
                     || self.folders().binary_search_by(|it| it.as_str().cmp(path)).is_ok()

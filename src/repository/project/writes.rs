@@ -142,7 +142,7 @@ impl<'f> Rewrites<'f> {
 }
 
 /// Returns whether a path in a script refers to `file`, which is relative to the root.
-fn refers_to(world: &World, source: &Source, file: &str) -> bool {
+pub(super) fn refers_to(world: &World, source: &Source, file: &str) -> bool {
     literal_name(source).is_none_or(|it| it == path::name(file))
         && Referent::of(world, source).includes(file)
 }

@@ -39,6 +39,8 @@ pub(crate) enum Assumption {
     /// The files are the whole stack, although `reason` speaks against that. If a file `is_unseen`, it can
     /// have anything that these lack.
     WholeStack { reason: String, is_unseen: bool },
+    /// This program, which gets the file before Docker does, does not repair it.
+    NotRepairedBy(String),
     /// An override file that is checked alone has no base file.
     NoBaseFile,
     /// The stand-in for an unknown value is that value.
@@ -96,7 +98,7 @@ impl Assumption {
 
     /// Whether it is about the values in the files, so that a fix could be wrong.
     pub(crate) fn doubts_text(&self) -> bool {
-        matches!(self, Self::Default { .. } | Self::WholeStack { .. })
+        matches!(self, Self::Default { .. } | Self::WholeStack { .. } | Self::NotRepairedBy(_))
     }
 
     /// Returns the note that tells the user of it.
@@ -115,6 +117,12 @@ impl Assumption {
             }
             Self::WholeStack { reason, .. } => {
                 return Some(format!("The deployed stack may differ: {reason}."));
+            }
+            Self::NotRepairedBy(program) => {
+                return Some(format!(
+                    "`{}` gets the file before Docker does, and may change this.",
+                    program.escape_debug()
+                ));
             }
             Self::OneNode => {
                 "This assumes that only one node can run it. If there are more, list them in `nodes.yml`."

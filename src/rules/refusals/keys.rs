@@ -95,7 +95,7 @@ pub(super) fn unknown(
 }
 
 /// Returns the valid key of this mapping that was most likely meant.
-fn nearest(key: &str, record: &Record) -> Option<&'static str> {
+pub(super) fn nearest(key: &str, record: &Record) -> Option<&'static str> {
     let here = || record.known(keys::NEWEST).map(|it| it.name);
     let lower = key.to_ascii_lowercase().replace('-', "_");
     let long = SHORT_KEYS.iter().find(|it| it.0 == lower).map(|it| it.1);

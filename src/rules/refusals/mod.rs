@@ -4,6 +4,7 @@
 //! parent module describes.
 
 mod amounts;
+pub(super) mod causes;
 mod client;
 mod created;
 mod durations;

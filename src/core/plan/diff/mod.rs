@@ -66,7 +66,7 @@ impl Request<'_> {
         name: &str,
         labels: &BTreeMap<String, String>,
     ) -> Option<Refusal> {
-        refusals.into_iter().filter(|_| self.stack.unknown.partial.is_none()).find(|refusal| {
+        refusals.into_iter().filter(|_| self.stack.unknown.is_final()).find(|refusal| {
             let is_of_name =
                 matches!(refusal.reason, Refused::ObjectName(..)) && name.contains("${");
             (self.stack.given.is_empty() || !is_of_name && !refusal.to_string().contains("${"))

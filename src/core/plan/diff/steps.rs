@@ -175,8 +175,8 @@ pub(super) fn problems(stack: &stack::Stack, stage: Stage) -> impl Iterator<Item
         Stage::Configs => Some(stack::Step::Configs),
         Stage::Services => Some(stack::Step::Services),
     };
-    // Another file may repair a partial stack.
-    let step = step.filter(|_| stack.unknown.partial.is_none());
+    // Another file or an earlier step may repair the stack.
+    let step = step.filter(|_| stack.unknown.is_final());
     let refused = move |it: &&Problem| {
         it.refusal.as_ref().is_some_and(|it| step.is_some_and(|step| it.step == step))
     };

@@ -11,6 +11,8 @@
 
 mod variants;
 
+pub(crate) use variants::ingress_ports;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -23,7 +25,7 @@ use crate::repository::project::Evidence;
 use crate::repository::project::deployment::Origin;
 use crate::repository::project::kind::{Kind, kind};
 use crate::repository::project::neighbors::variants::{Numbering, StackTraits, common_folder};
-use crate::repository::project::route::Route;
+use crate::repository::project::route::{Route, Site};
 
 /// The facts that determine which swarm a stack runs in.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -233,7 +235,10 @@ impl Ties {
             Some(_) => true,
             // A guessed name does not say that two files are one stack.
             None if weaker == Evidence::Resembles => {
-                !(compete || is_other_environment() || replaces() || one.is_apart_from(other))
+                !(compete
+                    || is_other_environment()
+                    || replaces()
+                    || one.site().is_apart_from(other.site()))
             }
             None => one.adds_to(other),
         }
@@ -314,41 +319,26 @@ impl Member {
         bonds.into_iter().flatten().chain(self.routes.iter().map(|it| Bond::Run(&it.run))).collect()
     }
 
-    /// Returns the pairs of routes on which both stacks can reach one swarm.
-    fn meetings<'a>(&'a self, other: &'a Self) -> impl Iterator<Item = (&'a Route, &'a Route)> {
-        let pairs = self.routes.iter().flat_map(|own| other.routes.iter().map(move |it| (own, it)));
-        pairs.filter(|(own, other)| own.meets(other))
-    }
-
-    /// Whether one run deploys both stacks to the same target.
-    fn is_in_run_of(&self, other: &Self) -> bool {
-        self.meetings(other).any(|(one, other)| {
-            one.run == other.run && one.target == other.target && !one.excludes(other)
-        })
+    fn site(&self) -> Site<'_> {
+        Site {
+            nodes: self.home.nodes.as_deref(),
+            routes: &self.routes,
+            is_for_development: self.is_for_development,
+        }
     }
 
     /// Whether nothing shows a difference between the targets of the stacks.
     fn has_target_of(&self, other: &Self) -> bool {
         self.routes.is_empty()
             || other.routes.is_empty()
-            || self.meetings(other).any(|it| it.0.target == it.1.target)
+            || self.site().meetings(other.site()).any(|it| it.0.target == it.1.target)
     }
 
     /// Whether both add their services to one stack. Otherwise, stacks of one name are alternatives.
     fn adds_to(&self, other: &Self) -> bool {
         self.home.name == other.home.name
             && self.home.files != other.home.files
-            && self.is_in_run_of(other)
-    }
-
-    /// Whether the stacks have different inventories or targets, or only one runs on a developer's machine.
-    fn is_apart_from(&self, other: &Self) -> bool {
-        let has_routes = !self.routes.is_empty() && !other.routes.is_empty();
-        self.home.nodes.as_ref().zip(other.home.nodes.as_ref()).is_some_and(|it| it.0 != it.1)
-            || has_routes && self.meetings(other).next().is_none()
-            || self.is_for_development != other.is_for_development
-                && self.home.nodes.is_none()
-                && !self.is_in_run_of(other)
+            && self.site().is_in_run_of(other.site())
     }
 
     /// Returns how sure it is that two stacks with a common bond share a swarm. `None` if they do not.
@@ -356,17 +346,19 @@ impl Member {
         let (own, others) = (&self.home, &other.home);
         // If a condition or an argument chooses between them, nothing shows that both are ever chosen.
         let are_choices = || {
-            let mut meetings = self.meetings(other).peekable();
+            let mut meetings = self.site().meetings(other.site()).peekable();
             meetings.peek().is_some() && meetings.all(|it| it.0.excludes(it.1))
         };
         match () {
-            () if !own.name.is_empty() && own.name == others.name || self.is_apart_from(other) => {
+            () if !own.name.is_empty() && own.name == others.name
+                || self.site().is_apart_from(other.site()) =>
+            {
                 None
             }
             () if own.nodes.is_some() && others.nodes.is_some() && !are_choices() => {
                 Some(Tie::Nodes)
             }
-            () if self.is_in_run_of(other) => Some(Tie::Deployed),
+            () if self.site().is_in_run_of(other.site()) => Some(Tie::Deployed),
             () => Some(Tie::Named),
         }
     }
@@ -374,7 +366,8 @@ impl Member {
     /// Whether every run that deploys both stacks deploys this one first, and there is such a run.
     pub(crate) fn is_before(&self, other: &Self) -> bool {
         let mut runs = self
-            .meetings(other)
+            .site()
+            .meetings(other.site())
             .filter(|it| it.0.run == it.1.run && !it.0.excludes(it.1))
             .peekable();
         runs.peek().is_some() && runs.all(|it| it.0.position < it.1.position)

@@ -75,7 +75,8 @@ fn claims(NeighborService { service, .. }: &NeighborService) -> Option<String> {
         .then(|| format!("{name} {image} {ports:?} {}", labels.join(" ")))
 }
 
-fn ingress_ports(stack: &NeighborStack) -> BTreeSet<(u32, &'static str)> {
+/// Returns the known ports that a stack publishes on all nodes, each with its protocol.
+pub(crate) fn ingress_ports(stack: &NeighborStack) -> BTreeSet<(u32, &'static str)> {
     let ports = stack.services.iter().flat_map(|it| &it.service.ports);
     let ports = ports.filter(|it| text(it.mode.as_ref()) != "host");
     let numbers =
@@ -127,7 +128,7 @@ impl StackTraits {
         let is_same_path = self.words != other.words && self.own_words == other.own_words;
         self.name.is_some() && self.name == other.name
             || self.files.iter().any(|it| other.files.contains(it))
-            || self.environments.is_apart_from(other.environments)
+            || self.environments.differs_from(other.environments)
             || self.is_part_of(other)
             || other.is_part_of(self)
             || is_same_path

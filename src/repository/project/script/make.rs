@@ -242,11 +242,11 @@ impl<'s, 't> Scope<'s, 't> {
             [("@", target.replace('%', &stem)), ("*", stem), ("<", first), ("^", needs)]
                 .map(|(name, it)| (name.to_owned(), it))
                 .into();
-        let made = facts.made.len();
+        let made = facts.made.len() + facts.steps.len();
         for (line, command) in rules.iter().flat_map(|it| &it.commands) {
             self.run(*line, command, facts);
         }
-        is_idle &= (facts.deploys.len(), facts.made.len()) == (before.0, made);
+        is_idle &= (facts.deploys.len(), facts.made.len() + facts.steps.len()) == (before.0, made);
         if is_idle && self.base.trail == before.1 {
             self.idle.insert(target.to_owned());
         }
@@ -261,7 +261,7 @@ impl<'s, 't> Scope<'s, 't> {
                 return;
             }
             let file = self.expand(file, 0);
-            let found = self.world.find(&self.state.folders, &file, Among::Files);
+            let found = self.world.find_without_namesakes(&self.state.folders, &file);
             match found.first().filter(|_| placeholder::is_known(&file)) {
                 Some(it) => self.include_file(&it.path, *is_conditional),
                 None => is_missing = true,

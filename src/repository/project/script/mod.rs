@@ -56,7 +56,7 @@ const TOOL_READERS: [ToolReader; 4] =
     [doco_cd::READER, komodo::READER, portainer::READER, swarm_cd::READER];
 
 /// Returns whether `text` contains `stack deploy`, possibly written as a list of words.
-pub(super) fn mentions_deploy(text: &str) -> bool {
+pub(crate) fn mentions_deploy(text: &str) -> bool {
     // Each line of a long script is searched, so the searchers are built once.
     static WORDS: LazyLock<[memmem::Finder; 2]> =
         LazyLock::new(|| ["stack", "docker deploy"].map(memmem::Finder::new));
@@ -80,7 +80,7 @@ pub(super) fn command_name(path: &str) -> &str {
 }
 
 /// Returns whether `text` has `command` as a whole word.
-pub(super) fn calls(text: &str, command: &str) -> bool {
+pub(crate) fn calls(text: &str, command: &str) -> bool {
     let is_name = |it: char| it.is_alphanumeric() || matches!(it, '_' | '-');
     !command.is_empty()
         && memmem::find_iter(text.as_bytes(), command).any(|at| {

@@ -71,7 +71,11 @@ impl Scope {
             "environment" if has(&["steps", "script", "uses"]) => {
                 self.state.trail.environment = Some(value);
             }
-            "hosts" | "delegate_to" => self.state.trail.host = Some(value),
+            // `managers[0]` is in the swarm of `managers`, and `all` can be any.
+            "hosts" | "delegate_to" => {
+                self.state.trail.host =
+                    value.split('[').next().filter(|it| *it != "all").map(str::to_owned);
+            }
             // The inputs of an action that runs a script over SSH.
             "host" if has(&["script", "command"]) => {
                 self.state.trail.host = Some(value);

@@ -19,6 +19,7 @@ use crate::repository::project::script::{
 };
 use crate::repository::project::script_facts::{Place, ScriptFacts, Wanted};
 use crate::repository::project::shell::{FileEdit, Output, Runner, State, Trail};
+use crate::repository::project::steps::only_reads;
 use crate::repository::project::world::World;
 
 /// Parts of the names of actions that deploy a stack or build an image.
@@ -219,6 +220,7 @@ impl<'r, 't> Reader<'r, 't> {
         {
             return;
         }
+        self.record_step(map, &action, name, &scope);
         if map.get("dest").or_else(|| map.get("regexp")).is_some() {
             for state in self.turns(&scope) {
                 let argument = |key: &str| map.get(key).and_then(scalar).map(|it| expressions(&it));
@@ -349,6 +351,27 @@ impl<'r, 't> Reader<'r, 't> {
                 self.facts.deploy(&place, 0, &state, task.name, task.files, task.method)
             {
                 deploy.partial = task.partial;
+            }
+        }
+    }
+
+    /// Records the files that an action or a module of Ansible gets, unless it is understood.
+    fn record_step(&mut self, map: &Map, action: &str, key: &str, scope: &Scope) {
+        let (program, inputs) = match map.get("with").and_then(Node::as_map) {
+            Some(inputs) => (action.split('@').next(), inputs),
+            None if scope.has_final_values
+                && map.get("path").is_some()
+                && map.get("regexp").is_none() =>
+            {
+                (key.rsplit('.').next(), map)
+            }
+            None => return,
+        };
+        let Some(program) = program.filter(|it| !only_reads(it, &[""])) else { return };
+        let inputs = inputs.entries.iter().filter_map(|it| it.node.as_text());
+        for input in inputs.filter(|it| it.contains(".y") && !mentions_deploy(it)) {
+            for word in expressions(input).split([',', '\n', ' ', '"', '\'']) {
+                self.facts.unread_step(&scope.state, program, word);
             }
         }
     }

@@ -199,7 +199,19 @@ impl Runner<'_, '_> {
         if path.len() > MAX_PATH || !self.facts.budget.spend(cost + 64 * path.len()) {
             return Vec::new();
         }
-        self.world.find(&state.folders, path, Among::Files)
+        // The script may have copied the file here, and a document or a call can assume another directory.
+        let name = path::name(path);
+        let is_copy = || {
+            self.facts
+                .made
+                .iter()
+                .flat_map(|it| &it.from.sources)
+                .any(|it| path::name(&it.path) == name)
+        };
+        if self.place.is_document || self.world.commands.contains(name) || is_copy() {
+            return self.world.find(&state.folders, path, Among::Files);
+        }
+        self.world.find_without_namesakes(&state.folders, path)
     }
 }
 

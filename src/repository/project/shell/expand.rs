@@ -30,6 +30,14 @@ impl Fields {
 
     /// Appends an unquoted value, splitting it into fields at whitespace.
     fn split(&mut self, value: &str) {
+        // A placeholder cannot be split, so the words of its default take its place.
+        let is_list = |it: &Part| matches!(it, Part::Variable(_, Some(it)) if it.contains(' '));
+        if !placeholder::is_known(value)
+            && placeholder::parts(value).iter().any(is_list)
+            && let Some(words) = placeholder::settled(value)
+        {
+            return self.split(&words);
+        }
         let mut parts = value.split([' ', '\t', '\n']).peekable();
         while let Some(it) = parts.next() {
             if !it.is_empty() {

@@ -10,6 +10,7 @@ use crate::repository::project::shell::filter::filtered;
 use crate::repository::project::shell::relevant::used;
 use crate::repository::project::shell::run::Runner;
 use crate::repository::project::shell::state::{Output, Source, State};
+use crate::repository::project::steps::{is_understood, only_reads};
 
 /// Interpreters that are commonly used to edit a stack file.
 const EDITORS: [&str; 5] = ["python", "perl", "ruby", "node", "awk"];
@@ -125,6 +126,13 @@ impl Runner<'_, '_> {
                 || letters.trim_start_matches(['E', 'r', 'p', '0']).starts_with('i')
         };
         let is_in_place = matches!(program, "sed" | "yq" | "perl") && words.iter().any(is_option);
+        let only_prints =
+            matches!(program, "sed" | "yq" | "awk" | "envsubst") && !words.iter().any(is_option);
+        if !is_in_place && !only_prints && !only_reads(program, words) {
+            for word in words {
+                self.facts.unread_step(state, program, word);
+            }
+        }
         if !is_in_place && !is_own_program(program) {
             return;
         }
@@ -142,6 +150,9 @@ impl Runner<'_, '_> {
         let words: Vec<String> = start.chain(arguments.into_iter().cloned()).collect();
         for file in files {
             if self.facts.budget.spend(words.iter().map(|it| SEARCH / 4 + it.len()).sum()) {
+                if is_in_place && !is_understood(&words) {
+                    self.facts.unread_step(state, program, file);
+                }
                 let (run, file) = (self.facts.run.clone(), state.source(file));
                 self.facts.edits.push(FileEdit { run, file, words: words.clone(), is_in_place });
             }

@@ -10,7 +10,7 @@ use crate::repository::project::shell::filter::filtered;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(in crate::repository::project) struct Processing {
     /// The Compose command that printed it.
-    pub(super) compose: Option<Box<Pipeline>>,
+    pub(in crate::repository::project) compose: Option<Box<Pipeline>>,
     /// Whether `docker stack config` printed it, with its variables replaced.
     pub(super) is_interpolated: bool,
     /// The programs that it was piped through, each followed by its arguments.

@@ -224,7 +224,8 @@ impl Runner<'_, '_> {
         if let Some(text) = state.input.text.clone().filter(|it| runs && is_script(it)) {
             return self.within(state, words, &text);
         }
-        if let Some(at) = words.iter().skip(1).position(|it| is_script(it)) {
+        let gets_stack = |it: &str| runs && it.contains(' ') && it.contains(".y");
+        if let Some(at) = words.iter().skip(1).position(|it| is_script(it) || gets_stack(it)) {
             // `ssh` joins all its arguments into one script, as in `ssh host cd app '&&' docker …`.
             let end = if program == "ssh" { words.len() } else { at + 2 };
             return self.within(state, &words[..=at], &words[at + 1..end].join(" "));

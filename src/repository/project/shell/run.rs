@@ -256,7 +256,13 @@ impl<'w, 't> Runner<'w, 't> {
     /// Records a command's output as the file `made`, or else appends it to the state's output.
     pub(super) fn deliver(&mut self, state: &mut State, printed: Output, made: Option<&str>) {
         match made {
-            Some(path) => self.facts.wrote(self.place, state, path, printed),
+            Some(path) => {
+                if printed.sources.is_empty() && path.contains(".y") {
+                    let program = printed.processing.filters.last().and_then(|it| it.first());
+                    self.facts.unread_step(state, program.map_or(">", |it| it), path);
+                }
+                self.facts.wrote(self.place, state, path, printed);
+            }
             None if self.captures > 0 => state.output.add(printed),
             // Messages would keep states apart that are otherwise the same.
             None => {}

@@ -43,7 +43,13 @@ impl Runner<'_, '_> {
             for it in &mut states {
                 it.set(name, value);
             }
+            // The arguments of a script are no list: its user can pass any name.
+            let is_unread = placeholder::settled(path::name(value)).is_none()
+                && !has_glob(value)
+                && *value != placeholder::variable("@", None);
+            self.facts.unread_loops += usize::from(is_unread);
             states = self.list(states, body);
+            self.facts.unread_loops -= usize::from(is_unread);
             for it in &mut states {
                 it.flow = if it.flow == Flow::Next { Flow::On } else { it.flow };
             }

@@ -3,8 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::deployers::shell_file::quote;
-use crate::repository::project::value_sources::indexed_text::IndexedText;
-use crate::repository::project::value_sources::parts::indentation;
+use crate::repository::project::way::{indentation, is_message};
 
 /// The most lines of one value, and the most lines that are searched for the conditions around it.
 const MAX_LINES: usize = 200;
@@ -20,12 +19,17 @@ const CONDITIONS: [&str; 6] = ["if", "elif", "else", "case", "ifeq", "ifneq"];
 
 /// Returns each place of a text that sets one of `names`, as in `NAME=1`, `NAME ?= 1`, `"NAME": 1` or `name: NAME`.
 /// It includes the lines that continue the value, and the conditions around it.
-pub(super) fn settings(text: &IndexedText, names: &BTreeSet<String>) -> Vec<String> {
+pub(super) fn settings(text: &str, names: &BTreeSet<String>) -> Vec<String> {
     let mut found = Vec::new();
-    for index in text.lines_with(names) {
-        let line = text.line(index);
+    let places = names
+        .iter()
+        .flat_map(|it| memchr::memmem::find_iter(text.as_bytes(), it).take(MAX_SETTINGS));
+    let starts: BTreeSet<usize> =
+        places.map(|at| text[..at].rfind('\n').map_or(0, |it| it + 1)).collect();
+    for start in starts {
+        let line = text[start..].lines().next().unwrap_or_default();
         if found.len() > MAX_SETTINGS {
-            return vec![text.to_string()];
+            return vec![text.to_owned()];
         }
         for (count, (at, name)) in
             words(line).filter(|it| names.contains(it.1)).take(MAX_PER_LINE).enumerate()
@@ -70,23 +74,18 @@ pub(super) fn settings(text: &IndexedText, names: &BTreeSet<String>) -> Vec<Stri
                 format!(
                     "{name}{after}{}",
                     continuation(
-                        text.lines_in(index + 1..usize::MAX),
+                        text[start..].lines().skip(1),
                         if is_named { indentation(line) } else { at },
                         after
                     )
                 )
             };
-            setting.extend(conditions(text.lines_in(0..index + 1)).flat_map(|it| ["\n", it]));
+            setting
+                .extend(conditions(text[..start + line.len()].lines()).flat_map(|it| ["\n", it]));
             found.push(setting);
         }
     }
     found
-}
-
-/// Whether a line only prints something.
-pub(super) fn is_message(line: &str) -> bool {
-    line.trim_start_matches([' ', '\t', '-', '@']).starts_with("echo ")
-        && !line.contains(['>', '|', '=', '&', ';'])
 }
 
 /// Returns those of the following `lines` that belong to a value. `after` follows the name, which is in `column`.

@@ -1,4 +1,4 @@
-//! Splits a pipeline or a Makefile into its jobs or targets, by indentation alone.
+//! Splits a pipeline or a Makefile into its jobs or targets, by indentation alone, and a line into paths.
 
 use crate::repository::project::kind::{Kind, kind};
 
@@ -8,16 +8,16 @@ const GLOBAL_KEYS: [&str; 6] =
 
 /// Consecutive lines of a file, without comments and empty lines.
 #[derive(Clone, Debug)]
-pub(super) struct Part {
+pub(crate) struct Part {
     /// The name of the job or target, or `None` for lines that apply to all.
-    pub(super) name: Option<String>,
+    pub(crate) name: Option<String>,
     /// The number of its first line, counted from 1.
-    pub(super) line: usize,
-    pub(super) text: String,
+    pub(crate) line: usize,
+    pub(crate) text: String,
 }
 
 /// Returns the parts of a file in order.
-pub(super) fn split(path: &str, text: &str) -> Vec<Part> {
+pub(crate) fn split(path: &str, text: &str) -> Vec<Part> {
     let kind = kind(path);
     let has_jobs_at_top =
         text.contains("\n  script:") || text.contains("\n  trigger:") || path.contains("gitlab");
@@ -69,7 +69,7 @@ fn target(line: &str) -> Option<&str> {
 }
 
 /// Returns the number of bytes of white space at the start of a line.
-pub(super) fn indentation(line: &str) -> usize {
+pub(crate) fn indentation(line: &str) -> usize {
     line.len() - line.trim_ascii_start().len()
 }
 
@@ -85,4 +85,45 @@ fn without_comment(line: &str) -> &str {
         previous = character;
     }
     line.trim_end()
+}
+
+/// Returns the words of a line that can be paths, with `*` for each variable.
+pub(crate) fn paths(line: &str) -> Vec<String> {
+    if is_message(line) || line.len() > 4096 {
+        return Vec::new();
+    }
+    let is_name = |it: char| it.is_ascii_alphanumeric() || it == '_';
+    let (mut plain, mut rest) = (String::new(), line);
+    while let Some(at) = rest.find(['$', '{']) {
+        let after = rest[at..].trim_start_matches('$');
+        let skipped = match after.chars().next() {
+            Some('{') if after.starts_with("{{") => after.split_once("}}").map(|it| it.1),
+            Some('{') if rest[at..].starts_with('$') => {
+                after.split_once('}').filter(|it| !it.0.contains('.')).map(|it| it.1)
+            }
+            Some('{') => after[1..].trim_start_matches(is_name).strip_prefix('}'),
+            Some('(') => after[1..].trim_start_matches(is_name).strip_prefix(')'),
+            _ => Some(after.trim_start_matches(is_name)),
+        };
+        plain.extend([&rest[..at], if skipped.is_some() { "*" } else { " " }]);
+        rest = skipped.unwrap_or(&rest[at + 1..]);
+    }
+    let plain = (plain + rest).replace('"', "");
+    let words = plain.split(|it: char| !is_name(it) && !"./*-".contains(it)).map(|it| {
+        it.trim_start_matches('-')
+            .trim_start_matches("*/")
+            .trim_start_matches("./")
+            .trim_start_matches("../")
+    });
+
+    words
+        .filter(|it| (2..200).contains(&it.len()) && !it.contains("**"))
+        .map(str::to_owned)
+        .collect()
+}
+
+/// Whether a line only prints something.
+pub(crate) fn is_message(line: &str) -> bool {
+    line.trim_start_matches([' ', '\t', '-', '@']).starts_with("echo ")
+        && !line.contains(['>', '|', '=', '&', ';'])
 }

@@ -1,0 +1,29 @@
+//! Finds the files that may differ from the index, without reading them.
+
+use std::path::Path;
+use std::time::UNIX_EPOCH;
+
+use rustc_hash::FxHashMap;
+
+use crate::repository::disk::git;
+
+/// Returns those of `files` that the index lacks, and the files of the index that were written or removed since they
+/// were added. Paths are relative to `root`. `git status` would tell too, but it can run the filters of the repository.
+pub(crate) fn since_index(root: &Path, files: &[String]) -> Vec<String> {
+    let listing = git::answer(root, &["ls-files", "--debug", "-z"]).unwrap_or_default();
+    let (mut rest, mut known) = (listing.as_str(), FxHashMap::default());
+    // Five lines follow each path. The second has its time, and the last its size.
+    while let Some((path, after)) = rest.split_once('\0') {
+        rest = after.splitn(6, '\n').nth(5).unwrap_or_default();
+        known.insert(path, &after[..after.len() - rest.len()]);
+    }
+    let is_same = |path: &str, facts: &str| {
+        let file = root.join(path).symlink_metadata().ok()?;
+        let time = file.modified().ok()?.duration_since(UNIX_EPOCH).ok()?;
+        let time = format!("mtime: {}:{}\n", time.as_secs(), time.subsec_nanos());
+        Some(facts.contains(&time) && facts.contains(&format!("size: {}\t", file.len())))
+    };
+    let written = known.iter().filter(|(path, facts)| is_same(path, facts) != Some(true));
+    let added = files.iter().filter(|it| !known.contains_key(it.as_str())).cloned();
+    written.map(|(path, _)| (*path).to_owned()).chain(added).collect()
+}

@@ -1,0 +1,85 @@
+//! What a refusal shows about a file: that it has a typo, or that it was written for Compose.
+
+use swarm_plan_core::stack::check::{Segment, ViolationKind};
+use swarm_plan_core::stack::keys::SERVICE;
+use swarm_plan_core::stack::model::{is_true, text};
+use swarm_plan_core::stack::{Fact, Problem, Stack};
+
+use crate::rules::refusals::{is_compose_only, keys, specification};
+use crate::rules::words::{nearest, nearest_object};
+
+/// Whether a problem is the misspelling of a known key or of a declared name.
+pub(crate) fn is_typo(problem: &Problem) -> bool {
+    match &problem.fact {
+        Fact::Shape(violation) => match &violation.kind {
+            ViolationKind::UnknownKey { key, record, needs: None } => {
+                !is_compose_only(problem) && keys::nearest(key, record).is_some()
+            }
+            _ => false,
+        },
+        Fact::Undefined { name, known, .. } => nearest_object(name, known).is_some(),
+        Fact::UnknownMode { mode } => nearest(mode, ["global", "replicated"]).is_some(),
+        _ => false,
+    }
+}
+
+/// Whether [`needs_compose`] can hold for a file with this text. This is much faster than loading it.
+pub(crate) fn may_need_compose(text: &str) -> bool {
+    const SIGNS: [&str; 9] = [
+        "bridge",
+        "service_",
+        "devices:",
+        "cpus:",
+        "build:",
+        "extends:",
+        "mem_limit:",
+        "ipam:",
+        "host_ip:",
+    ];
+    SIGNS.iter().any(|it| text.contains(it))
+        || text.lines().filter_map(|it| it.split_once(':')).any(|(start, _)| {
+            let key = start.trim_start();
+            if key == start {
+                specification::is_compose_key(&[], key)
+            } else {
+                SERVICE.key(key).is_none()
+                    && specification::is_compose_key(&["services", "any"], key)
+            }
+        })
+}
+
+/// Whether Docker refuses a stack, and only for what Compose accepts.
+pub(crate) fn needs_compose(stack: &Stack) -> bool {
+    let is_accepted = |problem: &Problem| {
+        match &problem.fact {
+        Fact::ForbiddenKey { .. } => true,
+        Fact::ImageMissing => stack.files.iter().any(|file| {
+            let service = || file.document.root.get("services")?.get(problem.service.as_ref()?);
+            service().is_some_and(|it| it.get("build").or_else(|| it.get("extends")).is_some())
+        }),
+        Fact::Shape(violation) => match violation.kind {
+            ViolationKind::UnknownKey { needs, .. } => needs.is_some() || is_compose_only(problem),
+            ViolationKind::WrongType { .. } => violation.path.iter().skip(2).any(|it| {
+                matches!(it, Segment::Key(key) if ["depends_on", "cpus", "env_file", "published"].contains(&key.as_str()))
+            }),
+            _ => false,
+        },
+        _ => false,
+    }
+    };
+    let refusals = stack.problems.iter().filter(|it| {
+        it.refusal.is_some()
+            && !it.lacks_variable
+            && !matches!(it.fact, Fact::EnvFileMissing { .. })
+    });
+    let (accepted, others): (Vec<_>, Vec<_>) = refusals.partition(|it| is_accepted(it));
+    let has_bridge = stack
+        .networks
+        .iter()
+        .any(|it| text(it.driver.as_ref()) == "bridge" && !is_true(&it.external));
+    // Decoding repeats the problems of the schema.
+    let is_repeated = |other: &&Problem| accepted.iter().any(|it| it.span.contains(other.span));
+    (has_bridge || !accepted.is_empty())
+        && others.iter().all(is_repeated)
+        && !stack.has_undeclared_object()
+}
