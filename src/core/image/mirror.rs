@@ -12,6 +12,12 @@ const HUB_PREFIXES: &[&str] = &[
     "/registry-1.docker.io/",
 ];
 
+/// The namespaces of Docker Hub that have the official images for one architecture.
+const ARCHITECTURES: &[&str] = &[
+    "amd64", "arm32v5", "arm32v6", "arm32v7", "arm64v8", "i386", "mips64le", "ppc64le", "riscv64",
+    "s390x", "winamd64",
+];
+
 /// Registries and namespaces whose owners publish their own builds under the usual names.
 const PUBLISHERS: &[&str] = &[
     "bitnami",
@@ -29,9 +35,16 @@ const PUBLISHERS: &[&str] = &[
 ];
 
 /// Like [`repository`](crate::image::repository), but also removes the address of a cache of Docker Hub,
-/// such as `registry.example.org/hub/library/`.
+/// such as `registry.example.org/hub/library/`, and the namespace of an architecture, such as `arm64v8/`.
 pub fn upstream(image: &str) -> &str {
-    let name = without_registry(name_and_tag(image).0);
+    let name = without_cache(without_registry(name_and_tag(image).0));
+    match name.split_once('/') {
+        Some((namespace, rest)) if ARCHITECTURES.contains(&namespace) => rest,
+        _ => name,
+    }
+}
+
+fn without_cache(name: &str) -> &str {
     if !has_host(name) {
         return name;
     }
