@@ -71,6 +71,16 @@ impl Inputs {
             reason: "cannot be read from the repository",
         });
         gaps.add(Kind::UnreadParts, unread);
+        let labeled = stack.services.iter().filter(|it| !it.labels.is_empty());
+        let routed = labeled.filter(|it| traefik::table(stack).routes_containers_of(&it.name));
+        gaps.add(
+            Kind::UnreadParts,
+            routed.map(|it| GivenUp {
+                path: format!("Traefik's routes to the containers of {}", it.name.value),
+                line: None,
+                reason: "their node, network and port, and conflicts with other stacks",
+            }),
+        );
         let configs = calls::config::given_up(stack).into_iter();
         gaps.add(
             Kind::ConfigCalls,

@@ -165,10 +165,12 @@ fn through_traefik(
     // Traefik drops a service with labels of both providers, and its older releases know only `docker`.
     let provider = if labels.tree.has("swarm") { "swarm" } else { "docker" };
     let edit = if name.is_some() || needs_tasks {
-        Edit::Refresh {
-            proxy: name,
-            is_version_2: proxy.is_some_and(|it| it.version.major() == Some(2)),
-        }
+        let path = match proxy.and_then(|it| it.version.major()) {
+            Some(2) => "providers.docker.swarmModeRefreshSeconds",
+            _ => "providers.swarm.refreshSeconds",
+        };
+        let form = proxy.map(|it| it.form).unwrap_or_default();
+        Edit::Refresh { proxy: name, option: form.option(path, "1") }
     } else {
         Edit::VirtualAddress { provider }
     };

@@ -13,7 +13,8 @@ pub(crate) enum Edit {
     /// Makes Traefik read the tasks every second. `proxy` is the name of its service, if that is known.
     Refresh {
         proxy: Option<String>,
-        is_version_2: bool,
+        /// The option with its value, as a noun phrase in the form that the proxy reads.
+        option: String,
     },
     /// Adds the label `lbswarm` of this provider.
     VirtualAddress {

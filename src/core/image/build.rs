@@ -36,9 +36,17 @@ pub struct Builds {
     pub updated_services: Vec<String>,
     /// What any script creates: `secret` or `config`, and the name with `*` for each unknown part.
     pub created: Arc<Vec<(&'static str, String)>>,
+    /// The names, without directories, of the files that any script edits or renders, with `*` for each unknown part.
+    pub rewritten: Arc<Vec<String>>,
 }
 
 impl Builds {
+    /// Whether a script may change the file at a path before it is deployed.
+    pub fn rewrites(&self, path: &str) -> bool {
+        let name = path.rsplit(['/', '\\']).next().unwrap_or(path);
+        self.rewritten.iter().any(|it| may_equal(it, name))
+    }
+
     /// Returns the builds of an image, whatever their tags are. `*` stands for an unknown part.
     pub fn of<'a>(&'a self, image: &'a str) -> impl Iterator<Item = &'a ImageBuild> + Clone {
         self.all.iter().filter(|it| is_same(repository(&it.image), repository(image)))

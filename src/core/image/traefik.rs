@@ -9,7 +9,7 @@ use std::sync::LazyLock;
 pub type Release = [u32; 3];
 
 /// The last release in the table of each series that still gets patches, which can add keys. The newest is last.
-pub const CHECKED: [Release; 3] = [[2, 11, 51], [3, 6, 22], [3, 7, 9]];
+pub const CHECKED: [Release; 3] = [[2, 11, 53], [3, 6, 24], [3, 7, 9]];
 
 /// The type of a key.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

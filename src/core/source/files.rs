@@ -18,7 +18,8 @@ pub trait Files {
     /// Returns the file's size in bytes without reading it. Follows symbolic links.
     fn size(&self, path: &Path) -> io::Result<u64>;
 
-    /// Returns the sorted names of the files in a directory, or none if it cannot be listed.
+    /// Returns the sorted names of the files in a directory, or none if it cannot be listed. Those of its
+    /// subdirectories are among them, and end with `/`.
     #[doc(hidden)]
     fn file_names(&self, _directory: &Path) -> Vec<String> {
         Vec::new()

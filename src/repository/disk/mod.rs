@@ -51,9 +51,15 @@ const MAX_LISTED: usize = 10_000;
 impl Files for Disk {
     fn file_names(&self, directory: &Path) -> Vec<String> {
         let entries = fs::read_dir(directory).into_iter().flatten().flatten().take(MAX_LISTED);
-        let files = entries.filter(|it| it.path().is_file());
-        let mut names: Vec<String> =
-            files.filter_map(|it| it.file_name().into_string().ok()).collect();
+        let name = |entry: fs::DirEntry| {
+            let name = entry.file_name().into_string().ok()?;
+            if entry.file_type().ok()?.is_dir() {
+                Some(name + "/")
+            } else {
+                entry.path().is_file().then_some(name)
+            }
+        };
+        let mut names: Vec<String> = entries.filter_map(name).collect();
         names.sort_unstable();
         names
     }

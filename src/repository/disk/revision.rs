@@ -417,10 +417,12 @@ fn has_hash(content: &[u8], hash: &str) -> bool {
 
 impl Files for Revision {
     fn file_names(&self, directory: &Path) -> Vec<String> {
-        let files =
-            self.committed(directory).into_iter().filter(|it| it.parent() == Some(directory));
-        let mut names: BTreeSet<_> =
-            files.filter_map(|it| Some(it.file_name()?.to_str()?.to_owned())).collect();
+        let name = |path: &PathBuf| {
+            let mut steps = path.strip_prefix(directory).ok()?.iter();
+            let first = steps.next()?.to_str()?;
+            Some(if steps.next().is_some() { format!("{first}/") } else { first.to_owned() })
+        };
+        let mut names: BTreeSet<_> = self.committed(directory).iter().filter_map(name).collect();
         // A checkout also has links, and the files that Git ignores.
         let is_there =
             |it: &String| !matches!(self.origin(&directory.join(it)), Ok(Origin::Missing));

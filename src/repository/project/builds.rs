@@ -5,6 +5,7 @@ use std::sync::Arc;
 use swarm_plan_core::image::build::{Builds, ImageBuild, Recipe, may_equal};
 use swarm_plan_core::image::repository;
 
+use crate::deployers::Tool;
 use crate::repository::project::facts::DeployFacts;
 use crate::repository::project::world::World;
 use crate::repository::project::{path, placeholder};
@@ -20,6 +21,7 @@ pub(super) struct BuildFacts {
     local: Vec<(String, String)>,
     pushed: Vec<String>,
     created: Arc<Vec<(&'static str, String)>>,
+    rewritten: Arc<Vec<String>>,
     /// The runs that update or remove a service by command, each with that service.
     updated: Vec<(String, String)>,
     /// The images of the last steps that computed tags, for each turn of the matrix.
@@ -85,6 +87,7 @@ impl BuildFacts {
         other.all.iter().for_each(|it| add(Arc::make_mut(&mut self.all), it.clone()));
         other.local.iter().for_each(|it| add(&mut self.local, it.clone()));
         other.created.iter().for_each(|it| add(Arc::make_mut(&mut self.created), it.clone()));
+        other.rewritten.iter().for_each(|it| add(Arc::make_mut(&mut self.rewritten), it.clone()));
         other.pushed.iter().for_each(|it| add(&mut self.pushed, it.clone()));
         other.updated.iter().for_each(|it| add(&mut self.updated, it.clone()));
     }
@@ -125,6 +128,13 @@ impl BuildFacts {
         add(Arc::make_mut(&mut self.created), (object, placeholder::shown(name)));
     }
 
+    /// Records that a command may write the file at a path, if that is in YAML or TOML.
+    pub(super) fn rewrite(&mut self, file: &str) {
+        if [".toml", ".yaml", ".yml"].iter().any(|it| file.ends_with(it)) {
+            add(Arc::make_mut(&mut self.rewritten), placeholder::shown(path::name(file)));
+        }
+    }
+
     /// Records a step that computes tags. It has a list of images for each turn of its matrix.
     pub(super) fn tag(&mut self, turns: Vec<Vec<String>>) {
         if std::mem::take(&mut self.has_used_tags) {
@@ -158,6 +168,11 @@ impl BuildFacts {
             unpushed,
             updated_services: of_deploy(&self.updated),
             created: Arc::clone(&self.created),
+            // A playbook can treat any file as a template.
+            rewritten: match stack.method.tool {
+                Some(Tool::Ansible) => Arc::new(vec!["*".to_owned()]),
+                _ => Arc::clone(&self.rewritten),
+            },
         }
     }
 }

@@ -340,6 +340,10 @@ impl ScriptFacts {
         if !self.budget.spend(256 + file.path.len() + from.size()) {
             return;
         }
+        let is_copy = from.sources.iter().any(|it| path::name(&it.path) == path::name(&file.path));
+        if from.is_changed || !is_copy {
+            self.builds.rewrite(&file.path);
+        }
         from.processing.saved_as.push(path::name(&file.path).to_owned());
         if file.path == placeholder::variable("GITHUB_ENV", None) {
             self.handed_on.push(from);

@@ -45,6 +45,7 @@ use crate::rules::calls::{Call, Resolution, Role};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::{command_line, named, program};
+use crate::rules::traefik::{Proxy, proxy_of};
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
@@ -65,7 +66,7 @@ const CLUSTER_PORT: u16 = 2377;
 /// The ends of the names of settings for the Docker API, without their separators.
 const SETTINGS: &[&str] = &["dockerendpoint", "dockerhost", "dockerurl", "swarmendpoint"];
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for call in found.calls_of(service).iter().filter(|it| is_for_docker(it)) {
         let is_own = call.is_loopback() && call.resolution == Resolution::Itself;
         let message = if is_own && !may_serve_api(service) {
@@ -79,10 +80,23 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         } else {
             continue;
         };
-        found
-            .report_call(call, message)
-            .help("use a socket proxy, or mount `/var/run/docker.sock`");
+        let finding = found.report_call(call, message);
+        finding.help("use a socket proxy, or mount `/var/run/docker.sock`");
+        if proxy_of(service, stack).is_some_and(|it| is_endpoint(call, it)) {
+            finding.note("Traefik finds no services, and their addresses answer 404.");
+            finding.at_least(Severity::Error);
+        }
     }
+}
+
+/// Whether a known Traefik takes its routes from this address.
+fn is_endpoint(call: &Call, proxy: &Proxy) -> bool {
+    let provider = proxy.provider().or_else(|| proxy.container_provider());
+    let endpoint = provider.and_then(|it| it.text_at("endpoint")).unwrap_or_default();
+    proxy.is_known()
+        && call.setting.to_ascii_lowercase().ends_with("endpoint")
+        && endpoint.contains(&call.host)
+        && call.port.is_none_or(|it| endpoint.contains(&format!(":{it}")))
 }
 
 /// Whether a service expects the Docker API at an address.

@@ -59,8 +59,11 @@
 //! `network`.
 
 use swarm_plan_core::source::{Named, Place};
+use swarm_plan_core::stack::model::text;
+use swarm_plan_core::stack::neighbors::is_certain;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::reach::{Peer, Proxy, is_called};
@@ -72,7 +75,7 @@ pub(crate) const RULE: Rule = Rule {
     id: "traefik-network-unshared",
     summary: "Traefik and the service do not share a network",
     group: Group::Network,
-    severity: Severity::Warning,
+    severity: Severity::Error,
     preset: Preset::Default,
     check: Check::Stack(check),
     ..Rule::USUAL
@@ -100,26 +103,41 @@ fn check(stack: &Stack, found: &mut Findings) {
         let readers = views
             .iter()
             .filter(|it| it.entry(&service.name).is_some_and(|it| it.selection.may_be_read()));
+        let is_read = readers.clone().all(|it| it.reads(&service.name));
         let faults: Option<Vec<_>> = readers
             .map(|it| fault(peer(it)?, it.proxy()?.provider()?, service, labels, stack))
             .collect();
-        let Some((place, message, help)) = faults.and_then(|it| it.into_iter().next()) else {
+        let Some(Fault { place, message, help, is_certain }) =
+            faults.and_then(|it| it.into_iter().next())
+        else {
             continue;
         };
-        let finding = found.report(place, message);
+        let finding = found
+            .draft()
+            .assuming_if(!is_read || !is_certain, Assumption::Likely)
+            .report(place, message);
         finding.service = Some(service.name.value.clone());
         finding.note("Requests fail with `504 Gateway Timeout`.").help(help);
     }
 }
 
-/// Returns the location, message and help for a finding if `proxy` cannot connect to the service.
+/// Why a proxy cannot connect to a service.
+struct Fault {
+    place: Place,
+    message: String,
+    help: String,
+    /// Whether no other way can lead to the tasks.
+    is_certain: bool,
+}
+
+/// Returns the fault if `proxy` cannot connect to the service.
 fn fault(
     proxy: Peer,
     provider: &Node,
     service: &Named<Service>,
     labels: &Labels,
     stack: &Stack,
-) -> Option<(Place, String, String)> {
+) -> Option<Fault> {
     let router = labels.router()?.name_at.place;
     let (name, keys) = (named(service), networks(service));
     let shared: Vec<_> = keys.iter().filter(|it| proxy.may_be_on(it, stack)).collect();
@@ -130,11 +148,18 @@ fn fault(
             }
             names => format!("add {name} to a network of Traefik: {}", listed(names)),
         };
-        return Some((
-            router,
-            format!("Traefik cannot connect to {name}, because they do not share a network"),
+        let message =
+            format!("Traefik cannot connect to {name}, because they do not share a network");
+        // Services with published ports meet on the ingress network.
+        let is_in_mesh = |it: &Service| it.ports.iter().any(|it| text(it.mode.as_ref()) != "host");
+        let may_meet = is_in_mesh(service) && is_in_mesh(proxy.service())
+            || keys.iter().any(|key| is_called(key, "host", stack));
+        return Some(Fault {
+            place: router,
+            message,
             help,
-        ));
+            is_certain: !may_meet && has_fixed_networks(stack),
+        });
     }
     if shared.len() == keys.len() {
         return None;
@@ -149,7 +174,12 @@ fn fault(
         );
         let help = "name a network that both Traefik and this service are on".to_owned();
         let is_wrong = is_attached && !is_shared(network);
-        return is_wrong.then_some((label.value_at.place, message, help));
+        return is_wrong.then(|| Fault {
+            place: label.value_at.place,
+            message,
+            help,
+            is_certain: has_fixed_networks(stack),
+        });
     }
     if labels.is_open {
         return None;
@@ -163,5 +193,15 @@ fn fault(
     let help = "add the label `traefik.swarm.network=NETWORK` (before Traefik 3.2.2: `traefik.docker.network=NETWORK`)";
     // `traefik-network-unknown` reports a default that is a key instead of a name.
     let is_key = !is_attached && keys.contains(&network);
-    (!is_shared(network) && !is_key).then(|| (router, message, help.to_owned()))
+    (!is_shared(network) && !is_key).then(|| Fault {
+        place: router,
+        message,
+        help: help.to_owned(),
+        is_certain: false,
+    })
+}
+
+/// Whether no name of a network rests on the default of a variable.
+fn has_fixed_networks(stack: &Stack) -> bool {
+    stack.networks.iter().flat_map(|it| &it.value.name).all(|it| is_certain(it.place, stack))
 }

@@ -25,9 +25,8 @@
 //!     command: ["--providers.swarm.endpoint=tcp://socket:2375"]
 //! ```
 //!
-//! Misspelled options and those of other releases are reported too, also in `TRAEFIK_` variables, in
-//! `traefik.yml` and in files of routes. The
-//! releases up to 3.7 are known, so a misspelling is milder if the tag can be newer.
+//! Misspelled options and those of other releases are reported too, also in `TRAEFIK_` variables and in
+//! `traefik.yml`. The releases up to 3.7 are known, so a misspelling is milder if the tag can be newer.
 //!
 //! ## Source
 //!

@@ -70,29 +70,46 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::STOPS_TASKS };
 
-const SOCKETS: &[&str] = &["/run/docker.sock", "/var/run/docker.sock"];
+const SOCKET: &str = "/var/run/docker.sock";
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(proxy) = proxy_of(service, stack) else { return };
     let Some(provider) = proxy.provider().or_else(|| proxy.container_provider()) else { return };
     let endpoint = provider.filled("endpoint");
-    let is_default =
-        |it: &Node| it.written().strip_prefix("unix://").is_some_and(|it| SOCKETS.contains(&it));
-    if let Some(endpoint) = endpoint.filter(|it| !is_default(it)) {
-        return check_socket_proxy(proxy, endpoint, stack, found);
-    }
-    let has_socket = |socket: &&str| {
+    let socket = match endpoint.map(|it| (it, it.written().split_once("://"))) {
+        None => SOCKET,
+        Some((node, Some(("unix", path)))) if !node.is_unknown() => path,
+        Some((node, None)) if !node.is_unknown() => {
+            let message = "Traefik finds no services, because its `endpoint` has no scheme";
+            let place = node.value_at.narrowed(found);
+            let draft = found.draft().stopping(Stops::Nothing);
+            let finding =
+                draft.assuming_if(!proxy.is_known(), Assumption::Likely).report(place, message);
+            node.value_at.explain(finding).help("start it with `unix://` or `tcp://`");
+            return;
+        }
+        Some((node, _)) => return check_socket_proxy(proxy, node, stack, found),
+    };
+    // `/var/run` is a link to `/run`.
+    let path = proxy.absolute(socket);
+    let paths = [path.replace("/var/run/", "/run/"), format!("/var{path}"), path];
+    let has_socket = |socket: &String| {
         could_mount(service, socket)
             || service.volumes.iter().any(|it| holds(text(it.target.as_ref()), socket))
     };
-    if !proxy.is_open && !SOCKETS.iter().any(has_socket) {
+    if !proxy.is_open && !paths.iter().any(has_socket) {
         let at = endpoint.map_or(&provider.name_at, |it| &it.value_at);
         let place = at.narrowed(found);
         let finding = found
             .draft()
             .assuming_if(proxy.is_doubtful, Assumption::Likely)
             .report(place, "Traefik finds no services, because it cannot connect to Docker");
-        at.explain(finding).help("mount `/var/run/docker.sock`, or set the option `endpoint`");
+        let option = proxy.form.name(&format!("providers.{}.endpoint", provider.name));
+        at.explain(finding).help(if socket == SOCKET {
+            format!("mount `{SOCKET}`, or set {option}")
+        } else {
+            format!("mount `{SOCKET}` at the path that {option} names")
+        });
     }
 }
 

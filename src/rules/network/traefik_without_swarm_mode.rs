@@ -43,17 +43,19 @@
 //!
 //! Traefik's manual, "Docker" and "Docker Swarm" providers.
 
+use swarm_plan_core::stack::neighbors::Tie;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::traefik::{Labels, Proxy, is_label, labels_of, proxy_of, table};
+use crate::rules::traefik::{Labels, Proxy, is_label, is_traefik, labels_of, proxy_of, table};
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-without-swarm-mode",
     summary: "Traefik does not read the labels of services",
     group: Group::Network,
-    severity: Severity::Warning,
+    severity: Severity::Error,
     preset: Preset::Default,
     check: Check::Stack(check),
     ..Rule::USUAL
@@ -62,36 +64,65 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::BREAKS };
 
 fn check(stack: &Stack, found: &mut Findings) {
-    let lacks_own = |it: &Service| !it.labels.iter().any(|it| is_label(&it.name));
+    // Another Traefik may read the labels of services.
+    if table(stack).views.iter().filter_map(|it| it.proxy()).any(Proxy::may_read_services) {
+        return;
+    }
     for proxy in stack.services.iter().filter_map(|it| proxy_of(it, stack)) {
-        // Another Traefik may read the labels of services.
-        let is_alone =
-            !table(stack).views.iter().filter_map(|it| it.proxy()).any(Proxy::may_read_services);
-        let Some(provider) = proxy.container_provider().filter(|_| is_alone) else { continue };
-        let label = stack
-            .services
-            .iter()
-            .filter(|it| lacks_own(it))
-            .find_map(|it| labels_of(it, stack)?.place());
-        let is_routed = |it: &Service| lacks_own(it) && Labels::of(it).leads_to_tasks();
-        if label.is_none()
-            && !stack.neighborhood().all().services().any(|it| is_routed(&it.service))
-        {
-            continue;
+        check_proxy(proxy, stack, found);
+    }
+}
+
+fn check_proxy(proxy: &Proxy, stack: &Stack, found: &mut Findings) {
+    let lacks_own = |it: &Service| !it.labels.iter().any(|it| is_label(&it.name));
+    let is_routed =
+        |it: &Service| lacks_own(it) && !is_traefik(it) && Labels::of(it).leads_to_tasks();
+    let mut services = stack.services.iter().filter(|it| lacks_own(it));
+    let label = services.find_map(|it| labels_of(it, stack)?.place());
+    let neighbors = stack.neighborhood().all();
+    let users =
+        neighbors.0.iter().filter(|it| it.stack.services.iter().any(|it| is_routed(&it.service)));
+    let tie = users.map(|it| it.tie).max();
+    let has_user = tie > Some(Tie::Named)
+        || stack.services.iter().any(|it| is_routed(it) && labels_of(it, stack).is_some());
+    // A program can copy the labels to a store that Traefik reads.
+    let has_store =
+        proxy.options.below("providers").iter().any(|it| {
+            !["docker", "file", "providersthrottleduration"].iter().any(|name| it.is(name))
+        });
+    let is_certain = has_user
+        && proxy.is_known()
+        && !has_store
+        && !table(stack).proxies().any(Proxy::may_read_services);
+    let option = match proxy.version.major() {
+        Some(2) => proxy.option("providers.docker.swarmMode", "true"),
+        _ => proxy.option("providers.swarm", ""),
+    };
+    let [docker, swarm, mode] =
+        ["providers.docker", "providers.swarm", "providers.docker.swarmMode"]
+            .map(|it| proxy.form.name(it));
+    let help = match proxy.version.major() {
+        Some(3..) if proxy.container_provider().is_some() => {
+            format!("replace {docker} with {swarm}")
         }
-        let help = match proxy.version.major() {
-            Some(2) => "add `--providers.docker.swarmMode=true`",
-            Some(3..) => "replace `--providers.docker` with `--providers.swarm`",
-            _ => "add `--providers.docker.swarmMode=true` (Traefik 3: `--providers.swarm`)",
-        };
-        let place = provider.name_at.narrowed(found);
-        let finding = found.report(
-            place,
-            "Traefik reads only the labels of containers, and ignores `deploy.labels`",
-        );
-        provider.name_at.explain(finding).help(help);
-        if let Some(label) = label {
-            finding.related(label.span, "Traefik ignores this label");
+        Some(_) => format!("give Traefik {option}"),
+        None => format!("give Traefik {option} (Traefik 2: {mode})"),
+    };
+    let first = proxy.options.child("providers").or(proxy.options.children.first());
+    let (node, message) = match (proxy.container_provider(), first) {
+        (Some(provider), _) if label.is_some() || tie.is_some() => {
+            (provider, "Traefik reads only the labels of containers, and ignores `deploy.labels`")
         }
+        // Without a port, it is probably behind another proxy, which the labels are for.
+        (None, Some(first)) if is_certain && proxy.starts() && !proxy.service.ports.is_empty() => {
+            (first, "Traefik has no provider for Swarm, and ignores `deploy.labels`")
+        }
+        _ => return,
+    };
+    let place = node.name_at.narrowed(found);
+    let finding = found.draft().assuming_if(!is_certain, Assumption::Likely).report(place, message);
+    node.name_at.explain(finding).help(help);
+    if let Some(label) = label {
+        finding.related(label.span, "Traefik ignores this label");
     }
 }

@@ -4,6 +4,7 @@ use swarm_plan_core::image::facts::ImageConfig;
 use swarm_plan_core::stack::Stack;
 
 use crate::rules::calls::config::traefik::tree::{Node, has_unknown_part};
+use crate::rules::services::{may_have_one_per_node, replicas};
 use crate::rules::traefik::fault::{Certainty, Effect, Fault, Topic};
 use crate::rules::traefik::labels::{Labels, Object, Protocol, Section};
 use crate::rules::traefik::select::Selection;
@@ -76,6 +77,28 @@ pub(super) fn check_ports(entry: &Entry, version: Version, stack: &Stack) -> Opt
     )
 }
 
+/// Returns the fault of containers that define one router, each with a Traefik service of its own name.
+pub(super) fn check_replicas(entry: &Entry, stack: &Stack) -> Option<Fault> {
+    let (labels, service) = (&entry.labels, stack.service(&entry.service)?);
+    if replicas(service)? < 2 || may_have_one_per_node(service) || !entry.is_active() {
+        return None;
+    }
+    let router = labels.objects(Section::Routers).find(|it| {
+        !it.may_have("service") && Section::Services.nodes(it.protocol, &labels.tree).is_empty()
+    })?;
+    let message = format!(
+        "the replicas of {} define the router {} differently if they share Traefik's node",
+        code(&entry.service),
+        code(router.name())
+    );
+    let help = format!(
+        "give them one Traefik service, with the label `traefik.{}.services.NAME.loadbalancer.server.port=PORT`",
+        router.protocol.key()
+    );
+    let fault = Fault::new(Topic::Conflict, Effect::DisablesRouter, router.at(), message);
+    Some(fault.help(help).only(Certainty::Likely))
+}
+
 /// Returns the name of a router's service: the one that it names, or else the only one of the same labels.
 pub(super) fn service_of<'a>(router: Object<'a>, labels: Option<&'a Labels>) -> Option<&'a str> {
     router.node.filled("service").map(Node::written).or_else(|| {
@@ -129,7 +152,7 @@ pub(super) fn check_rule(
     });
     let mut effect = Effect::DisablesRouter;
     if router.protocol == Protocol::Http && entry.is_some() {
-        let has_default = view.proxy().and_then(|it| Some(it.provider()?.has("defaultrule")));
+        let has_default = view.provider().map(|it| it.has("defaultrule"));
         let is_known = view.proxy().is_some_and(|it| !it.is_open);
         // A service with another router that has a rule probably does not rely on a default rule.
         if has_default == Some(true) || !is_known && other.is_none() {

@@ -6,7 +6,9 @@ use crate::rules::calls::config::traefik::tree::{
     Node, Value, boolean, has_unknown_part, nanoseconds,
 };
 use crate::rules::traefik::fault::{Certainty, Effect, Fault, Topic};
-use crate::rules::traefik::version::{NEWEST, Version, shown};
+use crate::rules::traefik::form::Form;
+use crate::rules::traefik::placeholder;
+use crate::rules::traefik::version::{Version, shown};
 use crate::rules::words::{code, listed, nearest};
 
 /// What a tree holds.
@@ -15,6 +17,17 @@ pub(super) enum Input {
     Options,
     Labels,
     Routes,
+}
+
+impl Input {
+    /// Returns what happens if Traefik refuses it.
+    pub(super) fn effect(self) -> Effect {
+        match self {
+            Self::Options => Effect::DoesNotStart,
+            Self::Labels => Effect::DropsService,
+            Self::Routes => Effect::DropsFile,
+        }
+    }
 }
 
 /// The result of decoding, besides the keys that the nodes get.
@@ -82,14 +95,6 @@ fn meant(node: &Node, parent: &Key, names: &[&str]) -> Option<String> {
 }
 
 impl Decoder {
-    fn effect(&self) -> Effect {
-        match self.input {
-            Input::Options => Effect::DoesNotStart,
-            Input::Labels => Effect::DropsService,
-            Input::Routes => Effect::DropsFile,
-        }
-    }
-
     fn has(&self, key: &Key) -> bool {
         key.scope != if self.input == Input::Labels { Scope::NotLabels } else { Scope::Labels }
     }
@@ -97,14 +102,16 @@ impl Decoder {
     fn children(&mut self, node: &mut Node, key: &'static Key) {
         let is_named = key.names == ["*"];
         node.children.retain_mut(|child| {
+            // Traefik drops a key without a value before it decodes a file.
+            if child.value == Value::Null {
+                return false;
+            }
             if has_unknown_part(&child.name) && (!is_named || child.children.is_empty()) {
                 self.is_open = true;
                 return false;
             }
             match key.child(&child.name).filter(|it| self.has(it) && !child.name.is_empty()) {
                 Some(own) if !self.version.lacks(own) => return self.node(child, own),
-                // Not all releases look at a key without a value.
-                _ if child.value == Value::Null => return false,
                 Some(own) => self.faults.push(self.other_release(child, own)),
                 None if key.is_open => {}
                 None => self.faults.push(self.unknown(child, key)),
@@ -120,9 +127,7 @@ impl Decoder {
             self.faults.push(only_in_files(node));
             return false;
         }
-        if node.value == Value::Null {
-            return !key.is_value();
-        }
+        node.children.retain(|it| it.value != Value::Null);
         if key.kind == Type::Switch && self.is_off(node) {
             return false;
         }
@@ -181,9 +186,14 @@ impl Decoder {
                 format!("Traefik takes {name} for a name, and no key follows it"),
             )
         } else {
-            (self.effect(), format!("Traefik needs keys below {name}"))
+            (self.input.effect(), format!("Traefik needs keys below {name}"))
         };
         let help = match key.names[..] {
+            _ if node.name_at.file().is_some() => {
+                format!(
+                    "remove {name}, or add a key with a value; one without a value does not count"
+                )
+            }
             ["*"] => "add a name with its keys, or remove this".to_owned(),
             _ => format!("add one of {}", listed(key.names.iter().copied())),
         };
@@ -191,8 +201,14 @@ impl Decoder {
     }
 
     fn value(&mut self, node: &Node, key: &Key) {
-        let Some(text) = node.text() else { return };
         let is_late = key.is_text_in_2 && !self.version.is_since([3, 0, 0]);
+        let effect = if is_late { Effect::Other("") } else { self.input.effect() };
+        if key.kind != Type::Text
+            && let Some(fault) = placeholder::check(node, effect)
+        {
+            return self.faults.push(fault);
+        }
+        let Some(text) = node.text() else { return };
         let needs_unit = is_late && self.version.major() == Some(2) && key.name != "flushinterval";
         let fits = match key.kind {
             Type::Boolean => boolean(text).is_some(),
@@ -205,7 +221,6 @@ impl Decoder {
         if !fits {
             let value = if text.is_empty() { "an empty value".to_owned() } else { code(text) };
             let message = format!("Traefik does not accept {value} for {}", code(&node.name));
-            let effect = if is_late { Effect::Other("") } else { self.effect() };
             let fault = Fault::new(Topic::Value, effect, &node.value_at, message);
             let fault = fault.only_if(key.is_text_in_2, Certainty::ForThisProxy);
             self.faults.push(fault.help(format!("write {}", expectation(key.kind))));
@@ -228,9 +243,10 @@ impl Decoder {
                 Topic::Label,
                 format!("Traefik ignores all labels of this service because of {word}"),
             ),
-            _ => (Topic::Option, message),
+            Input::Options => (Topic::Option, message),
+            Input::Routes => (Topic::File, message),
         };
-        Fault::new(topic, self.effect(), &node.name_at, message).in_known_part()
+        Fault::new(topic, self.input.effect(), &node.name_at, message).in_known_part()
     }
 
     fn unknown(&self, node: &Node, parent: &Key) -> Fault {
@@ -266,13 +282,13 @@ impl Decoder {
             || has_word(Key::routes(), node)
             || start.is_some_and(|start| names.iter().any(|it| it.starts_with(&start)));
         let mut fault = fault.help(help).meant(&node.name, meant.as_deref());
+        let is_misspelled = meant.is_some() || has_dot || matches!(names[..], [] | ["*"]);
         match (self.version.is_known(), is_slip) {
-            (true, true) => fault,
+            (true, true) if is_misspelled || !self.version.is_newer_patch() => fault,
             _ if self.version.is_fully_known() => fault.only(Certainty::ForThisProxy),
-            (false, false) => {
-                let [major, minor, _] = NEWEST;
-                fault.message =
-                    format!("Traefik {major}.{minor} has no option {}", code(&node.name));
+            (is_known, false) if !is_known || self.version.is_newer_patch() => {
+                let checked = shown(self.version.last_checked());
+                fault.message = format!("Traefik {checked} has no option {}", code(&node.name));
                 fault.effect = Effect::Other(
                     "A Traefik that does not know a key refuses all that come with it.",
                 );
@@ -286,15 +302,17 @@ impl Decoder {
 
     fn other_release(&self, node: &Node, key: &Key) -> Fault {
         let path = self.path_to(node);
+        let form = Form::of(&node.name_at);
         let next = key.releases.iter().map(|it| it[0]).find(|it| self.version.is_before(*it));
         let refuses =
             format!("Traefik {} does not start with {path}", self.version.major().unwrap_or(3));
         let lacks = format!("this version of Traefik does not have the option {path} yet");
         let (message, help) = match (key.name, next) {
-            ("swarmmode", _) => (refuses, "use `providers.swarm`".to_owned()),
-            ("swarm", _) => {
-                (refuses, "use `providers.docker.swarmMode`, or run Traefik 3".to_owned())
-            }
+            ("swarmmode", _) => (refuses, format!("use {}", form.name("providers.swarm"))),
+            ("swarm", _) => (
+                refuses,
+                format!("use {}, or run Traefik 3", form.name("providers.docker.swarmMode")),
+            ),
             (_, Some(_)) if key.is_start_vague => {
                 (lacks, "update Traefik, or remove the option".to_owned())
             }

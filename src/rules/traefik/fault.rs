@@ -19,6 +19,7 @@ use crate::rules::words::{change_to, guess};
 pub(crate) enum Topic {
     Conflict,
     EntryPoint,
+    File,
     IgnoredOptions,
     Label,
     MixedLabels,
@@ -28,6 +29,7 @@ pub(crate) enum Topic {
     Option,
     Reference,
     Rule,
+    Unconfirmed,
     Value,
 }
 
@@ -81,6 +83,8 @@ pub(super) struct Fault {
     pub related: Option<(Span, String)>,
     /// Whether it holds for all values of the unknown parts of the text.
     pub is_in_known_part: bool,
+    /// A more exact sentence about the effect than its usual one.
+    pub note: Option<String>,
     help: String,
     /// A word as it is written, and as it was probably meant.
     spelling: Option<(String, String)>,
@@ -103,6 +107,7 @@ impl Fault {
             subject: None,
             related: None,
             is_in_known_part: false,
+            note: None,
             help: String::new(),
             spelling: None,
         }
@@ -171,8 +176,13 @@ impl Location {
 
 /// Reports the faults of a stack that have a topic. A certain outage is an error.
 pub(crate) fn report(topic: Topic, stack: &Stack, found: &mut Findings) {
+    report_among(faults(stack), topic, stack, found);
+}
+
+/// Like [`report`], for some faults of the stack.
+pub(super) fn report_among(faults: &[Fault], topic: Topic, stack: &Stack, found: &mut Findings) {
     let (table, mut hidden) = (table(stack), None);
-    for fault in faults(stack).iter().filter(|it| it.topic == topic) {
+    for fault in faults.iter().filter(|it| it.topic == topic) {
         let place = fault.at.narrowed(found);
         // Output masks a secret only as a whole, so no piece of it may be quoted.
         let hidden = hidden.get_or_insert_with(|| HiddenPlaces::new(stack, found.sources()));
@@ -210,7 +220,7 @@ pub(crate) fn report(topic: Topic, stack: &Stack, found: &mut Findings) {
                 let start = "If Traefik reads these labels, it";
                 finding.note(fault.effect.note().replacen("Traefik", start, 1));
             }
-            effect => _ = finding.note(effect.note()),
+            effect => _ = finding.note(fault.note.as_deref().unwrap_or(effect.note())),
         }
         if fault.is_outage() {
             finding.at_least(Severity::Error);

@@ -38,7 +38,11 @@ impl Written {
         };
         let words = command_line(service).skip_while(is_program);
         let mut words: Vec<_> = words.map(|it| (it.value.as_str(), it)).collect();
-        let is_wrapped = words.first().is_some_and(|it| !it.0.starts_with('-'));
+        let is_wrapped = words.first().is_some_and(|(word, _)| {
+            let is_option =
+                word.split_once('=').is_some_and(|(name, _)| Key::options().find(name).is_some());
+            !word.starts_with('-') && !is_option
+        });
         let mut own = Self {
             is_wrapped,
             is_open: is_wrapped || words.len() > MAX_SETTINGS,
@@ -66,11 +70,17 @@ impl Written {
     fn read_flag(&mut self, word: &str, at: &Location, after: &[(&str, Location)]) -> usize {
         let flag = word.strip_prefix("--").or_else(|| word.strip_prefix('-'));
         let Some(flag) = flag.filter(|it| !it.is_empty()) else {
-            if at.place.is_interpolated() || has_unknown_part(word) {
+            let name = word.split('=').next().unwrap_or(word);
+            if Key::options().child(name.split('.').next().unwrap_or(name)).is_some() {
+                let others = if after.is_empty() { "" } else { " and all after it" };
+                let message =
+                    format!("Traefik ignores this option{others}, because it has no dashes");
+                let fault = Fault::new(Topic::IgnoredOptions, Effect::Other(""), at, message);
+                self.faults.push(fault.help("start it with `--`").in_known_part());
+            } else if at.place.is_interpolated() || has_unknown_part(word) {
                 self.is_open = true;
                 return 0;
-            }
-            if after.iter().any(|it| it.0.starts_with("--")) {
+            } else if after.iter().any(|it| it.0.starts_with("--")) {
                 let message = "Traefik ignores the options after this word, which is no option";
                 let fault = Fault::new(Topic::IgnoredOptions, Effect::Other(""), at, message);
                 self.faults.push(fault.help("write each option as `--NAME=VALUE`"));

@@ -8,7 +8,7 @@ use crate::rules::traefik::fault::{Certainty, Effect, Fault, Topic};
 use crate::rules::traefik::labels::{Protocol, Section};
 use crate::rules::traefik::resolve::Resolver;
 use crate::rules::traefik::select::Selection;
-use crate::rules::traefik::view::{Definition, View};
+use crate::rules::traefik::view::{Definition, Level, View};
 use crate::rules::traefik::{complete, matchers, merge, select, shadow, values};
 use crate::rules::words::code;
 
@@ -45,7 +45,9 @@ pub(super) fn check(definition: Definition, view: &View, stack: &Stack) -> Vec<F
 /// Returns the faults in the labels of the stack, and then those in the options and files of its own proxy.
 fn of_view(view: &View, stack: &Stack) -> (Vec<Fault>, Vec<Fault>) {
     let (mut of_labels, mut of_proxy, mut used) = (Vec::new(), Vec::new(), None);
-    let own_proxy = view.proxy().filter(|_| view.has_own_proxy());
+    // Each proxy of the stack has a view of services, which reports on its files.
+    let own_proxy =
+        if view.has_own_proxy() && view.level == Level::Service { view.proxy() } else { None };
     for entry in view.own_entries().filter(|it| it.selection != Selection::Off) {
         let is_read = entry.selection.may_be_read();
         let faults = entry

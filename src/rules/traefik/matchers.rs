@@ -210,8 +210,9 @@ impl Judge<'_> {
         let known = || names(self.router.protocol, self.syntax).map(|it| it.0);
         let version = || self.syntax.map(|it| format!(" {it}")).unwrap_or_default();
         let Some(&(name, _, least, most)) = row.filter(|row| known().any(|it| it == row.0)) else {
+            let scope = if self.router.protocol == Protocol::Tcp { " for TCP routers" } else { "" };
             let fault =
-                self.disables(format!("Traefik{} has no matcher {}", version(), code(name)));
+                self.disables(format!("Traefik{} has no matcher {}{scope}", version(), code(name)));
             let fault = fault
                 .help(format!("use one of {}", listed(known())))
                 .meant(name, nearest(name, known()));

@@ -16,14 +16,16 @@
 //! that a stack can see.
 
 mod complete;
+mod content;
 mod decode;
 mod fault;
 mod flags;
+mod form;
 mod judge;
 mod labels;
 pub(crate) mod matchers;
 mod merge;
-mod mounts;
+mod placeholder;
 mod proxy;
 mod resolve;
 pub(crate) mod route;
@@ -33,6 +35,8 @@ mod select;
 mod shadow;
 mod startup;
 mod tables;
+mod template;
+pub(super) mod unconfirmed;
 mod values;
 mod version;
 mod view;
@@ -41,6 +45,7 @@ pub(crate) use crate::rules::calls::config::traefik::tree::{Location, Node};
 pub(crate) use decode::describe;
 pub(super) use fault::{Topic, report};
 pub(super) use flags::arguments;
+pub(crate) use form::Form;
 pub(crate) use labels::{Labels, Object, Protocol, Section, is_label};
 pub(crate) use proxy::{Proxy, is_traefik};
 pub(crate) use tables::{files, labels_of, options, proxy_of, read, table};

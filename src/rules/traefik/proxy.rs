@@ -10,10 +10,11 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::calls::config::traefik::tree::{Node, has_unknown_part};
 use crate::rules::services::{has_unknown_option, known, network};
+use crate::rules::traefik::content::{Container, Content, ENDINGS};
 use crate::rules::traefik::decode::{Input, decode};
 use crate::rules::traefik::fault::{Certainty, Effect, Fault, Topic};
 use crate::rules::traefik::flags::Written;
-use crate::rules::traefik::mounts::{Content, ENDINGS, Mounts};
+use crate::rules::traefik::form::Form;
 use crate::rules::traefik::startup;
 use crate::rules::traefik::version::Version;
 use crate::rules::words::{code, nearest};
@@ -40,6 +41,8 @@ pub(crate) struct Proxy {
     pub version: Version,
     /// The options that count, decoded.
     pub options: Node,
+    /// How they are written.
+    pub form: Form,
     /// Whether it may have options that `options` lacks.
     pub is_open: bool,
     /// Whether a word of its command is so unknown that it may be any option.
@@ -50,8 +53,8 @@ pub(crate) struct Proxy {
     pub is_on_named_default: bool,
     /// The decoded files of routes.
     pub(super) routes: Vec<Node>,
-    /// How sure it is that a name does not exist if `routes` lack it. `None` if a file was not read.
-    pub(super) has_all_routes: Option<Certainty>,
+    /// Whether its options and all its files of routes were read.
+    has_all_routes: bool,
     /// The paths in the container of the files that it loads.
     pub files: Vec<String>,
     /// The paths in the container of the files and directories that it may load, and that were not read.
@@ -85,10 +88,13 @@ impl Proxy {
             own.is_open = true;
             return own;
         }
-        let mounts = Mounts::of(service, stack, disk);
-        let written = own.choose_source(&mounts);
+        let flags = Written::of_command(service);
+        own.is_stock &= !flags.is_wrapped;
+        own.is_doubtful |= flags.is_wrapped;
+        let container = Container::of(service, own.is_stock, stack, builds, disk);
+        let written = own.choose_source(flags, &container);
         own.decode(written);
-        own.read_routes(&mounts);
+        own.read_routes(&container);
         own.faults.extend(startup::check(&own));
         // A variable with a default can select a provider, or name an entry point.
         let mut selectors =
@@ -96,7 +102,12 @@ impl Proxy {
         let is_assumed = selectors
             .any(|it| !it.name_at.place.is_unset() && !is_certain(it.name_at.place, stack));
         for fault in &mut own.faults {
-            if own.is_doubtful {
+            // Older releases parse their files more leniently.
+            let is_lenient = version.is_before([2, 3, 0])
+                && (fault.topic == Topic::File || fault.effect == Effect::DropsFile);
+            let may_be_edited =
+                fault.topic == Topic::Value && fault.at.file().is_some_and(|it| !it.is_final);
+            if own.is_doubtful || is_lenient || may_be_edited {
                 fault.certainty = fault.certainty.min(Certainty::Likely);
             }
             fault.service.clone_from(&service.name.value);
@@ -106,14 +117,16 @@ impl Proxy {
     }
 
     /// Returns the options of the file, else of the command, else of the variables.
-    fn choose_source(&mut self, mounts: &Mounts) -> Written {
-        let (mut flags, mut variables) =
-            (Written::of_command(&self.service), Written::of_variables(&self.service));
+    fn choose_source(&mut self, mut flags: Written, container: &Container) -> Written {
+        let mut variables = Written::of_variables(&self.service);
         let has_flags = !flags.tree.children.is_empty() || !flags.faults.is_empty();
-        self.is_stock &= !flags.is_wrapped;
-        self.is_doubtful |= flags.is_wrapped;
         let named = flags.tree.children.extract_if(.., |it| it.is("configfile")).last();
-        let file = self.find_file(named.as_ref(), mounts);
+        let file = self.find_file(named.as_ref(), container);
+        self.form = match &file {
+            Some((path, _)) => Form::of_file(path),
+            None if has_flags || variables.tree.children.is_empty() => Form::Flag,
+            None => Form::Variable,
+        };
         let reason = match &file {
             Some((path, _)) => format!("because it reads {}", code(path)),
             None => "because its command has options".to_owned(),
@@ -153,7 +166,7 @@ impl Proxy {
     fn find_file(
         &mut self,
         named: Option<&Node>,
-        mounts: &Mounts,
+        container: &Container,
     ) -> Option<(String, Option<Node>)> {
         let usual = ["/etc/traefik/traefik", "/root/.config/traefik", TRAEFIK];
         let usual =
@@ -163,7 +176,12 @@ impl Proxy {
             named.map(|it| (it.written().to_owned(), true)).into_iter().chain(usual)
         {
             let path = self.absolute(&path);
-            match mounts.read(&path) {
+            match container.read(&path, Input::Options) {
+                Content::Refused(fault) => {
+                    self.faults.push(*fault);
+                    self.files.push(path.clone());
+                    return Some((path, None));
+                }
                 Content::Read(tree) => {
                     self.files.push(path.clone());
                     return Some((path, Some(*tree)));
@@ -186,7 +204,7 @@ impl Proxy {
     }
 
     /// Returns the absolute form of a path in the container.
-    pub(super) fn absolute(&self, path: &str) -> String {
+    pub(crate) fn absolute(&self, path: &str) -> String {
         let start =
             if path.starts_with('/') { "" } else { text(self.service.working_dir.as_ref()) };
         let steps = start.split('/').chain(path.split('/')).filter(|it| !matches!(*it, "" | "."));
@@ -255,8 +273,8 @@ impl Proxy {
         self.options = tree;
     }
 
-    fn read_routes(&mut self, mounts: &Mounts) {
-        self.has_all_routes = (!self.is_open).then_some(Certainty::ForThisProxy);
+    fn read_routes(&mut self, container: &Container) {
+        self.has_all_routes = !self.is_open;
         let directory = self.options.filled("providers.file.directory");
         let Some(option) =
             directory.or_else(|| self.options.filled("providers.file.filename")).cloned()
@@ -266,22 +284,27 @@ impl Proxy {
         let (path, before) = (self.absolute(option.written()), self.unread.len());
         let is_visible = self.is_stock && !option.is_unknown();
         let mut paths = vec![path.clone()];
+        let (mut faults, mut note) = (Vec::new(), None);
         if directory.is_some() {
-            let listing = mounts.list(&path);
-            paths = listing.paths;
+            let listing = container.list(&path);
+            paths = Vec::from_iter(listing.paths);
+            note = Some(format!("Traefik loads no file of the directory {}.", code(&path)));
             if listing.is_open || !is_visible {
                 self.unread.push(path);
-            } else if listing.is_shallow {
-                self.has_all_routes = self.has_all_routes.min(Some(Certainty::Likely));
             }
         }
         for path in paths {
-            match mounts.read(&path) {
+            match container.read(&path, Input::Routes) {
+                Content::Refused(fault) => {
+                    // What is missing because of it is no second fault.
+                    self.has_all_routes = false;
+                    faults.push(*fault);
+                }
                 Content::Read(mut tree) => {
                     self.drop_other_sections(&mut tree, &ROUTES);
                     let decoded = decode(&mut tree, Input::Routes, self.version);
-                    self.has_all_routes.take_if(|_| decoded.is_open);
-                    self.faults.extend(decoded.faults);
+                    self.has_all_routes &= !decoded.is_open;
+                    faults.extend(decoded.faults);
                     self.routes.push(*tree);
                 }
                 Content::Absent if is_visible => {
@@ -298,7 +321,31 @@ impl Proxy {
             }
             self.files.push(path);
         }
-        self.has_all_routes.take_if(|_| self.unread.len() > before);
+        for fault in faults.iter_mut().filter(|it| it.effect == Effect::DropsFile) {
+            fault.note.clone_from(&note);
+        }
+        self.faults.extend(faults);
+        self.has_all_routes &= self.unread.len() == before;
+    }
+
+    /// Whether its options and all its files of routes were read. If not, what its table lacks may still exist.
+    pub(crate) fn is_complete(&self) -> bool {
+        self.has_all_routes
+    }
+
+    /// Whether no fault certainly keeps it from starting.
+    pub(crate) fn starts(&self) -> bool {
+        !self.faults.iter().any(|it| it.effect == Effect::DoesNotStart && it.is_outage())
+    }
+
+    /// Whether it certainly has the version and the options that we see.
+    pub(crate) fn is_known(&self) -> bool {
+        !self.is_open && !self.is_doubtful
+    }
+
+    /// Returns a noun phrase for an option, as this proxy needs it. An empty value turns a section on.
+    pub(crate) fn option(&self, path: &str, value: &str) -> String {
+        self.form.option(path, value)
     }
 
     /// Returns the options of the provider that reads the labels of services.

@@ -12,7 +12,7 @@ use crate::rules::traefik::fault::{Certainty, Effect, Fault, Topic};
 use crate::rules::traefik::labels::{Labels, Object, Protocol, Section};
 use crate::rules::traefik::proxy::{Proxy, TRAEFIK};
 use crate::rules::traefik::startup::EntryPoint;
-use crate::rules::traefik::view::{Definition, Link, View};
+use crate::rules::traefik::view::{Definition, Level, Link, OfContainer, View};
 use crate::rules::words::{code, listed, nearest};
 
 /// The number of definitions that are followed from one router, or searched for a similar name.
@@ -112,7 +112,7 @@ impl Proxy {
 impl View {
     /// Whether the labels of services may belong to the provider of this name.
     fn is_of_labels(&self, provider: &str) -> bool {
-        let own = self.proxy().and_then(Proxy::provider_name);
+        let own = self.provider_name();
         own.map_or(matches!(provider, "docker" | "swarm"), |it| it == provider)
     }
 
@@ -176,7 +176,7 @@ impl View {
         section: Section,
         with_provider: bool,
     ) -> Vec<String> {
-        let of_labels = self.proxy().and_then(Proxy::provider_name).filter(|_| with_provider);
+        let of_labels = self.provider_name().filter(|_| with_provider);
         let all = self.definitions().filter(|it| it.object.section == section);
         let all = all.filter(|it| it.object.protocol == protocol || section == Section::TlsOptions);
         let named = all.map(|it| (it.object.name(), it.entry.map_or(Some("file"), |_| of_labels)));
@@ -332,7 +332,7 @@ impl Resolver<'_> {
         let mut all = self.view.named(self.protocol(), reference.section, reference.bare_name());
         let provider =
             match all.find(|it| it.entry.is_none_or(|it| it.selection.may_be_read()))?.entry {
-                Some(_) => self.view.proxy()?.provider_name()?,
+                Some(_) => self.view.provider_name()?,
                 None => "file",
             };
         Some(format!("{}@{provider}", reference.bare_name()))
@@ -352,23 +352,26 @@ impl Resolver<'_> {
             )));
         };
         let (option, proxy) = ((*option)?, self.view.proxy()?);
-        let help = format!("turn on Traefik's option `{option}`");
+        let help = format!("give Traefik {}", proxy.option(option, ""));
         (!proxy.is_open && !proxy.options.has(option))
             .then(|| fault.help(help).only(Certainty::ForThisProxy))
     }
 
     fn in_files(&self, reference: Reference, fault: Fault) -> Option<Fault> {
         let (proxy, name) = (self.view.proxy()?, reference.bare_name());
-        let fault = fault.only(proxy.has_all_routes?);
+        let fault = fault.only(Certainty::ForThisProxy);
         let nodes = proxy.routes.iter().flat_map(|it| reference.section.nodes(self.protocol(), it));
         let names = nodes.map(|it| it.name.as_str());
-        if names.clone().any(|it| may_be_equal(it, name)) {
+        if !self.view.is_complete() || names.clone().any(|it| may_be_equal(it, name)) {
             return None;
         }
         let help = if proxy.options.has("providers.file") {
-            "define it in Traefik's files of routes"
+            "define it in Traefik's files of routes".to_owned()
         } else {
-            "define it in a file, and name that in Traefik's option `providers.file`"
+            format!(
+                "define it in a file, and give Traefik {}",
+                proxy.option("providers.file.filename", "PATH")
+            )
         };
         Some(fault.help(help).meant(name, nearest(name, names.take(MAX_VISITED))))
     }
@@ -397,7 +400,7 @@ impl Resolver<'_> {
                 })
             });
         }
-        let help = match (provider, proxy.provider_name()) {
+        let help = match (provider, self.view.provider_name()) {
             ("docker" | "swarm", Some(own)) => {
                 format!("write {}", code(&format!("{}@{own}", reference.bare_name())))
             }
@@ -413,11 +416,12 @@ impl Resolver<'_> {
                 fault.help("labels cannot define it; use a file of routes, and write `NAME@file`"),
             );
         }
-        // The table does not have the labels of containers.
-        let reads_containers = self
-            .view
-            .proxy()
-            .is_some_and(|it| it.provider().is_none() && it.container_provider().is_some());
+        // A view of services does not have the labels of containers.
+        let reads_containers = self.view.level == Level::Service
+            && self
+                .view
+                .proxy()
+                .is_some_and(|it| it.provider().is_none() && it.container_provider().is_some());
         if reads_containers || self.may_be_defined(section, name) {
             return None;
         }
@@ -454,8 +458,8 @@ impl Resolver<'_> {
             && self.user.is_some_and(|it| it.object.section == Section::Routers);
         let meant = near.or_else(|| own.first().filter(|_| is_target).map(|it| it.name.as_str()));
         let help = format!("define the {} {} with labels", section.noun(), code(name));
-        // Without a proxy, most stacks of the swarm are probably elsewhere.
-        (self.view.proxy().is_some() || meant.is_some())
+        // Without a proxy, most stacks of the swarm are probably elsewhere. Containers need no stack at all.
+        (self.view.proxy().is_some() && self.view.level == Level::Service || meant.is_some())
             .then(|| fault.help(help).meant(name, meant))
     }
 
@@ -474,6 +478,11 @@ impl Resolver<'_> {
         let neighbors = self.stack.neighborhood();
         self.user.and_then(|it| it.entry).is_some_and(|it| it.labels.has_wrong_key)
             || self.view.own_entries().any(|it| may_define(&it.labels))
+            || self.view.level == Level::Container
+                && neighbors
+                    .services(OfContainer(Link::Defines(section, name.to_owned())))
+                    .next()
+                    .is_some()
             || neighbors
                 .services(Link::DefinesUnknown)
                 .take(MAX_VISITED)
@@ -489,7 +498,10 @@ fn certificate_resolver(node: &Node, proxy: &Proxy) -> Option<Fault> {
         .text()
         .filter(|name| !name.is_empty() && !names.iter().any(|it| may_be_equal(it, name)))?;
     let help = match names[..] {
-        [] => "define the resolver with the options `--certificatesresolvers.NAME.acme`".to_owned(),
+        [] => format!(
+            "define the resolver with the options {}",
+            proxy.form.name("certificatesResolvers.NAME.acme")
+        ),
         _ => format!("use a resolver that Traefik's options define: {}", listed(names)),
     };
     let effect = Effect::Other("Traefik serves its self-signed default certificate instead.");

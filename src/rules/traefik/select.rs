@@ -7,7 +7,6 @@ use swarm_plan_core::stack::model::Text;
 use crate::rules::calls::config::traefik::tree::{Node, has_unknown_part, may_be_equal};
 use crate::rules::traefik::fault::{Certainty, Effect, Fault, Topic};
 use crate::rules::traefik::labels::Labels;
-use crate::rules::traefik::proxy::Proxy;
 use crate::rules::traefik::rule::{Call, Error, Expression, parse};
 use crate::rules::traefik::view::{Entry, View};
 use crate::rules::words::{advice, code};
@@ -26,8 +25,8 @@ pub(crate) enum Selection {
 }
 
 impl Selection {
-    pub(super) fn of(labels: &Labels, written: &[Named<Text>], proxy: Option<&Proxy>) -> Self {
-        let provider = proxy.and_then(Proxy::provider);
+    pub(super) fn of(labels: &Labels, written: &[Named<Text>], view: &View) -> Self {
+        let (proxy, provider) = (view.proxy(), view.provider());
         let is_enabled = match labels.tree.child("enable") {
             Some(label) if labels.is_off() || matches!(label.written(), "no" | "off") => {
                 return Self::Off;
@@ -128,7 +127,7 @@ pub(super) fn check(entry: &Entry, view: &View) -> Option<Fault> {
                 .help("add the label `traefik.enable=true`"),
         ),
         Selection::Excluded => {
-            let constraints = advice(view.proxy()?.provider()?.child("constraints")?.written());
+            let constraints = advice(view.provider()?.child("constraints")?.written());
             let fault = fault("")
                 .help(format!("add the labels that Traefik's constraints require: {constraints}"));
             // Constraints can divide services among several proxies, and we may not know all of them.

@@ -100,6 +100,13 @@ pub(super) fn check(proxy: &Proxy) -> Vec<Fault> {
     faults.extend(
         proxy.provider().and_then(|it| select::check_constraints(it.filled("constraints")?)),
     );
+    if let Some(node) = proxy.options.get("core.defaultrulesyntax")
+        && let Some(text) = node.text().filter(|it| !matches!(*it, "v2" | "v3"))
+    {
+        let message = format!("Traefik does not accept {} for {}", code(text), code(&node.name));
+        let fault = Fault::new(Topic::Value, Effect::DoesNotStart, &node.value_at, message);
+        faults.push(fault.help("write `v2` or `v3`"));
+    }
     check_addresses(proxy, &mut faults);
     check_providers(proxy, &mut faults);
     faults
@@ -172,6 +179,8 @@ fn check_providers(proxy: &Proxy, faults: &mut Vec<Fault>) {
         let fault = Fault::new(Topic::IgnoredOptions, Effect::Other(""), &option.value_at, message);
         let fault =
             fault.only_if(wants_containers && name != "exposedByDefault", Certainty::Possible);
-        faults.push(fault.help(format!("set `providers.swarm.{name}`")));
+        faults.push(
+            fault.help(format!("set {}", proxy.form.name(&format!("providers.swarm.{name}")))),
+        );
     }
 }

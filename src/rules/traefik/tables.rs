@@ -11,7 +11,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::calls::config::traefik::tree::{Node, Origin, Value};
 use crate::rules::reach;
-use crate::rules::traefik::fault::Fault;
+use crate::rules::traefik::fault::{Certainty, Fault};
 use crate::rules::traefik::flags::arguments;
 use crate::rules::traefik::judge;
 use crate::rules::traefik::labels::Labels;
@@ -73,7 +73,14 @@ pub(crate) fn table(stack: &Stack) -> &Table {
         let others =
             proxies.iter().filter(|it| it.stack.is_none() && !it.proxy.may_read_services());
         let others = others.map(|it| View::new(Some(it.clone()), &[], Vec::new(), stack));
-        Table { views: views.collect(), other_views: others.collect(), proxies }
+        let has_own = proxies.iter().any(|it| it.stack.is_none());
+        let of_containers = proxies
+            .iter()
+            .take(MAX_PROXIES)
+            .filter(|it| it.proxy.container_provider().is_some() && (it.is_tied || !has_own));
+        let container_views =
+            of_containers.map(|it| View::of_containers(it.clone(), stack)).collect();
+        Table { views: views.collect(), other_views: others.collect(), container_views, proxies }
     })
 }
 
@@ -85,6 +92,11 @@ pub(super) fn faults(stack: &Stack) -> &[Fault] {
         let mut faults = judge::faults(&table.views, stack);
         faults.extend(kept.proxies.iter().flat_map(|it| &it.faults).cloned());
         faults.extend(table.other_views.chunks(1).flat_map(|it| judge::faults(it, stack)));
+        // A service with both kinds of labels may have those of its containers only for Compose.
+        faults.extend(judge::faults(&table.container_views, stack).into_iter().map(|fault| {
+            let has_both = table.view_of(&fault.service).is_some_and(|it| it.proxy().is_some());
+            fault.only_if(has_both, Certainty::Likely)
+        }));
         faults
     })
 }
@@ -163,12 +175,20 @@ pub(crate) struct Table {
     pub views: Vec<View>,
     /// One for each proxy of the stack that does not. It has only the files.
     other_views: Vec<View>,
+    /// One for each proxy that reads the labels of containers.
+    pub(super) container_views: Vec<View>,
 }
 
 impl Table {
     /// Returns each Traefik of the stack, and then those of the other stacks.
     pub(crate) fn proxies(&self) -> impl Iterator<Item = &Proxy> {
         self.proxies.iter().map(|it| &*it.proxy)
+    }
+
+    /// Whether a proxy may read a router in the labels of the containers of a service of the stack.
+    pub(crate) fn routes_containers_of(&self, service: &str) -> bool {
+        let mut entries = self.container_views.iter().filter_map(|it| it.entry(service));
+        entries.any(|it| it.selection.may_be_read() && it.labels.router().is_some())
     }
 
     /// Returns the view of the proxy that a service of the stack runs.

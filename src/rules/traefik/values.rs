@@ -4,10 +4,11 @@ use std::net::IpAddr;
 
 use swarm_plan_core::image::traefik::{Meaning, Type};
 
-use crate::rules::calls::config::traefik::tree::{Node, Value, boolean, has_unknown_part};
+use crate::rules::calls::config::traefik::tree::{Node, boolean, has_unknown_part};
 use crate::rules::files::may_exist;
 use crate::rules::traefik::fault::{Certainty, Effect, Fault, Topic};
 use crate::rules::traefik::labels::Object;
+use crate::rules::traefik::placeholder;
 use crate::rules::traefik::proxy::Proxy;
 use crate::rules::traefik::startup::Address;
 use crate::rules::words::{code, listed, together};
@@ -80,6 +81,11 @@ fn has_bare_word(formula: &str) -> bool {
 /// Checks the values below a node against their meanings. `effect` is that of one which Traefik refuses.
 pub(super) fn check(root: &Node, effect: Effect) -> Vec<Fault> {
     let first = |node: &Node| {
+        if matches!(node.key?.kind, Type::Text | Type::List | Type::Switch)
+            && let Some(fault) = placeholder::check_text(node, effect)
+        {
+            return Some(fault);
+        }
         let meaning = node.meaning()?;
         let mut items = node.items().into_iter().filter(|it| !has_unknown_part(it));
         items.find_map(|it| check_item(node, meaning, it, effect))
@@ -162,26 +168,17 @@ pub(super) fn check_middleware(middleware: Object, proxy: Option<&Proxy>) -> Opt
             return None;
         }
         [] => {
-            return Some(
-                fault(middleware.node, "has no type").help("turn a type on, as in `compress=true`"),
-            );
-        }
-        [kind] if kind.value == Value::Null => {
-            return Some(
-                fault(kind, "has a type without a value")
-                    .help("add its keys, or `{}`")
-                    .only(Certainty::Likely),
-            );
+            let is_in_file = middleware.node.name_at.file().is_some();
+            let example = if is_in_file { "compress: {}" } else { "compress=true" };
+            let help = format!("turn a type on, as in `{example}`");
+            return Some(fault(middleware.node, "has no type").help(help));
         }
         [kind] => kind,
         [_, second, ..] => {
             let types = together(kinds.iter().map(|it| it.name.as_str()));
             let fault = fault(second, &format!("has several types: {types}"));
-            let has_empty = kinds.iter().any(|it| it.value == Value::Null);
             return Some(
-                fault
-                    .help("define a middleware for each type, and list all in the router")
-                    .only_if(has_empty, Certainty::Likely),
+                fault.help("define a middleware for each type, and list all in the router"),
             );
         }
     };
@@ -254,7 +251,10 @@ fn check_plugin(plugin: &Node, proxy: &Proxy) -> Option<Fault> {
     let fault = Fault::new(Topic::Reference, Effect::DisablesRouter, &plugin.name_at, message);
     (!may_exist).then(|| {
         fault
-            .help("add it to Traefik's option `experimental.plugins`")
+            .help(format!(
+                "give Traefik {}",
+                proxy.option("experimental.plugins.NAME.moduleName", "MODULE")
+            ))
             .only(Certainty::ForThisProxy)
     })
 }

@@ -6,7 +6,7 @@ use swarm_plan_core::image::traefik::{CHECKED, Key, Release, release};
 const LAST: u32 = u32::MAX;
 
 /// The newest release whose keys are known.
-pub(super) const NEWEST: Release = CHECKED[CHECKED.len() - 1];
+const NEWEST: Release = CHECKED[CHECKED.len() - 1];
 
 /// A range of releases, with both ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -70,6 +70,17 @@ impl Version {
     /// Whether the table has the keys of its minor versions.
     pub(super) fn is_known(self) -> bool {
         self.high[..2] <= NEWEST[..2]
+    }
+
+    /// Whether the tag names a patch that came after the table.
+    pub(super) fn is_newer_patch(self) -> bool {
+        self.is_known() && !self.is_fully_known() && self.high[2] != LAST
+    }
+
+    /// Returns the last release of its series that the table has, or else the newest series.
+    pub(super) fn last_checked(self) -> Release {
+        let own = CHECKED.into_iter().find(|it| it[..2] == self.high[..2]);
+        own.unwrap_or([NEWEST[0], NEWEST[1], LAST])
     }
 
     /// Whether the table also has the keys of its patches.

@@ -20,6 +20,7 @@ use crate::rules::traefik::labels::{self, Labels, Object, Protocol, Section};
 use crate::rules::traefik::proxy::Proxy;
 use crate::rules::traefik::resolve::references;
 use crate::rules::traefik::select::Selection;
+use crate::rules::traefik::version::Version;
 
 /// The number of services of other stacks that are taken for one name or host.
 const MAX_HOLDERS: usize = 4;
@@ -35,6 +36,23 @@ pub(crate) struct Seen {
     pub stack: Option<String>,
     /// Whether it certainly runs in the same swarm.
     pub is_tied: bool,
+}
+
+impl Seen {
+    /// Whether it certainly runs in the same swarm, with the options that we see.
+    pub(crate) fn is_known(&self) -> bool {
+        self.is_tied && self.proxy.is_known()
+    }
+}
+
+/// Whose labels a provider reads.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) enum Level {
+    /// `deploy.labels`.
+    #[default]
+    Service,
+    /// `labels`, for the tasks on the node of the proxy.
+    Container,
 }
 
 /// A service of the swarm with its labels.
@@ -146,6 +164,17 @@ impl Key for Link {
     }
 }
 
+/// A link in the labels of containers.
+#[derive(Clone, PartialEq, Eq, Hash)]
+pub(super) struct OfContainer(pub Link);
+
+impl Key for OfContainer {
+    fn of_service(_: &NeighborStack, it: &NeighborService) -> Vec<Self> {
+        let labels = Labels::read(&it.service.labels, Version::default());
+        Link::of(&labels).into_iter().map(Self).collect()
+    }
+}
+
 /// The position of a definition in a view.
 #[derive(Clone, Copy, Debug)]
 struct Position {
@@ -161,6 +190,7 @@ struct Position {
 pub(crate) struct View {
     /// `None` if no Traefik is in sight.
     pub seen: Option<Seen>,
+    pub(super) level: Level,
     /// The services that were asked for, followed by those of other stacks that matter to them.
     pub(super) entries: Vec<Entry>,
     /// The indexes of the entries of the own stack, by their keys.
@@ -184,11 +214,7 @@ impl View {
         for member in members {
             view.add(member, stack);
         }
-        for (owner, tree) in proxy.iter().flat_map(|it| it.routes.iter().enumerate()) {
-            view.index(tree, true, owner);
-            view.has_child_routers |=
-                tree.below("http.routers").iter().any(|it| it.has("parentrefs"));
-        }
+        view.add_files();
         let neighbors = stack.neighborhood();
         if neighbors.is_alone() || proxy.as_ref().is_some_and(|it| !it.may_read_services()) {
             return view;
@@ -237,6 +263,29 @@ impl View {
         view
     }
 
+    /// Builds the table for the labels of the containers of one stack.
+    pub(super) fn of_containers(seen: Seen, stack: &Stack) -> Self {
+        let mut view = Self { seen: Some(seen), level: Level::Container, ..Self::default() };
+        for service in stack.services.iter().filter(|it| !it.labels.is_empty()) {
+            let mut labels = service.labels.to_vec();
+            labels.retain(|it| !it.name.starts_with("traefik.swarm."));
+            view.add(&Member { labels: &labels, ..Member::of(service, None) }, stack);
+        }
+        if !view.entries.is_empty() {
+            view.add_files();
+        }
+        view
+    }
+
+    fn add_files(&mut self) {
+        let Some(proxy) = self.seen.as_ref().map(|it| Arc::clone(&it.proxy)) else { return };
+        for (owner, tree) in proxy.routes.iter().enumerate() {
+            self.index(tree, true, owner);
+            self.has_child_routers |=
+                tree.below("http.routers").iter().any(|it| it.has("parentrefs"));
+        }
+    }
+
     fn add(&mut self, member: &Member, stack: &Stack) {
         let version = self.proxy().map(|it| it.version).unwrap_or_default();
         let labels = Labels::read(member.labels, version);
@@ -247,12 +296,15 @@ impl View {
         let mut entry = Entry {
             service: member.service.to_owned(),
             stack: member.stack.map(str::to_owned),
-            selection: Selection::of(&labels, member.labels, self.proxy()),
+            selection: Selection::of(&labels, member.labels, self),
             labels,
             has_tasks: member.has_tasks,
             is_tied: member.is_tied,
         };
-        let fault: Option<Fault> = complete::check_ports(&entry, version, stack);
+        let fault: Option<Fault> = match self.level {
+            Level::Service => complete::check_ports(&entry, version, stack),
+            Level::Container => complete::check_replicas(&entry, stack),
+        };
         entry.labels.faults.extend(fault);
         if entry.stack.is_none() {
             self.own.insert(entry.service.clone(), self.entries.len());
@@ -287,6 +339,42 @@ impl View {
 
     pub(crate) fn proxy(&self) -> Option<&Proxy> {
         self.seen.as_ref().map(|it| &*it.proxy)
+    }
+
+    /// Returns the options of the provider that reads the labels.
+    pub(super) fn provider(&self) -> Option<&Node> {
+        match self.level {
+            Level::Service => self.proxy()?.provider(),
+            Level::Container => self.proxy()?.container_provider(),
+        }
+    }
+
+    /// Returns the name after `@` of what the labels define.
+    pub(super) fn provider_name(&self) -> Option<&'static str> {
+        match self.level {
+            Level::Service => self.proxy()?.provider_name(),
+            Level::Container => Some("docker"),
+        }
+    }
+
+    /// Whether the options and all files of its proxy were read, if it has one. If not, a route or a middleware
+    /// that it lacks may still exist.
+    pub(crate) fn is_complete(&self) -> bool {
+        self.proxy().is_none_or(Proxy::is_complete)
+    }
+
+    /// Whether a known proxy would certainly read a service with these labels.
+    pub(crate) fn would_read(&self, written: &[Named<Text>]) -> bool {
+        self.seen.as_ref().filter(|it| it.is_known()).is_some_and(|seen| {
+            Selection::of(&Labels::read(written, seen.proxy.version), written, self)
+                == Selection::Read
+        })
+    }
+
+    /// Whether a known proxy certainly reads the service of the own stack with this key.
+    pub(crate) fn reads(&self, service: &str) -> bool {
+        self.seen.as_ref().is_some_and(Seen::is_known)
+            && self.entry(service).is_some_and(|it| it.selection == Selection::Read && it.has_tasks)
     }
 
     /// Whether the proxy is a service of the stack.

@@ -69,16 +69,8 @@ impl Entrances {
     ) -> Option<String> {
         let Remedy { edits, is_partial } = self.remedy(services);
         let clause = |(edit, names): (&Edit, &Vec<&str>)| match edit {
-            Edit::Refresh { proxy, is_version_2 } => {
-                let option = if *is_version_2 {
-                    "docker.swarmModeRefreshSeconds"
-                } else {
-                    "swarm.refreshSeconds"
-                };
-                format!(
-                    "give {} the option `providers.{option}=1`",
-                    proxy.as_deref().unwrap_or("Traefik 3")
-                )
+            Edit::Refresh { proxy, option } => {
+                format!("give {} {option}", proxy.as_deref().unwrap_or("Traefik 3"))
             }
             Edit::VirtualAddress { provider } => {
                 format!(

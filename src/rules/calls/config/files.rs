@@ -4,11 +4,10 @@ use std::collections::BTreeMap;
 use std::path::Path;
 
 use swarm_plan_core::source::{self, Files, Place};
-use swarm_plan_core::stack::field::known_items;
-use swarm_plan_core::stack::model::{is_true, text};
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::calls::config::Program;
+use crate::rules::calls::config::mounts::Mounts;
 
 /// The size of the largest file that is read, in bytes.
 const LARGEST: u64 = 1_024_000;
@@ -45,57 +44,28 @@ pub(super) struct Mounted {
 /// Returns the configuration files that a service gets as configs, or mounts from the stack's directory.
 /// `list` returns the names of the files in a directory.
 fn find(service: &Service, stack: &Stack, list: &dyn Fn(&str) -> Vec<String>) -> Vec<Mounted> {
-    let file = |path: &str, target: &str, place| {
-        let (program, is_toml) =
-            (Program::of(target, service)?, target.rsplit('.').next() == Some("toml"));
-        Some(Mounted { program, path: path.to_owned(), is_toml, place })
-    };
-    let mut found = Vec::new();
-    for reference in &service.configs {
-        let key = text(reference.source.as_ref());
-        let config = stack.configs.iter().find(|it| it.name.value == key && !is_true(&it.external));
-        if let Some(path) = config.and_then(|it| known_items(&it.file).next()) {
-            found.extend(file(
-                path,
-                reference.target.as_ref().map_or(key, |it| it),
-                reference.place,
-            ));
+    let (mounts, mut found) = (Mounts::of(service, stack), Vec::<Mounted>::new());
+    if mounts.all.iter().all(|it| it.source.is_none()) {
+        return found;
+    }
+    let mut add = |target: &str| {
+        let Some(program) = Program::of(target, service) else { return };
+        let Some(mount) = mounts.holder(target) else { return };
+        if let Some(path) = mount.source_of(target)
+            && found.iter().all(|it| it.path != path)
+        {
+            let is_toml = target.rsplit('.').next() == Some("toml");
+            found.push(Mounted { program, path, is_toml, place: mount.place });
         }
-    }
-    let binds = service.volumes.iter().filter(|it| text(it.kind.as_ref()) == "bind");
-    let binds = binds.filter_map(|mount| {
-        let source = known_items(&mount.source)
-            .find(|it| Path::new(&it.value).starts_with(&stack.working_dir))?;
-        Some((
-            source.value.as_str(),
-            text(mount.target.as_ref()).trim_end_matches('/'),
-            mount.place,
-        ))
-    });
-    let binds: Vec<_> = binds.filter(|it| !it.1.is_empty()).collect();
-    // The innermost mount has the file.
-    let origin = |path: &str| {
-        let holders =
-            binds.iter().filter(|it| Path::new(path).starts_with(it.1) && path.starts_with(it.1));
-        let (source, target, place) = holders.max_by_key(|it| it.1.len())?;
-        Some((format!("{source}{}", &path[target.len()..]), *place))
     };
-    let add = |found: &mut Vec<Mounted>, target: &str| {
-        let new = origin(target).and_then(|(path, place)| file(&path, target, place));
-        let new = new.filter(|new| found.iter().all(|it| it.path != new.path));
-        found.extend(new);
-    };
-    let usual = USUAL_PATHS
-        .iter()
-        .copied()
-        .chain(stack.surroundings.config_targets.iter().map(String::as_str));
-    for target in binds.iter().map(|it| it.1).chain(usual) {
-        add(&mut found, target);
-    }
+    let mounted = mounts.all.iter().map(|it| it.target.as_str());
+    let named = stack.surroundings.config_targets.iter().map(String::as_str);
+    mounted.chain(USUAL_PATHS.iter().copied()).chain(named).for_each(&mut add);
     for (directory, ending) in OF_NGINX {
-        let files = origin(directory).map(|it| list(&it.0)).unwrap_or_default();
+        let source = mounts.holder(directory).and_then(|it| it.source_of(directory));
+        let files = source.map(|it| list(&it)).unwrap_or_default();
         for name in files.iter().filter(|it| it.ends_with(ending) && !it.starts_with('.')) {
-            add(&mut found, &format!("{directory}/{name}"));
+            add(&format!("{directory}/{name}"));
         }
     }
     found
@@ -127,10 +97,11 @@ pub(crate) fn contents(stack: &Stack, disk: &dyn Files) -> (Contents, Vec<String
             {
                 continue;
             }
-            match read_text(&path, disk) {
-                Some((text, is_marked)) => {
+            match read_bytes(&path, disk) {
+                Some(bytes) => {
+                    let is_marked = bytes.starts_with("\u{feff}".as_bytes());
                     marked.extend(is_marked.then(|| path.clone()));
-                    found.insert(path, text);
+                    found.insert(path, decode(&bytes));
                 }
                 None => unread.push(path),
             }
@@ -139,12 +110,10 @@ pub(crate) fn contents(stack: &Stack, disk: &dyn Files) -> (Contents, Vec<String
     (found, unread, marked)
 }
 
-/// Returns the text of a configuration file, and whether it starts with a byte order mark. `None` if it is too
-/// large or cannot be read.
-pub(crate) fn read_text(path: &str, disk: &dyn Files) -> Option<(String, bool)> {
+/// Returns the content of a configuration file. `None` if it is too large or cannot be read.
+pub(crate) fn read_bytes(path: &str, disk: &dyn Files) -> Option<Vec<u8>> {
     disk.size(Path::new(path)).ok().filter(|it| *it <= LARGEST)?;
-    let bytes = disk.read(Path::new(path)).ok()?;
-    Some((decode(&bytes), bytes.starts_with("\u{feff}".as_bytes())))
+    disk.read(Path::new(path)).ok()
 }
 
 /// Decodes a file. If it is not UTF-8 or UTF-16, each byte outside ASCII becomes `?`.

@@ -3,13 +3,14 @@
 mod caddy;
 mod files;
 mod haproxy;
+pub(crate) mod mounts;
 mod nginx;
 mod prometheus;
 mod tokens;
 pub(crate) mod traefik;
 mod words;
 
-pub(crate) use files::{contents, read_text};
+pub(crate) use files::{contents, read_bytes};
 pub(crate) use prometheus::record_types;
 pub(crate) use words::{ConfigFile, config_files};
 

@@ -5,15 +5,21 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::fixes::labels_to_deploy;
 use crate::rules::framework::assumption::Assumption;
+use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
+use crate::rules::services::replicas;
 use crate::rules::traefik::{Labels, Node, Proxy, Version, arguments, is_label, is_traefik, table};
 
 pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(first) = service.labels.iter().find(|it| is_label(&it.name)) else { return };
     let (table, labels) = (table(stack), Labels::read(&service.labels, Version::default()));
     let may_be_off = labels.is_off() || labels.tree.child("enable").is_some_and(Node::is_unknown);
-    if may_be_off || table.views.iter().any(|it| it.entry(&service.name).is_some()) {
+    let deployed = table.views.iter().find_map(|it| it.entry(&service.name)).map(|it| &it.labels);
+    let is_enough = |it: &Labels| {
+        it.is_open || it.is_off() || it.router().is_some() || labels.router().is_none()
+    };
+    if may_be_off || deployed.is_some_and(is_enough) {
         return;
     }
     let may_read = |it: &Proxy| it.container_provider().is_some() || it.has_unknown_flag;
@@ -24,8 +30,15 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
     let is_sure =
         table.proxies().any(|it| it.provider().is_some()) && table.proxies().all(|it| !it.is_open);
     if is_sure {
-        let patch = labels_to_deploy(found, service, is_label);
-        found
+        let patch =
+            if deployed.is_none() { labels_to_deploy(found, service, is_label) } else { None };
+        let of_service = service.deploy.iter().flat_map(|it| &it.labels);
+        let all: Vec<_> = service.labels.iter().chain(of_service).cloned().collect();
+        let is_outage = labels.router().is_some()
+            && replicas(service) != Some(0)
+            && table.proxies().all(Proxy::is_known)
+            && table.views.iter().any(|it| it.would_read(&all));
+        let finding = found
             .report(
                 first.name.place,
                 "Traefik ignores labels under `labels`; it reads `deploy.labels`",
@@ -33,6 +46,9 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
             .note("Requests to this service get `404 page not found`.")
             .help("move the Traefik labels to `deploy.labels`")
             .fix(Patch::risky(patch, "move the labels to `deploy.labels`"));
+        if is_outage {
+            finding.at_least(Severity::Error);
+        }
     } else {
         found
             .draft()

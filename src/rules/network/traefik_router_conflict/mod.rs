@@ -81,9 +81,8 @@
 //! ## Source
 //!
 //! Traefik logs "Router defined multiple times with different configurations"
-//! (`pkg/provider/configuration.go`). Its manual, Let's Encrypt: "it is not possible to run
-//! multiple instances of Traefik with Let's Encrypt enabled, because there is no way to ensure that
-//! the correct instance receives the challenge request". Reported in traefik/traefik#7738.
+//! (`pkg/provider/configuration.go`). Its manual, on Let's Encrypt, rules out several instances, since a
+//! challenge can arrive at any of them. Reported in traefik/traefik#7738.
 
 mod certificates;
 

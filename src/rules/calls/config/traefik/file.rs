@@ -16,34 +16,77 @@ use crate::rules::calls::config::traefik::tree::{
 const UNKNOWN: &str = "${…}";
 
 /// As much of a file as could be read.
+#[derive(Default)]
 pub(crate) struct Parsed {
     pub tree: Node,
     /// The byte offset of the first syntax error.
     pub error: Option<usize>,
+    /// Whether that error is only a limit of our parser.
+    pub is_beyond_limits: bool,
+    /// The first key that a section of YAML has twice, with the byte offset of the repetition.
+    pub duplicate: Option<(String, usize)>,
+    /// The byte offset of the first item of a list that has no value, in a section that Traefik reads.
+    pub empty_item: Option<usize>,
+}
+
+/// Where a file comes from, and how it is read.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Source<'a> {
+    /// The absolute path in the repository.
+    pub path: &'a str,
+    /// Where a service mounts it.
+    pub place: Place,
+    pub is_toml: bool,
+    /// Whether something replaces `{{ … }}` before the file is parsed.
+    pub is_template: bool,
+    /// Whether Traefik gets the file as it is written.
+    pub is_final: bool,
 }
 
 struct Reader<'a> {
     content: &'a str,
+    source: Source<'a>,
     path: Arc<str>,
-    place: Place,
     /// The offsets of the line breaks.
     breaks: Vec<usize>,
 }
 
-/// Parses the `content` of the file at `path`, which a service mounts at `place`.
-pub(crate) fn parse(content: &str, is_toml: bool, path: &str, place: Place) -> Parsed {
+/// Parses the content of a file.
+pub(crate) fn parse(content: &str, source: Source) -> Parsed {
     let sign = if content.contains('\n') { b'\n' } else { b'\r' };
     let breaks = memchr::memchr_iter(sign, content.as_bytes()).collect();
-    let (reader, text) =
-        (Reader { content, path: path.into(), place, breaks }, without_actions(content));
-    if is_toml {
+    let reader = Reader { content, source, path: source.path.into(), breaks };
+    let text = if source.is_template { without_actions(content) } else { content.into() };
+    if source.is_toml {
         let (table, errors) = DeTable::parse_recoverable(&text);
         let tree = reader.toml(&DeValue::Table(table.into_inner()), 0..0, 0);
-        Parsed { tree, error: errors.first().map(|it| it.span().map_or(0, |it| it.start)) }
-    } else {
-        let document = yaml::parse(SourceId::default(), &text);
-        let error = document.errors.first().map(|it| it.span.start());
-        Parsed { tree: reader.yaml(&document.root, 0), error }
+        let error = errors.first().map(|it| it.span().map_or(0, |it| it.start));
+        return Parsed { tree, error, ..Parsed::default() };
+    }
+    let document = yaml::parse(SourceId::default(), &text);
+    let error = document.errors.first();
+    let sections = ["entryPoints", "http", "tcp", "tls", "udp"];
+    Parsed {
+        tree: reader.yaml(&document.root, 0),
+        error: error.map(|it| it.span.start()),
+        is_beyond_limits: error.is_some_and(|it| !it.docker.starts_with("yaml:")),
+        duplicate: document.duplicates.first().map(|it| (it.key.clone(), it.again.start())),
+        empty_item: sections.iter().find_map(|it| empty_item(document.root.get(it)?, 0)),
+    }
+}
+
+fn empty_item(node: &yaml::Node, depth: usize) -> Option<usize> {
+    match &node.value {
+        yaml::Value::Map(map) if depth < MAX_DEPTH => {
+            map.entries.iter().find_map(|it| empty_item(&it.node, depth + 1))
+        }
+        yaml::Value::List(items) if depth < MAX_DEPTH => {
+            items.iter().find_map(|it| match it.value {
+                yaml::Value::Null => Some(it.span().start()),
+                _ => empty_item(it, depth + 1),
+            })
+        }
+        _ => None,
     }
 }
 
@@ -75,13 +118,16 @@ fn without_actions(content: &str) -> Cow<'_, str> {
 impl Reader<'_> {
     fn location(&self, range: Range<usize>) -> Location {
         let line = self.breaks.partition_point(|it| *it < range.start) + 1;
-        let part = FilePart { path: Arc::clone(&self.path), line, range };
-        Location { place: self.place, origin: Origin::File(part) }
+        let part =
+            FilePart { path: Arc::clone(&self.path), line, range, is_final: self.source.is_final };
+        Location { place: self.source.place, origin: Origin::File(part) }
     }
 
     /// Returns a text that was parsed from `range`, unless a template is written there.
     fn known<'t>(&self, text: &'t str, range: &Range<usize>) -> &'t str {
-        if self.content.get(range.clone()).is_some_and(|it| it.contains("{{")) {
+        if self.source.is_template
+            && self.content.get(range.clone()).is_some_and(|it| it.contains("{{"))
+        {
             UNKNOWN
         } else {
             text

@@ -3,16 +3,15 @@
 pub(crate) mod file;
 pub(crate) mod tree;
 
-use swarm_plan_core::source::Place;
-
 use crate::rules::calls::config::Reading;
-use crate::rules::calls::config::traefik::file::{Parsed, parse};
+use crate::rules::calls::config::traefik::file::{Parsed, Source, parse};
 use crate::rules::calls::config::traefik::tree::{Node, Value};
 
 /// Reads a file in TOML, or else in YAML.
 pub(super) fn read(content: &str, is_toml: bool) -> Reading<'_> {
     let mut reading = Reading::default();
-    let Parsed { tree, error } = parse(content, is_toml, "", Place::default());
+    let source = Source { is_toml, is_template: true, ..Source::default() };
+    let Parsed { tree, error, .. } = parse(content, source);
     reading.given_up.extend(error.map(|at| content.get(at..).unwrap_or(content)));
     let written = |node: Option<&Node>| content.get(node?.value_at.file()?.range.clone());
     for setting in ["providers.docker.endpoint", "providers.swarm.endpoint"] {

@@ -42,6 +42,8 @@ pub(crate) struct FilePart {
     pub line: usize,
     /// In bytes.
     pub range: Range<usize>,
+    /// Whether Traefik gets the file as it is written, so that `${NAME}` in it is only text.
+    pub is_final: bool,
 }
 
 impl FilePart {

@@ -1,0 +1,76 @@
+//! Finds the file of the repository that is at a path of a container.
+
+use std::path::Path;
+
+use swarm_plan_core::source::Place;
+use swarm_plan_core::stack::field::known_items;
+use swarm_plan_core::stack::model::{is_true, text};
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::files::{config_path, secret_path};
+use crate::rules::mounts::holds;
+
+/// A config, a secret or a volume of a service.
+pub(crate) struct Mount<'a> {
+    /// The absolute path in the container.
+    pub target: String,
+    /// The absolute path in the repository, if the content is there and is no secret.
+    pub source: Option<&'a str>,
+    /// Whether it is a config or a secret.
+    pub is_file: bool,
+    /// Whether Swarm renders it as a template.
+    pub is_template: bool,
+    pub place: Place,
+}
+
+impl Mount<'_> {
+    /// Returns the absolute path in the repository for a path at or below the target.
+    pub(crate) fn source_of(&self, path: &str) -> Option<String> {
+        Some(format!("{}{}", self.source?, path.get(self.target.len()..)?))
+    }
+}
+
+/// All that is mounted into the containers of a service.
+pub(crate) struct Mounts<'a> {
+    pub all: Vec<Mount<'a>>,
+}
+
+impl<'a> Mounts<'a> {
+    pub(crate) fn of(service: &'a Service, stack: &'a Stack) -> Self {
+        let configs = service.configs.iter().map(|it| {
+            let key = text(it.source.as_ref());
+            let config =
+                stack.configs.iter().find(|it| it.name.value == key && !is_true(&it.external));
+            Mount {
+                target: config_path(it),
+                source: config.and_then(|it| known_items(&it.file).next()).map(|it| it.as_str()),
+                is_file: true,
+                is_template: config.is_some_and(|it| it.template_driver.is_some()),
+                place: it.place,
+            }
+        });
+        let secrets = service.secrets.iter().map(|it| Mount {
+            target: secret_path(it),
+            source: None,
+            is_file: true,
+            is_template: false,
+            place: it.place,
+        });
+        let volumes = service.volumes.iter().map(|it| {
+            let is_bind = text(it.kind.as_ref()) == "bind";
+            let source = known_items(&it.source)
+                .map(|it| it.as_str())
+                .find(|it| is_bind && Path::new(it).starts_with(&stack.working_dir));
+            let target = text(it.target.as_ref()).trim_end_matches('/').to_owned();
+            Mount { target, source, is_file: false, is_template: false, place: it.place }
+        });
+        Self {
+            all: configs.chain(secrets).chain(volumes).filter(|it| !it.target.is_empty()).collect(),
+        }
+    }
+
+    /// Returns the innermost mount that has an absolute path of the container.
+    pub(crate) fn holder(&self, path: &str) -> Option<&Mount<'a>> {
+        self.all.iter().filter(|it| holds(&it.target, path)).max_by_key(|it| it.target.len())
+    }
+}

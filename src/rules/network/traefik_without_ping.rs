@@ -1,0 +1,101 @@
+//! Health check of Traefik needs the option `ping`.
+//!
+//! ## Why
+//!
+//! Traefik answers `/ping` only with the option `ping`. Without it, the health check never passes, and Swarm
+//! replaces the task again and again.
+//!
+//! - `traefik healthcheck` is another process. It reads `traefik.yml` and the variables, but not the flags of the service.
+//!
+//! ## Example
+//!
+//! ```yaml bad
+//! services:
+//!   proxy:
+//!     image: traefik:v3.7
+//!     command: ["--entrypoints.web.address=:80"]
+//!     healthcheck: {test: [CMD, traefik, healthcheck], interval: 5s}
+//! ```
+//!
+//! ## Fix
+//!
+//! ```yaml good
+//! services:
+//!   proxy:
+//!     image: traefik:v3.7
+//!     command: ["--entrypoints.web.address=:80", --ping]
+//!     healthcheck: {test: [CMD, traefik, healthcheck, --ping], interval: 5s}
+//! ```
+//!
+//! ## Source
+//!
+//! The recorded answers of Traefik 2.11.2 and 3.7.1.
+
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::assumption::Assumption;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::health::{HealthCommand, health_calls};
+use crate::rules::services::has_unknown_variable;
+use crate::rules::traefik::{Form, proxy_of};
+
+pub(crate) const RULE: Rule = Rule {
+    id: "traefik-without-ping",
+    summary: "health check of Traefik needs the option `ping`",
+    group: Group::Network,
+    severity: Severity::Error,
+    preset: Preset::Default,
+    check: Check::Service(check),
+    ..Rule::USUAL
+};
+
+pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::STOPS_TASKS };
+
+/// The port of the entry point that Traefik opens for its own pages.
+const OWN_PORT: u16 = 8080;
+
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    let Some(proxy) = proxy_of(service, stack).filter(|it| !it.is_open && it.starts()) else {
+        return;
+    };
+    let Some(command) = HealthCommand::for_service(service, stack) else { return };
+    if command.has_alternative() || command.line.contains('$') {
+        return;
+    }
+    let is_own = command.program() == Some("traefik") && command.runs("healthcheck");
+    let call = health_calls(service, found).find(|it| it.is_loopback());
+    let asks_page = call.is_some() && command.words().any(|it| it.ends_with("/ping"));
+    let has_flag = |name: &str| {
+        let mut flags = command.words().filter(|it| it.starts_with('-'));
+        flags.any(|it| it.trim_start_matches('-').to_ascii_lowercase().starts_with(name))
+    };
+    let has_variable = has_unknown_variable(service)
+        || service.environment.iter().any(|it| it.name.starts_with("TRAEFIK_PING"));
+    let lacks_flag = is_own
+        && proxy.form == Form::Flag
+        && !has_flag("ping")
+        && !has_flag("configfile")
+        && !has_variable;
+    let (reason, help) = if (is_own || asks_page) && !proxy.options.has("ping") {
+        let also = if lacks_flag { ", and add `--ping` to the health check" } else { "" };
+        ("the option `ping` is off", format!("give Traefik {}{also}", proxy.option("ping", "")))
+    } else if lacks_flag {
+        (
+            "it does not get the flags of the service",
+            "repeat `--ping` after `healthcheck`, with the flags for its entry point".to_owned(),
+        )
+    } else {
+        return;
+    };
+    // A router can answer on another port, and only `wget` is known to fail for a 404.
+    let is_certain = is_own
+        || command.program() == Some("wget") && call.is_some_and(|it| it.port == Some(OWN_PORT));
+    let place = command.place_of(if is_own { "healthcheck" } else { "/ping" });
+    found
+        .draft()
+        .assuming_if(!is_certain || !proxy.is_known(), Assumption::Likely)
+        .report(place, format!("Traefik's health check always fails, because {reason}"))
+        .help(help);
+}
