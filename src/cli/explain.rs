@@ -21,7 +21,7 @@ use crate::rules;
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {
-    /// The error message from Docker, or `-` for standard input
+    /// The error message from Docker or Traefik, or `-` for standard input
     #[arg(required = true)]
     pub text: Vec<String>,
     /// The format of the explanation

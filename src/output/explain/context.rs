@@ -51,6 +51,8 @@ pub(super) struct Context {
     begins: bool,
     /// The words count if their line contains one of these phrases.
     with: Vec<String>,
+    /// The words do not count if their line contains one of these phrases.
+    without: Vec<String>,
     /// The kind of key that `{place}` and `{key}` must name.
     key: Option<KeyKind>,
     /// The words count only if `{version}` is lower than this one.
@@ -89,7 +91,13 @@ impl Context {
         let is_below = |limit: &Vec<u32>| {
             words.iter().any(|(name, value)| *name == "version" && version(value) < *limit)
         };
+        // A status such as 404 can be a piece of a port, a time or an ID.
+        let is_piece = input.text[range.clone()].bytes().all(|it| it.is_ascii_digit())
+            && (before.ends_with(|it: char| it.is_alphanumeric() || ".:-/".contains(it))
+                || input.text[range.end..].starts_with(char::is_alphanumeric));
         is_whole
+            && !is_piece
+            && !self.without.iter().any(|it| input.text[lines.clone()].contains(it))
             && self.key.is_none_or(|it| it.fits(words))
             && self.below.as_ref().is_none_or(is_below)
     }

@@ -1,4 +1,4 @@
-//! Explains Docker's error messages: their meaning, their cause and the remedy.
+//! Explains the error messages of Docker and Traefik: their meaning, their cause and the remedy.
 //!
 //! The known messages are listed in TOML files and are searched for in text that the user supplies.
 //! Other programs print some of the same words, so such an entry has a [`Context`]. Without that
@@ -18,7 +18,8 @@ use crate::output::explain::context::{Context, Input};
 use crate::output::explain::pattern::{Captures, Pattern};
 
 /// The tables of known messages, with more specific messages first.
-const FILES: [&str; 8] = [
+const FILES: [&str; 10] = [
+    include_str!("traefik.toml"),
     include_str!("schema.toml"),
     include_str!("engine.toml"),
     include_str!("container.toml"),
@@ -27,6 +28,7 @@ const FILES: [&str; 8] = [
     include_str!("manager.toml"),
     include_str!("values.toml"),
     include_str!("fragments.toml"),
+    include_str!("proxy_fragments.toml"),
 ];
 
 /// A known error message and its explanation.
@@ -34,6 +36,9 @@ const FILES: [&str; 8] = [
 pub struct Entry {
     /// The message, with `{name}` placeholders for its variable parts.
     says: String,
+    /// Other wordings of the message. In each line, only the first that matches counts.
+    #[serde(default)]
+    also: Vec<String>,
     means: String,
     /// The cause, if the message has only one.
     #[serde(default)]
@@ -63,7 +68,7 @@ pub struct Entry {
     /// Examples of the message, exactly as Docker prints it.
     pub examples: Vec<String>,
     #[serde(skip)]
-    pattern: Pattern,
+    patterns: Vec<Pattern>,
 }
 
 /// The explanation of one error message found in the input.
@@ -91,7 +96,7 @@ pub static ENTRIES: LazyLock<Vec<Entry>> = LazyLock::new(|| {
         entries.extend(toml::from_str::<Table>(text).map(|it| it.error).unwrap_or_default());
     }
     for it in &mut entries {
-        it.pattern = Pattern::new(&it.says);
+        it.patterns = [&it.says].into_iter().chain(&it.also).map(|it| Pattern::new(it)).collect();
     }
     entries
 });
@@ -153,9 +158,16 @@ fn whole_messages(swarm: &SwarmSelection, text: &str) -> Vec<Match> {
     let text = input.text.as_str();
     let mut found: Vec<(Range<usize>, Match)> = Vec::new();
     for entry in ENTRIES.iter() {
-        for (range, words) in entry.pattern.find(text) {
+        let before = found.len();
+        for (range, words) in entry.patterns.iter().flat_map(|it| it.find(text)) {
+            let lines = input.lines(&range);
+            if !entry.also.is_empty()
+                && found[before..].iter().any(|(it, _)| lines.contains(&it.start))
+            {
+                continue;
+            }
             // Skip text that a more specific entry has already matched.
-            let claimed = if entry.alone { input.lines(&range) } else { range.clone() };
+            let claimed = if entry.alone { lines } else { range.clone() };
             if found.iter().any(|(it, _)| it.start < claimed.end && claimed.start < it.end)
                 || !entry.context.fits(&input, &range, &words)
             {
