@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use serde::Deserialize;
 use serde_json::Value;
+use swarm_plan::explain::explain;
 
 use crate::support::{Repository, Sweep, root};
 
@@ -35,7 +36,7 @@ impl Edited {
         let files = base.files.iter().map(|it| (it.0.clone(), lines(it.1))).collect();
         let mut own = Self { files, changed: String::new() };
         for (file, start, end, new) in edit.patches.iter().rev() {
-            let lines = own.files.get_mut(file).unwrap();
+            let lines = own.files.entry(file.clone()).or_default();
             let old = lines.splice(*start..*end, new.iter().map(|it| (it.clone(), true)));
             own.changed
                 .extend(old.map(|it| it.0).chain(new.iter().cloned()).map(|it| it.to_lowercase()));
@@ -60,7 +61,8 @@ impl Edited {
         let notes = finding["notes"].to_string();
         let in_config = notes.split_once("This is in line ").and_then(|it| {
             let (line, rest) = it.1.split_once(" of `")?;
-            Some((format!("config/{}", rest.split_once('`')?.0), line.parse().ok()))
+            let name = format!("/{}", rest.split_once('`')?.0);
+            Some((self.files.keys().find(|it| it.ends_with(&name))?.clone(), line.parse().ok()))
         });
         let (path, line) = in_config.unwrap_or_else(|| {
             (
@@ -81,11 +83,17 @@ impl Edited {
     }
 }
 
+fn is_of_unread_labels(finding: &Value) -> bool {
+    finding["rule"] == "service-labels-wrong-level"
+        || finding["rule"] == "traefik-without-swarm-mode"
+}
+
 #[test]
 fn findings_agree_with_real_traefik() {
     let text = std::fs::read_to_string(root().join("tests/traefik/recordings.jsonl")).unwrap();
     let all = text.lines().map(|it| serde_json::from_str::<Recording>(it).unwrap());
     let (bases, edits): (Vec<_>, Vec<_>) = all.partition(|it| it.edit.is_empty());
+    let (mut logged, mut explained) = (0, 0);
     let (sweep, mut wrong, mut errors) = (Sweep::one_in(12), Vec::new(), 0);
     for base in &bases {
         let usual = Edited::new(base, base).check();
@@ -96,9 +104,25 @@ fn findings_agree_with_real_traefik() {
             new.retain(|own| usual.iter().all(|it| it["message"] != own["message"]));
             let has_error = new.iter().any(|it| it["severity"] == "error");
             errors += usize::from(has_error && edit.expect == "fault");
+            // The message of a wrong route is ours. For a refused file, it lacks the line that names the file.
+            if edit.expect == "fault"
+                && edit.verdict != "misroutes"
+                && !edit.base.starts_with("directory")
+            {
+                let mut rules = explain(&edit.message).into_iter().filter_map(|it| it.rule);
+                logged += 1;
+                explained += usize::from(rules.any(|rule| new.iter().any(|it| it["rule"] == rule)));
+            }
             let problem = match (edit.expect.as_str(), edit.verdict.as_str()) {
                 ("fault", _) if new.is_empty() => "is not reported",
                 ("valid", _) if !new.is_empty() => "is valid",
+                // Traefik says nothing about labels that it never reads.
+                (_, "misroutes")
+                    if edit.message.starts_with(":443/: ['404']")
+                        && new.iter().all(is_of_unread_labels) =>
+                {
+                    continue;
+                }
                 (_, "accepts" | "misroutes") if has_error => "is no certain outage",
                 _ if !new.iter().all(|it| edited.explains(it, edit)) => {
                     "has a finding about something else"
@@ -109,7 +133,8 @@ fn findings_agree_with_real_traefik() {
             wrong.push(format!("{}: `{}` {problem}: {messages:?}", edit.base, edit.edit));
         }
     }
-    println!("{errors} faults are errors");
+    println!("{errors} faults are errors; `explain` names the rule for {explained} of {logged}");
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(explained * 4 > logged * 3, "`explain` names the rule for {explained} of {logged}");
     assert!(errors > sweep.share(280), "only {errors} faults are errors");
 }

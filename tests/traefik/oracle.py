@@ -44,6 +44,7 @@ LEFT_OUT = re.compile(r"(global|log|accesslog|tracing|pilot|hub|spiffe|experimen
 @dataclass
 class Verdict:
     refusal: str | None = None  # why Traefik does not start
+    unhealthy: str | None = None  # why the service's `traefik healthcheck` cannot pass
     source: str = ""  # where it takes its options from: "file", "flags" or "environment"
     objects: Json = field(default_factory=dict)  # /api/rawdata, with keys such as "routers/web@swarm"
     errors: dict[str, list[str]] = field(default_factory=dict)  # of those objects
@@ -78,11 +79,13 @@ def engine_answers(stacks: dict[str, Json]) -> Json:
         attached = [{"Network": {"ID": it}, "Addresses": [f"{ip}/16"]} for it, ip in addresses.items()]
         answers["/services"].append({"ID": identity, "Spec": spec, "Endpoint": {"VirtualIPs": virtual}})
         answers[f"/tasks/{identity}"] = [{"ID": identity, "Status": {"State": "running"}, "NetworksAttachments": attached}]
-        answers["/containers/json"].append({"Id": identity})
-        answers[f"/containers/{identity}/json"] = {
-            "Id": identity, "Name": f"/{name}.1", "State": {"Running": True, "Status": "running"}, "Config": {"Labels": service.get("labels", {})},
-            "NetworkSettings": {"Ports": {"80/tcp": None}, "Networks": {it: {"IPAddress": ip} for it, ip in addresses.items()}},
-        }
+        for slot in range(1, deploy.get("replicas", 1) + 1):
+            container = f"{slot}-{identity}"
+            answers["/containers/json"].append({"Id": container})
+            answers[f"/containers/{container}/json"] = {
+                "Id": container, "Name": f"/{name}.{slot}", "State": {"Running": True, "Status": "running"}, "Config": {"Labels": service.get("labels", {})},
+                "NetworkSettings": {"Ports": {"80/tcp": None}, "Networks": {it: {"IPAddress": ip} for it, ip in addresses.items()}},
+            }
     return {**answers, "/networks": [{"Id": it, "Name": it} for it in networks]}
 
 
@@ -139,7 +142,9 @@ def flatten(value: Any, name: str = "") -> list[tuple[str, str]]:
         return [pair for key, it in value.items() for pair in flatten(it, f"{name}.{key}".lstrip("."))]
     if isinstance(value, list) and any(isinstance(it, dict) for it in value):
         return [pair for at, it in enumerate(value) for pair in flatten(it, f"{name}[{at}]")]
-    if value in (None, {}):
+    if value is None:
+        return []
+    if value == {}:
         return [(name, "true")] if re.search(r"(?i)(^api|ping|docker|swarm|tls|challenge|prometheus|http3)$", name) else []
     return [(name, ",".join(map(str, value)) if isinstance(value, list) else str(value))] if value != [] else []
 
@@ -189,7 +194,7 @@ class Oracle:
             pairs = [(re.sub(r"_(\d+)_", r"[\1]_", key[8:]).lower().replace("_", "."), it) for key, it in variables.items()]
         return source, [it for it in pairs if it[0].split(".")[0].lower() in self.sections - {"configfile"}]
 
-    def start(self, words: list[str], variables: Json, files: dict[str, bytes | None]) -> str | None:
+    def start(self, words: list[str], variables: Json, files: dict[str, bytes | None], test: list[str]) -> str | None:
         """Starts Traefik, or returns why it cannot decode its options."""
         shutil.rmtree(self.root, ignore_errors=True)
         loaders = {str(it): it.read_bytes() for it in Path("/").glob("lib*/ld-linux*")}
@@ -205,6 +210,10 @@ class Oracle:
         trial = subprocess.run([*self.command, "healthcheck", *written], env=variables, capture_output=True, text=True)
         if refusal := re.search(r"command healthcheck error: (.*)|(panic: .*)", trial.stdout + trial.stderr):
             return re.sub(r'","time".*|"?\x1b.*', "", refusal[1] or refusal[2])
+        self.unhealthy = None
+        if test[:3] == ["CMD", "traefik", "healthcheck"]:
+            trial = subprocess.run([*self.command, *test[2:]], env=variables, capture_output=True, text=True)
+            self.unhealthy = next((it for it in trial.stdout.splitlines() if "please enable" in it), None)
         self.source, pairs = self.options(words, variables, file)
         for path in DEFAULT_FILES:
             (self.root / path.lstrip("/")).unlink(missing_ok=True)
@@ -266,10 +275,11 @@ class Oracle:
         self.engine.answers = engine_answers(stacks)
         if "stores" not in str((stacks, files)):  # without a certificate, Traefik makes an RSA key at every change
             self.engine.answers["/oracle"] = {"stores": {"default": {"defaultCertificate": {"certFile": self.pem, "keyFile": self.pem}}}}
-        setup = (words, variables, files, [own["labels"] for it in stacks.values() for own in it["services"].values() if "labels" in own])
+        test = proxy.get("healthcheck", {}).get("test", [])
+        setup = (words, variables, files, test, [own for it in stacks.values() for own in it["services"].values() if "labels" in own])
         if is_fresh := setup != self.setup:
             self.stop()
-            if refusal := self.start(words, variables, files):
+            if refusal := self.start(words, variables, files, test):
                 return Verdict(refusal, absent=verdict.absent)
         self.settle()
         offset = 0 if is_fresh else (self.home / "log").stat().st_size
@@ -278,7 +288,7 @@ class Oracle:
         if data is None:
             self.stop()
             return Verdict(re.sub(r'.*command \w+ error: |","time".*', "", lines[-1]), absent=verdict.absent)
-        self.setup, verdict.source = setup, self.source
+        self.setup, verdict.source, verdict.unhealthy = setup, self.source, self.unhealthy
         verdict.objects = {f"{kind}/{name}": it for kind in data for name, it in data[kind].items() if not name.endswith("@http")}
         verdict.errors = {name: it["error"] for name, it in verdict.objects.items() if it.get("error")}
         if not self.has_api:  # Traefik's own words, had the oracle not enabled the API for itself

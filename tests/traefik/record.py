@@ -4,7 +4,7 @@
     unshare -rn ./record.py TRAEFIK_3_7_1 TRAEFIK_2_11_2 [SEED] > recordings.jsonl
 
 The edits are those of edits.txt, and random slips of the keyboard. Traefik gives the verdict, not the
-kind of the edit. `stops`: it does not start. `drops`: it refuses all labels of a service. `disables`: an object
+kind of the edit. `stops`: it does not start, or is never healthy. `drops`: it refuses all labels of a service. `disables`: an object
 has an error. `logs`: only the log has an error. `misroutes`: no error, but test requests get other answers, or a
 TCP or UDP router is gone. `accepts`: none of these. `expect` is `fault`, `valid`, or `none` (it may get a warning).
 A base has its `files`. An edit has `patches`: a file, the range of the lines that go, and the new lines.
@@ -14,6 +14,7 @@ import difflib
 import json
 import random
 import re
+import shutil
 import socket
 import ssl
 import sys
@@ -29,7 +30,9 @@ from oracle import Json, Oracle, Verdict, load
 
 Site = dict[str, dict[str, str]]
 # Traefik's options are flags, a traefik.yml or variables. With `alone`, its stack is in another repository.
-BASES = {"flags": "3.7.1", "file": "3.7.1", "environment": "3.7.1", "alone": "3.7.1", "v2": "2.11.2"}
+# With `directory`, all its files are in one mount. With `containers`, it reads the labels of containers.
+BASES = {"flags": "3.7.1", "file": "3.7.1", "environment": "3.7.1", "alone": "3.7.1", "v2": "2.11.2",
+         "directory": "3.7.1", "directory-v2": "2.11.2", "containers": "3.7.1"}
 SHORT = {"R": "traefik.http.routers.web", "S": "traefik.http.services.web.loadbalancer", "M": "traefik.http.middlewares.extra"}
 COMMON = """\
 option:providers.PROVIDER.exposedByDefault=false
@@ -70,15 +73,18 @@ OWN = {
         "api:traefik.http.routers.api.middlewares=strip,zip@file",
     ],
 }
+OWN["directory"] = ["option:providers.file.directory=/etc/traefik/routes", *OWN["file"][1:]]
+OWN["directory-v2"] = OWN["v2"] + OWN["directory"]
+OWN["containers"] = [f"stack:{it}.level=container" for it in ("web", "api", "broker")]
 
 
 def build(base: str, edit: str) -> Site:
-    site: Site = {it: {} for it in ("web", "api", "broker", "proxy", "option", "dynamic", "flag", "variable")}
+    site: Site = {it: {} for it in ("web", "api", "broker", "proxy", "option", "dynamic", "flag", "variable", "text", "stack")}
     for step in filter(None, COMMON + OWN.get(base, []) + edit.split(" ;; ")):
         if step.startswith("M."):
             site["web"][SHORT["R"] + ".middlewares"] = "safe,extra"
         step = re.sub(r"(^-?|>)([RSM])(?=\.)", lambda it: it[1] + SHORT[it[2]], step)
-        step = step.replace("PROVIDER", "docker" if base == "v2" else "swarm")
+        step = step.replace("PROVIDER", "docker" if base.endswith(("v2", "containers")) else "swarm")
         part, step = step.split(":", 1) if step.split(":")[0] in site else ("web", step)
         if part == "flag":
             site[part][step] = ""
@@ -115,7 +121,10 @@ def render(base: str, site: Site) -> dict[str, str]:
     def service(name: str, image: str) -> Json:
         labels = {key: it.replace("$", "$$") for key, it in site[name].items()}
         written = labels if base == "environment" else [f"{key}={it}" for key, it in labels.items()]
-        return {"image": image, "networks": ["edge"], "deploy": {"labels": written} if labels else {}}
+        own = {key.split(".")[1]: yaml.safe_load(it) for key, it in site["stack"].items() if key.startswith(f"{name}.")}
+        if own.pop("level", None) == "container":
+            return {"image": image, "networks": ["edge"], "labels": written} | own
+        return {"image": image, "networks": ["edge"], "deploy": {"labels": written} if labels else {}} | own
 
     files, flags, variables = {}, list(site["flag"]), dict(site["variable"])
     proxy = service("proxy", f"traefik:v{BASES[base]}")
@@ -127,6 +136,12 @@ def render(base: str, site: Site) -> dict[str, str]:
         files = {"config/traefik.yml": nested(site["option"]), "config/routes.yml": nested(site["dynamic"])}
         proxy["configs"] = [{"source": it, "target": f"/etc/traefik/{it}.yml"} for it in ("traefik", "routes")]
         edge["configs"] = {it: {"file": f"./config/{it}.yml"} for it in ("traefik", "routes")}
+    elif base.startswith("directory"):
+        files = {"config/traefik.yml": nested(site["option"]), "config/routes/common.yml": nested(site["dynamic"])}
+        proxy["volumes"].append("./config:/etc/traefik:ro")
+        for name, text in site["text"].items():
+            path = "config/" + name.removesuffix("+")
+            files[path] = (files[path] if name.endswith("+") else "") + text.replace("\\n", "\n") + "\n"
     elif base == "environment":
         variables |= {"TRAEFIK_" + key.upper().replace(".", "_"): it for key, it in site["option"].items()}
     else:
@@ -194,6 +209,8 @@ def behavior(verdict: Verdict) -> Json:
 def outcome(verdict: Verdict, usual: Json) -> tuple[str, str]:
     if verdict.refusal:
         return "stops", verdict.refusal
+    if verdict.unhealthy:
+        return "stops", verdict.unhealthy
     logged = [it.removeprefix("error: ") for it in verdict.log if it.startswith("error") and "ACME" not in it]
     found = {
         "drops": [f"{name}: {it}" for name, it in verdict.dropped.items()] + [it for it in logged if "Skip container" in it],
@@ -222,7 +239,7 @@ def recording(kind: str, base: str, edit: str, verdict: str, message: str) -> Js
     before, patches = repository(base, ""), []
     for name, text in repository(base, edit).items():
         lines = text.splitlines()
-        steps = difflib.SequenceMatcher(None, before[name].splitlines(), lines).get_opcodes()
+        steps = difflib.SequenceMatcher(None, before.get(name, "").splitlines(), lines).get_opcodes()
         patches += [[name, start, end, lines[first:last]] for step, start, end, first, last in steps if step != "equal"]
     return {"kind": kind, "base": base, "edit": edit, "expect": expect, "verdict": verdict, "message": message, "patches": patches}
 
@@ -233,12 +250,13 @@ def record(three: str, two: str, plan: list[tuple[str, str, str]]) -> Iterator[J
     for port in (3000, 4000):
         threading.Thread(target=ThreadingHTTPServer(("", port), Backend).serve_forever, daemon=True).start()
     for base in BASES:
-        with Oracle(Path(two if base == "v2" else three)) as oracle, tempfile.TemporaryDirectory() as directory:
+        with Oracle(Path(two if base.endswith("v2") else three)) as oracle, tempfile.TemporaryDirectory() as directory:
             root = Path(directory)
-            (root / "config").mkdir()
             usual: Json = {}
             for kind, _, edit in [("base", base, ""), *(it for it in plan if it[1] == base)]:
+                shutil.rmtree(root / "config", ignore_errors=True)
                 for name, text in render(base, build(base, edit)).items():
+                    (root / name).parent.mkdir(parents=True, exist_ok=True)
                     (root / name).write_text(text)
                 seen = oracle.judge({it: load(root / f"{it}.yml") for it in ("edge", "shop")}, root)
                 usual = usual or behavior(seen)
