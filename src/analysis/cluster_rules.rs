@@ -10,22 +10,26 @@ use swarm_plan_core::plan::{Plan, Policy, Survive};
 use swarm_plan_core::scheduler::{self, Options, OrderMatters, Schedule};
 use swarm_plan_core::source::Sources;
 
+use crate::analysis::judge::Observer;
 use crate::analysis::simulation::Simulation;
 use crate::analysis::swarm::{Member, StackInSwarm};
 use crate::analysis::unparsed::UnparsedLines;
 use crate::analysis::{Prepared, Scope};
 use crate::rules;
 use crate::rules::framework::assumption::Assumption;
+use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::collected::Collected;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::found::Found;
 use crate::rules::framework::rule::{self, Deployment, Rule, Simulated, Subjects};
+use crate::rules::traefik::route_change;
 
 /// Runs the placement rules on the simulation of the swarm, then the rules about changes if the running
 /// state is known. `diff` is `None` if Docker refuses the files.
 pub(super) fn run(
     prepared: &Prepared,
     diff: Option<&Diff>,
+    observer: Option<Observer>,
     unparsed: &UnparsedLines,
     sources: &Sources,
     scope: Scope,
@@ -93,6 +97,11 @@ pub(super) fn run(
         diff
     });
     if let Some(diff) = diff.or(of_rest.as_ref()) {
+        let of_deploy = || ChangeFacts {
+            routes: route_change::of_deploy(diff, &stack.surroundings.routing, stack),
+            ..ChangeFacts::default()
+        };
+        found.change = Some(observer.map_or_else(of_deploy, |it| it(diff)).into());
         let deployment = Deployment { diff: Some(diff), ..deployment };
         run(&mut rules::about(Subjects::CHANGES), deployment, view.as_ref(), found);
     }

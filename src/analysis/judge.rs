@@ -19,9 +19,10 @@ use crate::analysis::policy;
 use crate::analysis::settings::Levels;
 use crate::analysis::suppressions::{classify_unused, directives, take_refused};
 use crate::analysis::unparsed::UnparsedLines;
-use crate::analysis::{Prepared, Request, cluster_rules};
+use crate::analysis::{Prepared, Request, causes, cluster_rules};
 use crate::rules;
 use crate::rules::framework::assumption::{self, Assumption, Decision, Standing};
+use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::collected::{self, Collected};
 use crate::rules::framework::finding::{Finding, Origin};
 use crate::rules::framework::found::place;
@@ -82,12 +83,34 @@ pub(crate) fn judge<'a>(prepared: &'a Prepared, sources: &Sources, scope: Scope)
     judge_all([(prepared, sources)], scope).pop().unwrap_or_default()
 }
 
+/// Returns what a deploy with this diff changes beyond its specs.
+pub(crate) type Observer<'a> = &'a dyn Fn(&Diff) -> ChangeFacts;
+
+/// Like [`judge`], if the question is what the deploy changes.
+pub(crate) fn judge_change<'a>(
+    prepared: &'a Prepared,
+    sources: &Sources,
+    scope: Scope,
+    observer: Observer,
+) -> Judgment<'a> {
+    let trial = start([(prepared, sources)], scope).pop();
+    trial.map(|it| it.finish(Some(observer))).unwrap_or_default()
+}
+
 /// Like [`judge`] for several deploys. Each rule runs for all of them before the next starts, to keep
 /// its code in the instruction cache.
 pub(crate) fn judge_all<'a, 's>(
     deploys: impl IntoIterator<Item = (&'a Prepared<'a>, &'s Sources)>,
     scope: Scope,
 ) -> Vec<Judgment<'a>> {
+    start(deploys, scope).into_iter().map(|it| it.finish(None)).collect()
+}
+
+/// Runs the rules that need only the files.
+fn start<'a, 's>(
+    deploys: impl IntoIterator<Item = (&'a Prepared<'a>, &'s Sources)>,
+    scope: Scope,
+) -> Vec<Trial<'a, 's>> {
     let trial = |(prepared, sources): (&'a Prepared<'a>, _)| Trial {
         prepared,
         sources,
@@ -101,7 +124,7 @@ pub(crate) fn judge_all<'a, 's>(
             trial.run_rule(rule);
         }
     }
-    trials.into_iter().map(Trial::finish).collect()
+    trials
 }
 
 /// Returns whether the nodes and their tasks are known. Placement cannot be predicted if the
@@ -165,23 +188,24 @@ impl<'a> Trial<'a, '_> {
         }
     }
 
-    fn finish(self) -> Judgment<'a> {
+    fn finish(self, observer: Option<Observer>) -> Judgment<'a> {
         let (diff, plan) = (
             self.prepared.diff(),
             self.scope.simulation.and_then(|it| self.prepared.plan(self.sources, it)),
         );
-        let report = self.report(diff.as_ref());
+        let report = self.report(diff.as_ref(), observer);
         Judgment { diff, plan, report }
     }
 
     /// Runs the cluster rules and policies, decides the level of each finding, drops the redundant ones, and
     /// applies the suppression comments.
-    fn report(self, diff: Option<&Diff>) -> Report {
+    fn report(self, diff: Option<&Diff>, observer: Option<Observer>) -> Report {
         let Self { prepared, sources, scope, mut found } = self;
         let Request { levels, environment, .. } = prepared.context.request;
         let stack = &prepared.stack;
         let unparsed = UnparsedLines::new(stack, sources);
-        cluster_rules::run(prepared, diff, &unparsed, sources, scope, &mut found);
+        cluster_rules::run(prepared, diff, observer, &unparsed, sources, scope, &mut found);
+        let change = found.change.clone();
         super::engine::run_on_assumed(prepared, sources, scope, &mut found);
         let mut findings = found.into_vec();
         super::tool_findings::adjust_findings(&mut findings, stack);
@@ -198,7 +222,8 @@ impl<'a> Trial<'a, '_> {
         if scope.rules == Rules::All {
             findings.extend(policy::check(&levels.active_policies(), stack, sources, environment));
         } else if scope.rules == Rules::AssumedChange {
-            for finding in &mut findings {
+            for finding in findings.iter_mut().filter(|it| !rules::traits(it.rule).is_of_repository)
+            {
                 finding.assumptions.push(Assumption::BaseRuns);
             }
         }
@@ -209,6 +234,22 @@ impl<'a> Trial<'a, '_> {
         decide_all(&mut findings, levels);
         explain_invisible(&mut findings, sources);
         drop_covered(&mut findings);
+        if let Some(change) = &change {
+            // Unless old and new findings are told apart later, an error stands for the routes that it breaks.
+            let is_cause =
+                |it: &Finding| it.origin == Origin::Change || it.is_certain && !change.is_asked;
+            causes::join_routes(
+                &mut findings,
+                prepared.context.request.stack_name,
+                &change.routes,
+                is_cause,
+            );
+            causes::join_removals(&mut findings);
+            for finding in findings.iter_mut().filter(|it| it.can_be_planned()) {
+                let note = suppression::acceptance(finding.rule);
+                finding.note(note);
+            }
+        }
 
         let mut directives = directives(sources, stack);
         let line_of = |span: Span| sources.get(span.source).line_of(span.start());
@@ -233,12 +274,12 @@ impl<'a> Trial<'a, '_> {
         let unlisted = findings.iter().filter(|it| it.unlisted.is_some());
         let unlisted = unlisted.map(Finding::as_unlisted).collect();
         let findings = collected::listed(findings, rules::ONE_CAUSE);
-        Report { findings, unlisted, silenced }
+        Report { findings, unlisted, silenced, change }
     }
 }
 
 /// Decides the level of each finding, and removes those that are hidden.
-fn decide_all(findings: &mut Vec<Finding>, levels: &Levels) {
+pub(super) fn decide_all(findings: &mut Vec<Finding>, levels: &Levels) {
     findings.retain_mut(|finding| {
         let rule = finding.rule;
         let standing = rules::find(rule).map(|it| Standing {

@@ -3,6 +3,7 @@
 //! [`analyze`] does both for a deploy with Docker's defaults, and returns its findings.
 
 pub(crate) mod adapt;
+pub(crate) mod causes;
 mod certainty;
 pub(crate) mod clearance;
 mod cluster_rules;
@@ -14,6 +15,7 @@ pub(crate) mod inventory;
 pub(crate) mod judge;
 pub(crate) mod not_checked;
 pub(crate) mod outcome;
+pub(crate) mod partial;
 pub(crate) mod policy;
 pub(crate) mod prepare;
 mod problems;
@@ -162,7 +164,7 @@ pub(crate) fn findings_of(deploys: Vec<(&mut Sources, Context)>) -> Vec<Analyzed
 impl Analysis {
     #[expect(deprecated, reason = "the field `untold` is part of the released API")]
     pub(crate) fn of(Analyzed { stack, specs, report }: Analyzed) -> Self {
-        let Report { findings, unlisted, silenced } = report;
+        let Report { findings, unlisted, silenced, .. } = report;
         let diagnostics = findings.into_iter().map(|it| it.diagnostic).collect();
         Self { stack, specs, diagnostics, untold: unlisted.clone(), unlisted, silenced }
     }

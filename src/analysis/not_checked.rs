@@ -95,6 +95,14 @@ impl Kind {
         }
     }
 
+    /// Whether a finding reports the gap, so that only JSON lists it again.
+    pub(crate) fn is_reported(self) -> bool {
+        matches!(
+            self,
+            Self::ChangedFiles | Self::LostInputs | Self::RemovedFiles | Self::UntrackedFiles
+        )
+    }
+
     /// Whether nearly every report has this gap, so that it deserves no line of its own.
     pub(crate) fn is_usual(self) -> bool {
         matches!(self, Self::Images | Self::StackName | Self::AssumedNodes)
@@ -196,18 +204,6 @@ impl NotChecked {
             gaps.retain(|gap| earlier.0.get(kind).is_none_or(|it| !it.contains(gap)));
             !gaps.is_empty()
         });
-    }
-
-    /// Whether a commit cannot be deployed from a clone, because it lacks an input.
-    pub(crate) fn has_incomplete_commit(&self) -> bool {
-        [Kind::UntrackedFiles, Kind::RemovedFiles, Kind::LostInputs]
-            .iter()
-            .any(|it| self.0.contains_key(it))
-    }
-
-    /// Returns the clause that the verdict about such a commit gets, or an empty string.
-    pub(crate) fn lost_clause(&self) -> &'static str {
-        if self.has_incomplete_commit() { "; an input of the deploy is missing" } else { "" }
     }
 
     /// Forgets all kinds but one.

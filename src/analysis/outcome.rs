@@ -1,12 +1,14 @@
 //! The result of judging a deploy, and the one function that gives its sign.
 
-use rustc_hash::FxHashSet;
-use swarm_plan_core::plan::diff::{self, Change, Diff, Object, Remark, ServiceNote};
-use swarm_plan_core::plan::{Cause, Plan};
+use std::sync::Arc;
 
-use crate::analysis::not_checked::{Kind, NotChecked};
+use rustc_hash::{FxHashMap, FxHashSet};
+use swarm_plan_core::plan::diff::{self, Change, Diff, Object};
+use swarm_plan_core::plan::{Cause, Plan, Problem};
+
 use crate::rules;
 use crate::rules::framework::assumption::Assumption;
+use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, Origin};
 use crate::rules::framework::found::Unlisted;
@@ -32,6 +34,8 @@ pub(crate) struct Report {
     pub unlisted: Vec<Unlisted>,
     /// The findings that suppression comments silence.
     pub silenced: Vec<Silenced>,
+    /// What the rules that compare two states were told, if they ran.
+    pub change: Option<Arc<ChangeFacts>>,
 }
 
 /// How a deploy ends, from best to worst.
@@ -39,10 +43,9 @@ pub(crate) struct Report {
 pub(crate) enum DeploySign {
     #[default]
     Works,
-    /// Data is left behind, a change has no effect, a warning is new, something is down, or the result
-    /// depends on an unknown input.
+    /// The change adds an error or a warning, or the deploy runs into an old one.
     Risk,
-    /// Docker refuses the deploy, or tasks would not run, for every value of the unknown inputs.
+    /// Docker refuses the deploy, tasks would not run, or an added error takes a route down, for every value of the unknown inputs.
     Fails,
 }
 
@@ -56,32 +59,89 @@ pub(crate) struct Concern<'a> {
 impl Judgment<'_> {
     /// Returns the findings that affect the sign, the worst first.
     pub(crate) fn concerns(&self) -> Vec<Concern<'_>> {
-        let services = self.diff.iter().flat_map(Diff::changes);
-        let idle = services.filter(|it| it.object == Object::Service && !starts_tasks(it));
-        let idle: FxHashSet<&str> = idle.filter_map(|it| it.key.as_deref()).collect();
-        let concerns = self.report.findings.iter().map(|finding| {
-            let is_idle = finding.service.as_deref().is_some_and(|it| idle.contains(it));
-            Concern { finding, sign: sign_of_finding(finding, is_idle) }
+        let services =
+            self.diff.iter().flat_map(Diff::changes).filter(|it| it.object == Object::Service);
+        let fates: FxHashMap<&str, Fate> =
+            services.filter_map(|it| Some((it.key.as_deref()?, Fate::of(it)))).collect();
+        let is_of_change = self.report.change.as_ref().is_some_and(|it| it.is_asked);
+        let concerns = self.report.findings.iter().filter_map(|finding| {
+            let fate = finding
+                .service
+                .as_deref()
+                .and_then(|it| fates.get(it))
+                .copied()
+                .unwrap_or(Fate::Starts);
+            let sign = sign_of_finding(finding, fate);
+            // A change is judged by what it changes.
+            let is_aside = is_of_change
+                && fate == Fate::Stays
+                && sign == DeploySign::Risk
+                && !finding.is_new
+                && finding.origin != Origin::Restart;
+            (sign > DeploySign::Works && !is_aside).then_some(Concern { finding, sign })
         });
-        let mut concerns: Vec<_> = concerns.filter(|it| it.sign > DeploySign::Works).collect();
+        let mut concerns: Vec<_> = concerns.collect();
         concerns
             .sort_by_key(|it| std::cmp::Reverse((it.sign, it.finding.harm(), it.finding.severity)));
         concerns
     }
 }
 
-/// Returns the sign of a deploy from the parts of its outcome that are known, and the signs of its
-/// concerns.
+/// What a deploy does to the tasks of a service.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Fate {
+    Stays,
+    /// Tasks may start, but none is known to be replaced.
+    Starts,
+    Restarts,
+}
+
+impl Fate {
+    fn of(change: &Change) -> Self {
+        match change.outcome {
+            diff::Outcome::Restart => Self::Restarts,
+            _ if starts_tasks(change) => Self::Starts,
+            _ => Self::Stays,
+        }
+    }
+}
+
+/// Returns the sign of a deploy: the worst of those of its concerns.
+///
+/// Settings and comments can turn a finding off, but they cannot make Docker accept the deploy, or give a task a
+/// node. So a deploy whose `diff` stops, or whose `plan` has [`failures`], fails in any case.
 pub(crate) fn sign(
     diff: Option<&Diff>,
     plan: Option<&Plan>,
     concerns: impl IntoIterator<Item = DeploySign>,
 ) -> DeploySign {
-    let changes = diff.into_iter().flat_map(Diff::changes).map(sign_of_change);
-    let problems = plan.into_iter().flat_map(Plan::problems);
-    let problems =
-        problems.map(|it| if it.cause.is_fatal() { DeploySign::Fails } else { DeploySign::Risk });
-    changes.chain(problems).chain(concerns).max().unwrap_or_default()
+    if diff.is_some_and(|it| !it.succeeds()) || plan.is_some_and(|it| !failures(it).is_empty()) {
+        return DeploySign::Fails;
+    }
+    concerns.into_iter().max().unwrap_or_default()
+}
+
+/// Returns the problems of a plan for which this deploy fails. A later update of a service that it leaves alone is no
+/// part of it.
+pub(crate) fn failures(plan: &Plan) -> Vec<Problem> {
+    let is_left_alone = |update: usize| {
+        let service = &plan.services[plan.updates[update].service];
+        service.key.is_none() || service.change.as_ref().is_some_and(|it| it.fields.is_empty())
+    };
+    let mut problems = plan.problems();
+    problems.retain(|it| {
+        it.cause.is_fatal() && !(it.cause == Cause::NextUpdateStuck && is_left_alone(it.at))
+    });
+    problems
+}
+
+/// Returns the sign that a plan has by its own problems.
+pub(crate) fn sign_of_problems(plan: &Plan) -> DeploySign {
+    plan.problems()
+        .iter()
+        .map(|it| DeploySign::of_concern(it.cause.is_fatal()))
+        .max()
+        .unwrap_or_default()
 }
 
 /// Returns the key of the service for which a finding says that tasks find no node, if that rests on a default or
@@ -129,10 +189,7 @@ pub(crate) fn sign_of_plan(plan: &Plan, basis: PlanBasis) -> DeploySign {
         || plan.first_moved_port().is_some();
     let others =
         [basis.has_refused.then_some(DeploySign::Fails), is_doubtful.then_some(DeploySign::Risk)];
-    others
-        .into_iter()
-        .flatten()
-        .fold(sign(None, Some(plan), None).min(most).max(basis.stacks), Ord::max)
+    others.into_iter().flatten().fold(sign_of_problems(plan).min(most).max(basis.stacks), Ord::max)
 }
 
 impl DeploySign {
@@ -160,45 +217,15 @@ impl DeploySign {
         steps.chain(own).chain(has_unknown.then_some(Self::Risk)).max().unwrap_or_default()
     }
 
-    /// The sign that its gaps give a comparison. A changed input whose effect is unknown is a risk.
-    pub(crate) fn of_gaps(gaps: &NotChecked) -> Self {
-        let hides_change =
-            gaps.iter().any(|it| matches!(it.0, Kind::ChangedFiles | Kind::RunningState));
-        if hides_change || gaps.has_incomplete_commit() { Self::Risk } else { Self::Works }
-    }
-
     /// The sign that a concern gives its deploy. It `breaks` the deploy, or is a risk.
     pub(crate) fn of_concern(breaks: bool) -> Self {
         if breaks { Self::Fails } else { Self::Risk }
     }
 }
 
-fn sign_of_change(change: &Change) -> DeploySign {
-    // A task without an error is still starting.
-    let is_down = |it: &Remark| matches!(it, Remark::NotRunning { error: Some(_), .. });
-    let is_doubt = |it: &ServiceNote| {
-        use ServiceNote::{NoNode, RemovedFirst, SameVersionRolledBack, WithoutDigest};
-        matches!(it, NoNode | RemovedFirst | SameVersionRolledBack { .. } | WithoutDigest)
-    };
-    // Swarm never shows the content of a secret, so that doubt would apply to every deploy.
-    let is_open =
-        (change.outcome == diff::Outcome::Unknown || change.may_fail()) && !change.is_unread();
-    if change.outcome == diff::Outcome::Fails {
-        DeploySign::Fails
-    } else if is_open
-        || change.fields.iter().any(|it| it.outcome == diff::Outcome::Ignored)
-        || change.remarks.iter().any(is_down)
-        || change.service_notes.iter().any(is_doubt)
-    {
-        DeploySign::Risk
-    } else {
-        DeploySign::Works
-    }
-}
-
-/// Returns the sign that a finding gives a deploy. `is_idle` is whether the deploy starts no task of its
-/// service.
-fn sign_of_finding(finding: &Finding, is_idle: bool) -> DeploySign {
+/// Returns the sign that a finding gives a deploy in which its service has this `fate`.
+fn sign_of_finding(finding: &Finding, fate: Fate) -> DeploySign {
+    let is_idle = fate == Fate::Stays;
     let entry = rules::find(finding.rule);
     let is_of_nodes = entry.is_some_and(|it| it.rule.group == Group::Inventory);
     // A stack that breaks `survive` or `min-available` fails in every command.
@@ -219,22 +246,32 @@ fn sign_of_finding(finding: &Finding, is_idle: bool) -> DeploySign {
             DeploySign::Works
         }
         Stops::Deploy | Stops::Tasks => DeploySign::of_concern(fails),
-        Stops::Nothing if breaks_policy => DeploySign::of_concern(fails),
+        Stops::Nothing if breaks_policy || finding.is_new && !finding.outages.is_empty() => {
+            DeploySign::of_concern(fails)
+        }
         Stops::Nothing if finding.is_new && !is_of_nodes => DeploySign::Risk,
         Stops::Nothing if finding.origin == Origin::Restart => DeploySign::Risk,
+        Stops::Nothing if fate == Fate::Restarts && rules::traits(finding.rule).is_of_restart => {
+            DeploySign::Risk
+        }
         Stops::Nothing => DeploySign::Works,
     }
 }
 
 impl Finding {
+    /// Whether a change can have this effect on purpose.
+    pub(crate) fn can_be_planned(&self) -> bool {
+        self.origin == Origin::Change && rules::traits(self.rule).can_be_planned
+    }
+
     /// Whether it can keep a deploy from getting a tick.
     pub(crate) fn is_concern(&self) -> bool {
-        sign_of_finding(self, false) > DeploySign::Works
+        sign_of_finding(self, Fate::Starts) > DeploySign::Works
     }
 
     /// Whether a deploy that starts the tasks of its service certainly fails.
     pub(crate) fn fails_deploy(&self) -> bool {
-        sign_of_finding(self, false) == DeploySign::Fails
+        sign_of_finding(self, Fate::Starts) == DeploySign::Fails
     }
 }
 

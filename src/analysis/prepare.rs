@@ -304,24 +304,33 @@ impl Prepared<'_> {
 
     /// Compares as much of the deploy as could be converted with what runs.
     pub(super) fn compare(&self) -> Option<Diff<'_>> {
+        Some(self.compare_with(self.context.running()?, self.context.earlier))
+    }
+
+    /// Like [`Self::compare`], for any state. `earlier` has the facts about its services.
+    pub(crate) fn compare_with<'s>(
+        &'s self,
+        running: &'s Running,
+        earlier: &'s SpecFacts,
+    ) -> Diff<'s> {
         let Context { request, method, flags, .. } = self.context;
         let compared = diff::Request {
             name: request.stack_name,
             stack: &self.stack,
             specs: self.compared_specs(),
-            running: self.context.running()?,
+            running,
             prune: flags.prunes(),
             cluster: request.cluster.filter(|it| !it.nodes.is_empty()),
         };
         let removes_stack = method.removal.is_some();
         let mut diff = diff::diff_with(
             &compared,
-            Circumstances { facts: &self.facts, earlier: self.context.earlier, removes_stack },
+            Circumstances { facts: &self.facts, earlier, removes_stack },
         );
         if !flags.resolves_all_images() {
             diff.tags = 0;
         }
-        Some(diff)
+        diff
     }
 }
 

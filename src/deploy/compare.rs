@@ -7,17 +7,22 @@ use swarm_plan_core::stack::{Stack, Verdict};
 
 use crate::analysis::Depth;
 use crate::analysis::Rules;
+use crate::analysis::causes::join_routes;
 use crate::analysis::contents::running;
+use crate::analysis::judge::judge_change;
 use crate::analysis::not_checked::{Kind, NotChecked};
-use crate::analysis::outcome::{Concern, starts_tasks};
+use crate::analysis::outcome::starts_tasks;
 use crate::analysis::{self, Contents, Context, Judgment, PlanRequest, Prepared, Scope};
 use crate::deploy::old_state::OldStack;
 use crate::deploy::old_state::OldState;
 use crate::deploy::{Inputs, lookups, review};
 use crate::remote::engine::may_hide_objects;
 use crate::rules;
+use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::{Finding, Origin};
 use crate::rules::framework::rule::Stops;
+use crate::rules::traefik::route_change;
 
 /// Stack files that Docker refuses before it changes anything.
 #[derive(Debug)]
@@ -69,11 +74,72 @@ pub(crate) fn judge_after<T>(
         ..inputs.context_on(old.on(inputs))
     };
     let prepared = Refused::unless(analysis::prepare(&mut sources, context), &sources)?;
-    let mut outcome = analysis::judge(&prepared, &sources, scope);
+    let mut outcome =
+        judge_change(&prepared, &sources, scope, &|diff| observe(inputs, old, &prepared, diff));
     if let Some(least) = marks_from {
         review::mark_new(&mut outcome, old, &sources, inputs, least);
+        if let Some((diff, change)) = outcome.diff.as_ref().zip(outcome.report.change.as_ref()) {
+            let findings = &mut outcome.report.findings;
+            join_routes(findings, diff.name, &change.routes, |it| it.is_new);
+            findings
+                .iter_mut()
+                .filter(|it| it.is_new)
+                .for_each(|it| it.cut_off(diff, &prepared.stack));
+        }
     }
     Ok(work(&prepared, &outcome, &sources))
+}
+
+/// Judges the change between two versions that Docker both refuses, and passes its findings to `work`. The deploy
+/// probably has a step that makes them valid. Returns `None` if Docker accepts the old version.
+pub(crate) fn judge_refused<T>(
+    inputs: &Inputs,
+    old: &OldState,
+    rules: Rules,
+    work: impl FnOnce(&Prepared, Vec<Finding>) -> T,
+) -> Option<T> {
+    old.stack.as_ref().filter(|it| it.is_refused)?;
+    let mut sources = inputs.sources.clone();
+    let context = Context { depth: Depth::Surroundings, ..inputs.context_on(old.on(inputs)) };
+    let (prepared, scope) =
+        (analysis::prepare(&mut sources, context), Scope { rules, simulation: None });
+    let outcome =
+        judge_change(&prepared, &sources, scope, &|diff| observe(inputs, old, &prepared, diff));
+    let mut findings = outcome.report.findings;
+    findings.retain(|it| it.origin == Origin::Change && it.severity >= Severity::Warning);
+    Some(work(&prepared, findings))
+}
+
+/// Returns what a deploy changes beyond its specs.
+fn observe(inputs: &Inputs, old: &OldState, prepared: &Prepared, diff: &Diff) -> ChangeFacts {
+    let stack = &prepared.stack;
+    let of_deploy = || {
+        let earlier = old.stack.as_ref().map_or(&stack.surroundings.routing, |it| &it.routing);
+        let mut routes = route_change::of_deploy(diff, earlier, stack);
+        if let Some(old) = &old.stack {
+            routes.iter_mut().for_each(|it| it.hide(&old.hidden));
+        }
+        ChangeFacts { routes, ..ChangeFacts::default() }
+    };
+    let mut facts = old.effect.as_ref().map_or_else(of_deploy, |it| it.facts.clone());
+    // The editor shows what an edit of the open files does, and cannot wait for a search of the others.
+    if let Some(files) = old.stack.as_ref().and_then(OldStack::files)
+        && !inputs.in_editor
+    {
+        let started = started_services(diff);
+        facts.unfollowed = inputs.unfollowed_changes(stack, files, &|it| started.contains(it));
+    }
+    ChangeFacts {
+        is_asked: true,
+        is_inventory_half_read: prepared.context.is_inventory_half_read,
+        ..facts
+    }
+}
+
+/// Returns the keys of the services of which a deploy may start a task.
+fn started_services<'a>(diff: &'a Diff) -> FxHashSet<&'a str> {
+    let services = diff.changes().filter(|it| it.object == Object::Service && starts_tasks(it));
+    services.filter_map(|it| it.key.as_deref()).collect()
 }
 
 /// Judges a deploy whose earlier version, `old_name`, is the same, without reading that version. Passes the
@@ -98,13 +164,14 @@ pub(crate) fn judge_unchanged<T>(
     let running = running(old_name, &prepared.specs);
     outcome.diff = Some(diff::unchanged(&inputs.name, &prepared.specs, &running));
     // Whether such a problem fails the deploy depends on the tasks that already run.
-    let needs_plan = |it: &Concern| {
-        let is_of_capacity = rules::traits(it.finding.rule).depends_on_capacity;
-        inputs.cluster.is_some() && (it.finding.stops == Stops::Tasks || is_of_capacity)
+    let needs_plan = |it: &Finding| {
+        let is_of_capacity = rules::traits(it.rule).depends_on_capacity;
+        inputs.cluster.is_some() && (it.stops == Stops::Tasks || is_of_capacity)
     };
-    if outcome.concerns().iter().any(needs_plan) {
+    if outcome.concerns().iter().any(|it| needs_plan(it.finding)) {
         return None;
     }
+    outcome.report.change = Some(ChangeFacts { is_asked: true, ..ChangeFacts::default() }.into());
     work(&prepared, &outcome, &sources)
 }
 
@@ -115,11 +182,10 @@ pub(crate) fn not_checked(
     stack: &Stack,
     sources: &Sources,
     diff: &Diff,
+    change: &ChangeFacts,
     is_placed: bool,
 ) -> NotChecked {
-    let services = diff.changes().filter(|it| it.object == Object::Service);
-    let changed = services.filter(|it| starts_tasks(it));
-    let changed: FxHashSet<&str> = changed.filter_map(|it| it.key.as_deref()).collect();
+    let changed = started_services(diff);
     let mut part = stack.clone();
     part.services.retain(|it| changed.contains(it.name.value.as_str()));
     let mut gaps = inputs.not_checked(&part, sources, is_placed);
@@ -150,14 +216,9 @@ pub(crate) fn not_checked(
     }
     if let Some(files) = old.stack.as_ref().and_then(OldStack::files) {
         gaps.add(Kind::UnreadParts, inputs.large_mounts(stack, files, &|it| changed.contains(it)));
-        gaps.add(
-            Kind::ChangedFiles,
-            inputs.unfollowed_changes(stack, files, &|it| changed.contains(it)),
-        );
     }
-    if let Some(effect) = &old.effect {
-        gaps.extend(&effect.lost);
-    }
+    gaps.add(Kind::ChangedFiles, &change.unfollowed);
+    gaps.add_lost(&change.lost, &inputs.deploy.label());
     if old.stack.as_ref().is_some_and(|it| it.is_refused) {
         gaps.add(Kind::RunningState, [&inputs.name]);
     }

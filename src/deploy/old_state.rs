@@ -7,7 +7,8 @@ use std::sync::OnceLock;
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::cluster::running::Running;
 use swarm_plan_core::hidden::Hidden;
-use swarm_plan_core::source::{Files, SourceId, Sources};
+use swarm_plan_core::plan::diff::Diff;
+use swarm_plan_core::source::{Files, Sources};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::derived::Derived;
 use swarm_plan_core::stack::environment::Environment;
@@ -44,6 +45,7 @@ pub(crate) struct OldStack {
     pub is_refused: bool,
     /// Its proxies with their files.
     pub routing: Derived,
+    /// As much of its specs as can be made, also if Docker refuses the files.
     specs: Specs,
     facts: SpecFacts,
     /// `None` if the stack did not exist.
@@ -58,9 +60,13 @@ impl OldStack {
         Some(&*self.inputs.as_ref()?.disk.0)
     }
 
-    /// Its stack files among its sources.
-    pub(crate) fn stack_files(&self) -> &[SourceId] {
-        self.inputs.as_ref().map_or(&[], |it| &it.files)
+    /// Passes the difference between files that Docker refuses and a `new` version to `work`, as if both were valid.
+    pub(crate) fn with_edits<T>(
+        &self,
+        new: &analysis::Prepared,
+        work: impl FnOnce(&Diff) -> T,
+    ) -> T {
+        work(&new.compare_with(&running("", &self.specs), &self.facts))
     }
 
     /// The variables of the deploy; `None` if the stack did not exist.
@@ -104,7 +110,8 @@ impl OldState {
         name: &str,
         shared: &BTreeSet<PathBuf>,
     ) -> Result<Self, Box<Refused>> {
-        Self::prepared(inputs, None, name, shared, Depth::Secrets)
+        let (state, refused) = Self::prepared(inputs, None, name, shared, Depth::Secrets);
+        refused.map_or(Ok(state), Err)
     }
 
     /// Like [`Self::deployed`]. Uses the `loaded` stack and its sources, if given, instead of loading them again.
@@ -114,19 +121,22 @@ impl OldState {
         name: &str,
         shared: &BTreeSet<PathBuf>,
         depth: Depth,
-    ) -> Result<Self, Box<Refused>> {
+    ) -> (Self, Option<Box<Refused>>) {
         let (mut sources, stack) = inputs.to_prepare(loaded);
         let (contents, empty) = (Contents::Earlier(shared), Cluster::default());
         let context =
             Context { contents, depth, loaded: Some(&stack), ..inputs.context_on(&empty) };
-        let prepared = Refused::unless(analysis::prepare(&mut sources, context), &sources)?;
+        let mut prepared = analysis::prepare(&mut sources, context);
         let hidden = secrets(inputs, &sources, &prepared.stack, depth);
         let routing = prepared.stack.surroundings.routing.clone();
-        let (specs, facts, inputs) = (prepared.specs, prepared.facts, Some(inputs.clone()));
-        Ok(Self::of_files(
-            name,
-            OldStack { sources, hidden, routing, specs, facts, inputs, ..OldStack::default() },
-        ))
+        let (specs, facts) =
+            (std::mem::take(&mut prepared.specs), std::mem::take(&mut prepared.facts));
+        let refused = Refused::unless(prepared, &sources).err();
+        let (is_refused, inputs, findings) =
+            (refused.is_some(), Some(inputs.clone()), OnceLock::new());
+        let stack =
+            OldStack { sources, hidden, is_refused, routing, specs, facts, inputs, findings };
+        (Self::of_files(name, stack), refused)
     }
 
     /// The stack files of the revision `name`. If Docker refuses them, they were never deployed. Unless the `depth`
@@ -139,23 +149,16 @@ impl OldState {
         if inputs.in_editor {
             inputs = inputs.with_unknown_variables();
         }
-        Self::prepared(&inputs, loaded, name, &unversioned, depth).unwrap_or_else(|refused| {
-            let (hidden, sources) =
-                (secrets(&inputs, &refused.sources, &refused.stack, depth), refused.sources);
-            let stack = OldStack {
-                sources,
-                hidden,
-                inputs: Some(inputs),
-                is_refused: true,
-                ..OldStack::default()
-            };
-            Self::of_files(name, stack)
-        })
+        Self::prepared(&inputs, loaded, name, &unversioned, depth).0
     }
 
     fn of_files(name: &str, stack: OldStack) -> Self {
         Self {
-            running: running(name, &stack.specs),
+            running: if stack.is_refused {
+                running(name, &Specs::default())
+            } else {
+                running(name, &stack.specs)
+            },
             stack: Some(stack),
             effect: None,
             swarm: OnceLock::new(),
@@ -164,7 +167,7 @@ impl OldState {
 
     /// The facts about the running services that only their stack files have.
     pub(super) fn facts(&self) -> &SpecFacts {
-        self.stack.as_ref().map_or(SpecFacts::NONE, |it| &it.facts)
+        self.stack.as_ref().filter(|it| !it.is_refused).map_or(SpecFacts::NONE, |it| &it.facts)
     }
 
     /// The swarm before a deploy: the nodes, if they are known, with the tasks that run on them.
@@ -172,8 +175,8 @@ impl OldState {
         self.swarm.get_or_init(|| {
             let mut cluster = inputs.cluster.as_deref().cloned().unwrap_or_default();
             if let Some(stack) = self.stack.as_ref().filter(|_| inputs.cluster.is_some()) {
-                cluster =
-                    swarm::before_deploy(&stack.specs, inputs.deploy.in_swarm.as_ref(), cluster);
+                let specs = if stack.is_refused { &Specs::default() } else { &stack.specs };
+                cluster = swarm::before_deploy(specs, inputs.deploy.in_swarm.as_ref(), cluster);
             }
             let mut running = self.running.clone();
             for service in inputs.deploy.departed.iter().flat_map(|it| it.services()) {

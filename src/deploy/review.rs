@@ -100,7 +100,10 @@ fn add_new(effect: &Effect, findings: &mut Vec<Finding>) {
     for new in effect.findings.iter().filter(|it| it.is_new) {
         let is_same = |it: &&mut Finding| it.is_at_place_of(new) && it.subjects == new.subjects;
         match findings.iter_mut().filter(is_same).min_by_key(|it| it.is_new) {
-            Some(same) if same.highest_level() >= new.severity => same.set_new(true),
+            Some(same) if same.highest_level() >= new.severity => {
+                same.set_new(true);
+                same.outages.clone_from(&new.outages);
+            }
             Some(milder) => milder.clone_from(new),
             None => findings.push(new.clone()),
         }
@@ -113,8 +116,12 @@ pub(crate) fn has_only_old_failures(outcome: &Judgment) -> bool {
         it.severity >= Severity::Warning
             && (stops != Stops::Nothing || rules::traits(it.rule).depends_on_capacity)
     };
-    let causes: Vec<_> =
-        outcome.report.findings.iter().filter(|it| can_fail(it, it.stops)).collect();
+    let causes: Vec<_> = outcome
+        .report
+        .findings
+        .iter()
+        .filter(|it| can_fail(it, it.stops) || it.fails_deploy())
+        .collect();
     let mut accepted = outcome.report.silenced.iter().map(|it| &it.diagnostic);
     causes.iter().all(|it| !it.is_new || !it.fails_deploy() && it.stops != Stops::Deploy)
         && (causes.iter().any(|it| !it.is_new && it.fails_deploy())

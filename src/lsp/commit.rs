@@ -178,7 +178,12 @@ fn reads_the_same(snapshot: &Snapshot, commit: &dyn Files) -> bool {
 fn different(snapshot: &Snapshot, old: Arc<OldState>) -> Past {
     let mut found = consequences(&snapshot.with_unknown_variables(), None, &old, false).findings;
     found.retain(|new| {
+        // The error that takes a route down is already on its line.
+        let is_cause =
+            |it: &Finding| it.is_certain && it.can_break_route() && it.service == new.service;
         new.origin == Origin::Change
+            && !(new.rule == crate::rules::id::ROUTE_REMOVED
+                && snapshot.report.findings.iter().any(is_cause))
             && !snapshot.report.findings.iter().any(|it| it.is_at_place_of(new))
     });
     Past::Different(old, found)

@@ -15,7 +15,7 @@ use crate::output::text::wrap_to;
 use crate::rules;
 use crate::rules::framework::copies::Copies;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Group, Stops};
+use crate::rules::framework::rule::{Group, Harm, Stops};
 
 /// A finding that affects the verdict on a deploy.
 #[derive(Clone, Debug, Serialize)]
@@ -59,6 +59,20 @@ pub(crate) struct ShownConcern {
     /// Its [`outcome::doubted_service`].
     #[serde(skip)]
     pub doubted_service: Option<String>,
+    #[serde(skip)]
+    pub harm: Harm,
+    /// Whether it is about a service that has left the stack.
+    #[serde(skip)]
+    pub is_of_removal: bool,
+    /// The messages of the other findings that it stands for.
+    #[serde(skip)]
+    pub effects: Vec<String>,
+    /// The addresses that it takes down.
+    #[serde(skip)]
+    pub outages: Vec<String>,
+    /// Whether a change can have this effect on purpose, and a comment can say so.
+    #[serde(skip)]
+    pub can_be_planned: bool,
 }
 
 /// The part of a service's row in a plan that an error disproves, from least to most.
@@ -105,41 +119,27 @@ impl ShownConcern {
 
     /// Writes the message, the location and the help as indented lines of at most `width` columns.
     pub(super) fn write(&self, width: Option<usize>, out: &mut dyn WriteColor) -> io::Result<()> {
-        self.write_at(&[self.place()], width.unwrap_or(usize::MAX), out)
-    }
-
-    fn place(&self) -> String {
-        format!("{}:{}", self.path, self.line)
-    }
-
-    /// Like [`Self::write`], for equal findings at these places.
-    pub(super) fn write_at(
-        &self,
-        places: &[String],
-        width: usize,
-        out: &mut dyn WriteColor,
-    ) -> io::Result<()> {
+        let width = width.unwrap_or(usize::MAX);
         let Self { severity, message, rule, .. } = self;
         let wrap = |text: &str, column, indent| wrap_to(text, column, indent, width);
         write!(out, "  ")?;
         self.mark().color_text(severity.word(), out)?;
         writeln!(out, ": {}", wrap(&escaped(message), severity.word().len() + 4, 4))?;
-        writeln!(out, "    {}", wrap(&format!("{}  {rule}", escaped(&places.join(" "))), 4, 4))?;
+        writeln!(out, "    {}", wrap(&format!("{}  {rule}", escaped(&self.place())), 4, 4))?;
         match &self.help {
             Some(help) => writeln!(out, "    help: {}", wrap(&escaped(help), 10, 6)),
             None => Ok(()),
         }
     }
 
-    /// Returns the finding as an item of a Markdown list.
-    pub(super) fn markdown(&self) -> String {
-        self.markdown_at(&[self.place()])
+    fn place(&self) -> String {
+        format!("{}:{}", self.path, self.line)
     }
 
-    /// Like [`Self::markdown`], for equal findings at these places.
-    pub(super) fn markdown_at(&self, places: &[String]) -> String {
+    /// Returns the finding as an item of a Markdown list.
+    pub(super) fn markdown(&self) -> String {
         let sign = if self.severity == Severity::Error { "❌" } else { "⚠️" };
-        let location = code(&places.join(" "));
+        let location = code(&self.place());
         let mut item =
             format!("- {sign} {} ({location}, {})", with_code(&self.message), code(self.rule));
         if let Some(help) = &self.help {

@@ -19,8 +19,6 @@ pub(super) struct Comment {
     length: usize,
     /// The text that follows all parts.
     end: String,
-    /// Whether a list had no room for all its items.
-    is_cut: bool,
 }
 
 impl Comment {
@@ -41,12 +39,7 @@ impl Comment {
         let added = parts.iter().take_while(|it| self.add(it)).count();
         if added < parts.len() {
             self.close(&more(parts.len() - added));
-            self.is_cut = true;
         }
-    }
-
-    pub(super) fn is_cut(&self) -> bool {
-        self.is_cut
     }
 
     /// Sets the end of the comment, and keeps room for it.

@@ -58,7 +58,7 @@ struct Line<'a> {
 /// to hide a failure come first.
 fn lines(not_checked: &NotChecked) -> Vec<Line<'_>> {
     let mut lines = Vec::new();
-    for (kind, gaps) in not_checked.iter() {
+    for (kind, gaps) in not_checked.iter().filter(|(kind, _)| !kind.is_reported()) {
         let mut by_cause: BTreeMap<Option<&str>, Vec<&Gap>> = BTreeMap::new();
         for gap in gaps {
             let cause = gap.reason.as_deref().filter(|it| {
@@ -174,49 +174,29 @@ fn unusual_lines(not_checked: &NotChecked) -> Vec<Line<'_>> {
     lines(not_checked).into_iter().filter(|it| !it.kind.is_usual()).collect()
 }
 
-/// Like [`human`], for a report about a change. The inputs that the files never have share one line. `older` has a
-/// few words for the gaps that do not bear on the change.
-pub(super) fn human_of_change(
-    not_checked: &NotChecked,
-    older: Option<String>,
-    width: usize,
-    out: &mut dyn Write,
-) -> io::Result<()> {
-    let is_outside = |it: &Line| {
-        matches!(
-            it.kind,
-            Kind::ExternalNetworks
-                | Kind::ExternalSecrets
-                | Kind::ExternalConfigs
-                | Kind::Placement
-                | Kind::Variables
-                | Kind::Files
-        )
-    };
-    let lines = unusual_lines(not_checked);
-    let older = older.map(|it| format!("as before: {it}"));
-    let text = match &older {
-        Some(older) if lines.is_empty() => format!("Not checked, {older}"),
-        _ if lines.len() + older.iter().len() > 1 && lines.iter().all(is_outside) => {
-            let subjects: Vec<_> =
-                lines.iter().map(|it| it.subject(NAMED - 1)).chain(older).collect();
-            format!("Not checked: {}", subjects.join("; "))
-        }
-        _ => {
-            human(not_checked, width, out)?;
-            return older
-                .iter()
-                .try_for_each(|it| writeln!(out, "  {}", wrap_to(it, MARGIN, 6, width)));
-        }
-    };
-    // The option is kept on one line.
-    let text = wrap_to(&format!("{text} (--show=all)"), 0, MARGIN, width);
-    writeln!(out, "\n{}(--show all)", text.trim_end_matches("(--show=all)"))
+/// Returns a few words for each topic, for a report about a change. A single topic comes with its remedy.
+pub(super) fn topics(not_checked: &NotChecked) -> Vec<String> {
+    match &unusual_lines(not_checked)[..] {
+        [only] => vec![format!("{}: {}", only.subject(NAMED), only.remedy)],
+        all => all.iter().map(|it| it.subject(NAMED - 1)).collect(),
+    }
 }
 
 /// Writes the section for a terminal of `width` columns, after an empty line.
 pub(super) fn human(not_checked: &NotChecked, width: usize, out: &mut dyn Write) -> io::Result<()> {
-    let (lines, width) = (unusual_lines(not_checked), width.min(WIDEST));
+    section(&unusual_lines(not_checked), width.min(WIDEST), out)
+}
+
+/// Like [`human`], for a report whose verdict does not have the [`clause`].
+pub(super) fn human_in_full(
+    not_checked: &NotChecked,
+    width: usize,
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    section(&lines(not_checked), width.min(WIDEST), out)
+}
+
+fn section(lines: &[Line], width: usize, out: &mut dyn Write) -> io::Result<()> {
     if lines.is_empty() {
         return Ok(());
     }

@@ -2,7 +2,6 @@
 
 use swarm_plan_core::plural::count;
 
-use crate::analysis::not_checked::NotChecked;
 use crate::output::text::few;
 use crate::output::{CheckView, Checked, Sign, counted};
 use crate::rules::framework::diagnostic::Severity;
@@ -44,12 +43,7 @@ impl Novelty {
     }
 
     /// Returns the sign and the last sentence of a report that lists only the added findings.
-    pub(super) fn verdict(
-        &self,
-        report: CheckView,
-        labels: &[&str],
-        gaps: &NotChecked,
-    ) -> (Sign, String) {
+    pub(super) fn verdict(&self, report: CheckView, labels: &[&str]) -> (Sign, String) {
         let levels = || report.stacks.iter().flat_map(|it| it.diagnostics).map(|it| it.severity);
         let added = || levels().filter(|it| *it >= report.least || report.show.info);
         let is_named = |stack: &Checked| {
@@ -73,9 +67,6 @@ impl Novelty {
             }
             (None, None) => vec![format!("nothing new in {}", few(&names))],
         };
-        if gaps.has_incomplete_commit() {
-            parts.push("the commit is incomplete".to_owned());
-        }
         let mild = levels().count() - added().count();
         parts.extend((mild > 0).then(|| format!("{mild} new info (--show info)")));
         if self.kept.len() > self.failures.len() {
@@ -90,7 +81,7 @@ impl Novelty {
         );
         let sign = match added().max() {
             Some(Severity::Error) => Sign::Fails,
-            None if self.failures.is_empty() && !gaps.has_incomplete_commit() => Sign::Works,
+            None if self.failures.is_empty() => Sign::Works,
             _ => Sign::Risk,
         };
         (sign, parts.join("; "))

@@ -42,7 +42,7 @@ pub(super) fn write(
             };
             (sign, sentence(report, gaps))
         },
-        |it| it.verdict(report, extras.map(|it| it.labels).unwrap_or_default(), gaps),
+        |it| it.verdict(report, extras.map(|it| it.labels).unwrap_or_default()),
     );
     let sign = match sign {
         Sign::Fails => "❌",

@@ -1,6 +1,6 @@
 //! Describes the notes on a service's update, and services that are missing tasks.
 
-use swarm_plan_core::plan::diff::{Change, ServiceNote};
+use swarm_plan_core::plan::diff::ServiceNote;
 use swarm_plan_core::plural::count;
 
 use crate::output::text::few;
@@ -39,20 +39,6 @@ pub(super) fn sentence(note: &ServiceNote) -> Option<String> {
         ),
     };
     Some(text)
-}
-
-/// Returns a clause for the verdict if a note gives reason to doubt that the service will run.
-pub(super) fn doubt(change: &Change) -> Option<String> {
-    let name = &change.name;
-    change.service_notes.iter().find_map(|note| match note {
-        ServiceNote::NoNode => Some(format!("no node matches {name}")),
-        ServiceNote::SameVersionRolledBack { .. } => {
-            Some(format!("this version of {name} was rolled back before"))
-        }
-        ServiceNote::RemovedFirst => Some("`docker stack rm` stops all tasks first".to_owned()),
-        ServiceNote::WithoutDigest => Some(format!("{name} loses its digest")),
-        _ => None,
-    })
 }
 
 /// Returns a clause such as `0 of 2 tasks run: no suitable node`.

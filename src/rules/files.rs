@@ -2,6 +2,7 @@
 
 use std::path::Path;
 
+use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::field::has_unknown;
 use swarm_plan_core::stack::model::{FileReference, text};
 use swarm_plan_core::stack::{Service, Stack};
@@ -86,4 +87,21 @@ pub(super) fn is_same_secret(one: &str, other: &str) -> bool {
     };
     one.concat() == other.concat()
         || one.len() == other.len() && one.iter().zip(&other).all(is_close)
+}
+
+/// Returns the place at which a stack names a file or its directory. The path is as the user sees it.
+pub(super) fn mention(file: &str, stack: &Stack) -> Option<Span> {
+    let objects = stack.configs.iter().chain(&stack.secrets).flat_map(|it| &it.value.file);
+    let services = stack.services.iter();
+    let of_services = services
+        .flat_map(|it| it.env_file.iter().chain(it.volumes.iter().flat_map(|it| &it.source)));
+    let all = objects.chain(of_services);
+    let mut paths = Path::new(file).ancestors().filter(|it| it.file_name().is_some());
+    paths.find_map(|path| {
+        let mut same = all.clone().filter(|it| it.contains(['/', '.']));
+        let found = same.find(|it| {
+            Path::new(&it.value).ends_with(path) || path.ends_with(it.trim_start_matches("./"))
+        });
+        Some(found?.span())
+    })
 }

@@ -18,6 +18,7 @@
 //!   whose files are looked up in `old/` first), ` ```toml settings.toml ` and ` ```env web.env `.
 //!   `bad` or `good` follows the name, on the block that has the finding:
 //!   ` ```yaml nodes.yml bad `. A block without a name is `stack.yml`.
+//! - With a file below `HEAD/`, the example is a change in Git, and that file is the committed version.
 //! - A bad block is also part of later examples. A good block replaces the file of the same name
 //!   for one example only, so a page can show several alternative fixes.
 //! - ` ```console `, with or without `bad` or `good`, sets up an example with commands:
@@ -52,6 +53,7 @@ mod caddy;
 mod causes;
 mod constraints;
 mod covered;
+mod data;
 mod dollars;
 pub(crate) mod engines;
 mod entry;
@@ -91,16 +93,21 @@ pub use part::{is_of_absence, is_part};
 pub(crate) use placement::placing::eligible;
 pub(crate) use placement::swarm_api_not_on_manager::needs_manager;
 pub(crate) use placement::unknown::disturbs_others;
+pub(crate) use references::deploy_input_missing::of_command as missing_stack_file;
 pub(crate) use refusals::causes::{is_typo, may_need_compose, needs_compose};
 pub(crate) use refusals::is_compose_key;
 pub(crate) use refusals::is_compose_only;
 pub use refusals::is_refusal;
+pub(crate) use rollout::change_effect_unknown::of_file as unknown_effect;
+pub(crate) use rollout::orphaned_service::of_stack as orphaned_stack;
 pub(crate) use secrets::secret_path_as_value::depends_on_source_code;
 pub(crate) use security::insecure_admin_interface::admin_ports;
 
 /// The IDs of the rules that code outside of the rules treats in a special way.
 pub(crate) mod id {
-    use crate::rules::{compose, refusals, security, storage, suppressions, swarm, variables};
+    use crate::rules::{
+        compose, network, refusals, security, storage, suppressions, swarm, variables,
+    };
 
     pub(crate) const COMPOSE_ONLY_KEY: &str = refusals::COMPOSE_ONLY_KEY.rule.id;
     pub(crate) const LOCAL_VOLUME_UNPINNED: &str = storage::local_volume_unpinned::RULE.id;
@@ -115,6 +122,8 @@ pub(crate) mod id {
     pub(crate) const PORT_HELD_BY_ANOTHER_SERVICE: &str =
         swarm::port_held_by_another_service::RULE.id;
     pub(crate) const REQUIRED_VARIABLE_MISSING: &str = refusals::REQUIRED_VARIABLE_MISSING.rule.id;
+    pub(crate) const ROUTE_LOSES_PROTECTION: &str = security::route_loses_protection::RULE.id;
+    pub(crate) const ROUTE_REMOVED: &str = network::route_removed::RULE.id;
     pub(crate) const UNSET_VARIABLE: &str = variables::unset_variable::RULE.id;
     pub(crate) const UNUSED_IGNORE: &str = suppressions::unused_ignore::RULE.id;
     pub(crate) const YAML_SYNTAX: &str = refusals::YAML_SYNTAX.rule.id;

@@ -1,5 +1,6 @@
 //! Helpers shared by all tests.
 
+mod change;
 mod dice;
 mod examples;
 mod git;
@@ -159,6 +160,7 @@ impl Case {
     ///
     /// - `stack.yml`, `override.yml`: the stack files
     /// - `old.yml`: the stack file of the previous deploy
+    /// - `HEAD/NAME`: the version of a file in the last commit
     /// - `blog.yml`: another stack that the same script deploys
     /// - `nodes.yml`: the inventory
     /// - `live.yml`: the running swarm that the inventory is compared with
@@ -214,6 +216,9 @@ impl Case {
     }
 
     pub fn check(&self) -> Findings {
+        if self.is_change() {
+            return self.check_change();
+        }
         self.with(|mut sources, _, analyze| {
             let analysis = analyze(&mut sources);
             Findings { sources, analysis }

@@ -72,6 +72,8 @@ pub(super) fn run(
     let (failed, refused) = (failed || !errors.is_empty(), found.refused_in_baseline);
     let mut checked: Vec<_> =
         found.stacks.into_iter().map(|it| CheckedStack::new(it, &stacks.chosen)).collect();
+    let loose = change.iter_mut().flat_map(|it| std::mem::take(&mut it.loose));
+    checked.extend(loose.map(|it| CheckedStack::new(it.report, &[it.deploy])));
     // The process exits soon, which frees the stacks faster than dropping them.
     std::mem::forget(stacks);
     if let Some(novelty) = &mut novelty {

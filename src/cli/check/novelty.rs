@@ -1,6 +1,6 @@
 //! For `--changed` and `--new`: opens the change, and reduces a report to what it adds.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 use std::path::Path;
 use std::sync::Arc;
 
@@ -11,7 +11,7 @@ use crate::cli::check::checked_stack::CheckedStack;
 use crate::cli::error::Error;
 use crate::cli::project::{Projects, Reach};
 use crate::cli::terminal;
-use crate::deploy::change::{Change, Relation, Request};
+use crate::deploy::change::{Change, Consequences, Relation, Request};
 use crate::deploy::report::{Report, StackReport, Stacks};
 use crate::deploy::{StackDeploy, full_path};
 use crate::output::{Novelty, OldFailure, place};
@@ -94,7 +94,11 @@ pub(super) fn mark(
         ));
     }
     // With `--diff`, the findings are those of files that were not written.
-    let failing = if args.diff { BTreeSet::new() } else { change.add_consequences(today, report) };
+    let deploys = if args.diff {
+        BTreeMap::new()
+    } else {
+        change.add_consequences(today, report, &difference.facts)
+    };
     report.unreadable.retain(|it| change.relations[it.0] > Relation::Bystander);
     report.retain(|stack| {
         if change.relations[stack.index] == Relation::Bystander {
@@ -105,15 +109,14 @@ pub(super) fn mark(
         if let Some(gaps) = difference.old_gaps.get(&stack.index).filter(|_| args.new.is_some()) {
             stack.not_checked.subtract(gaps);
         }
-        if let Some(lost) = difference.lost.get(&stack.index) {
-            stack.not_checked.extend(lost);
+        if let Some(facts) = difference.facts.get(&stack.index) {
+            stack.not_checked.add_lost(&facts.lost, &stack.label);
         }
         true
     });
     let is_named = |it: &StackReport| change.relations[it.index] == Relation::Named;
     let counts_all = !report.stacks.is_empty() && report.stacks.iter().all(is_named);
-    let failures =
-        report.stacks.iter().filter_map(|it| old_failure(it, failing.contains(&it.index)));
+    let failures = report.stacks.iter().filter_map(|it| old_failure(it, deploys.get(&it.index)));
     (args.new.is_some() && change.has_base() && !counts_all).then(|| Novelty {
         kept: Vec::new(),
         failures: failures.collect(),
@@ -121,9 +124,13 @@ pub(super) fn mark(
     })
 }
 
-/// Returns why the deploy of a stack fails without a new finding. It `fails` if its simulation does.
-fn old_failure(stack: &StackReport, fails: bool) -> Option<OldFailure> {
+/// Returns why the deploy of a stack fails without a new finding. `deploy` is `None` if it is not touched.
+fn old_failure(stack: &StackReport, deploy: Option<&Consequences>) -> Option<OldFailure> {
+    let fails = deploy.is_some_and(|it| it.fails);
+    let is_idle = |service: &String| !fails && deploy.is_none_or(|it| it.idle.contains(service));
     let old = stack.findings.iter().filter(|it| !it.is_new && it.fails_deploy());
+    let old =
+        old.filter(|it| it.stops != Stops::Tasks || !it.service.as_ref().is_some_and(is_idle));
     let worst = old.min_by_key(|it| it.stops != Stops::Deploy);
     let is_explained =
         || stack.findings.iter().any(|it| it.is_new && it.severity >= Severity::Warning);

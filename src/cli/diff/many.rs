@@ -5,13 +5,12 @@ use std::borrow::Cow;
 
 use termcolor::Buffer;
 
-use crate::analysis::not_checked::NotChecked;
 use crate::analysis::outcome::DeploySign;
 use crate::cli::args::Global;
 use crate::cli::diff::arguments::Arguments;
 use crate::cli::diff::compare::{Compared, IfSame, compare};
 use crate::cli::diff::drift::{drift, undeclared};
-use crate::cli::diff::pair::{Old, Pair};
+use crate::cli::diff::pair::{Old, Pair, Remainder};
 use crate::cli::diff::saved;
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
@@ -20,10 +19,11 @@ use crate::deploy::{StackDeploy, Texts, Workspace};
 use crate::output::{
     Drift, DriftExtras, Drifted, Overview, PlanFormat, Reviewed, StackChange, View,
 };
+use crate::rules::framework::diagnostic::Severity;
 
 pub(super) fn run(
     pairs: Vec<Pair>,
-    gaps: &NotChecked,
+    rest: &Remainder,
     args: &Arguments,
     global: &Global,
     terminal: &mut Terminal,
@@ -50,7 +50,10 @@ pub(super) fn run(
         () => IfSame::Count,
     };
     let mut as_json = Vec::new();
-    let (mut stacks, mut clean) = (Vec::new(), true);
+    let is_too_much = |level| args.fail_on.is_some_and(|it| Severity::from(it) <= level);
+    let mut clean =
+        !rest.findings.iter().flat_map(|it| &it.report.findings).any(|it| is_too_much(it.severity));
+    let mut stacks = Vec::new();
     for pair in pairs {
         let about =
             pair.new.as_ref().or(old_deploy(&pair)).map(StackDeploy::about).unwrap_or_default();
@@ -58,24 +61,13 @@ pub(super) fn run(
             pair.new.as_ref().or(old_deploy(&pair)).map(StackDeploy::label).unwrap_or_default();
         let is_new = matches!(pair.old, Old::Revision { deploy: None, .. });
         if let (Old::Revision { deploy: Some(deploy), files, .. }, None) = (&pair.old, &pair.new) {
-            let services = services(deploy, files)?;
-
-            let gone = if pair.is_name_free {
-                StackChange::gone_from(
-                    &deploy.swarm().cloned().unwrap_or_default(),
-                    about,
-                    services,
-                )
-            } else {
-                StackChange::gone_without_name(about, services)
-            };
-            stacks.push(gone.labeled(label));
+            stacks.push(StackChange::removed(about, services(deploy, files)?).labeled(label));
             continue;
         }
         let mut show = |it: &Reviewed| {
             let mut review = Cow::Borrowed(it.review);
             if is_only {
-                review.to_mut().not_checked.extend(gaps);
+                review.to_mut().not_checked.extend(&rest.gaps);
             }
             let it = &Reviewed { review: &review, ..*it };
             let out = if colors { Buffer::ansi() } else { Buffer::no_color() };
@@ -85,19 +77,25 @@ pub(super) fn run(
                 let (how, out) = ((PlanFormat::Json, View::default()), Buffer::no_color());
                 as_json.push(StackChange::reviewed(about.clone(), is_new, it, how, out)?);
             }
-            Ok(StackChange::reviewed(about, is_new, it, (format, view), out)?)
+            Ok(StackChange::reviewed(about, is_new, it, (format, view), out)?
+                .excused_if(args.accepts(it)))
         };
         let is_excused = pair.is_refusal_excused(args);
         let stack = match compare(pair, if_same, args, global, &mut show)? {
             Compared::Shown(stack) => stack,
             Compared::Same => StackChange::same(about),
             Compared::Refused(refusal) => {
+                let is_excused = is_excused
+                    && !refusal
+                        .iter()
+                        .flat_map(|it| &it.findings)
+                        .any(|it| it.is_new && is_too_much(it.severity));
                 clean &= is_excused;
                 match refusal {
                     Some(mut it) => {
                         // The problem of the only stack is the headline.
                         it.is_untouched &= !is_only;
-                        StackChange::refused_for(about, it)
+                        StackChange::refused_for(about, it).excused_if(is_excused)
                     }
                     None => StackChange::refused(about),
                 }
@@ -112,7 +110,7 @@ pub(super) fn run(
     if !(global.quiet && clean && format == PlanFormat::Human) {
         let is_human = format == PlanFormat::Human;
         let out = if is_human { terminal.text() } else { terminal.out() };
-        stacks.iter_mut().take(1).for_each(|it| it.add_gaps(gaps));
+        stacks.iter_mut().take(1).for_each(|it| it.add_remainder(&rest.gaps, &rest.findings));
         let overview = Overview { stacks: &stacks };
         match undeclared {
             None => overview.write(format, view, out)?,

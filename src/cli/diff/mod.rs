@@ -30,7 +30,7 @@ pub(super) fn run(
     let args = &args;
     let mut sides = sides(args, &mut projects, global)?;
     if !sides.one {
-        return many::run(sides.pairs, &sides.gaps, args, global, terminal);
+        return many::run(sides.pairs, &sides.rest, args, global, terminal);
     }
     let Some(pair) = sides.pairs.pop() else { return Ok(Outcome::Clean) };
     let format = PlanFormat::from(args.format);

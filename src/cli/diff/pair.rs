@@ -5,8 +5,9 @@ use std::sync::Arc;
 
 use swarm_plan_core::cluster::snapshot::Snapshot;
 
+use crate::analysis::not_checked::NotChecked;
 use crate::cli::diff::arguments::Arguments;
-use crate::deploy::change::Effect;
+use crate::deploy::change::{Effect, LooseFinding};
 use crate::deploy::{StackDeploy, Texts, Workspace};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
@@ -21,14 +22,12 @@ pub(super) struct Pair {
     pub workspace: Workspace,
     /// Its new findings and lost inputs, if the old side is a revision.
     pub effect: Option<Effect>,
-    /// Whether the stack is gone, and no deploy can have its name.
-    pub is_name_free: bool,
 }
 
 impl Pair {
     /// Returns a pair of which no report is known.
     pub(super) fn new(old: Old, new: Option<StackDeploy>) -> Self {
-        Self { old, new, workspace: Workspace::disk(), effect: None, is_name_free: false }
+        Self { old, new, workspace: Workspace::disk(), effect: None }
     }
 
     /// Whether the command passes if Docker refuses the new side, because the change adds nothing that fails.
@@ -40,6 +39,13 @@ impl Pair {
         let is_added = |it: &Finding| it.is_new && (fails(it) || stops(it));
         args.new && self.effect.as_ref().is_some_and(|it| !it.findings.iter().any(is_added))
     }
+}
+
+/// The part of a change that belongs to none of today's stacks.
+#[derive(Default)]
+pub(super) struct Remainder {
+    pub gaps: NotChecked,
+    pub findings: Vec<LooseFinding>,
 }
 
 /// The source of the old side.

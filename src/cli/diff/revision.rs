@@ -9,7 +9,7 @@ use swarm_plan_core::value::shell;
 use crate::analysis::not_checked::NotChecked;
 use crate::cli::args::Global;
 use crate::cli::diff::arguments::Arguments;
-use crate::cli::diff::pair::{Old, Pair};
+use crate::cli::diff::pair::{Old, Pair, Remainder};
 use crate::cli::error::Error;
 use crate::cli::project::{Projects, Reach};
 use crate::cli::{check, choose, terminal};
@@ -18,6 +18,7 @@ use crate::deploy::change::{Change, Effect, Relation, Request};
 use crate::deploy::report::{Options, Stacks};
 use crate::repository::disk::{Disk, history};
 use crate::repository::project::{LeftOut, Reason, root_of};
+use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::diagnostic::Severity;
 
 /// Pairs each of `today`'s stacks with its version at the revision `name`. Unless the user names the stacks, those
@@ -32,7 +33,7 @@ pub(super) fn pairs(
     is_named: bool,
     (args, global): (&Arguments, &Global),
     projects: &mut Projects,
-) -> Result<(Vec<Pair>, NotChecked), Error> {
+) -> Result<(Vec<Pair>, Remainder), Error> {
     let directory = match today.chosen.first().filter(|_| is_named) {
         Some(first) => first.directory()?,
         None => projects.here.clone(),
@@ -75,11 +76,11 @@ pub(super) fn pairs(
     for (at, new) in today.chosen.into_iter().enumerate() {
         let effect = reports.next_if(|it| it.index == at).map(|stack| Effect {
             is_touched: change.relations[at] >= Relation::Touched
-                || difference.lost.get(&at).is_some_and(NotChecked::has_incomplete_commit)
+                || difference.facts.get(&at).is_some_and(ChangeFacts::has_harm)
                 || stack.findings.iter().any(|it| it.is_new && it.severity >= least),
             findings: stack.findings,
             old_gaps: difference.old_gaps.remove(&at).unwrap_or_default(),
-            lost: difference.lost.remove(&at).unwrap_or_default(),
+            facts: difference.facts.remove(&at).unwrap_or_default(),
         });
         let workspace = today.workspace.clone();
         pairs.push(Pair {
@@ -88,10 +89,7 @@ pub(super) fn pairs(
             ..Pair::new(old(change.before(at, &new)), Some(new))
         });
     }
-    pairs.extend(change.removed().map(|(it, may_keep_name)| Pair {
-        is_name_free: !may_keep_name,
-        ..Pair::new(old(Some(it.clone())), None)
-    }));
+    pairs.extend(change.removed().map(|(it, _)| Pair::new(old(Some(it.clone())), None)));
     let mut gaps = NotChecked::default();
     if !is_named {
         let mut skipped = projects.left_out(&directory)?;
@@ -104,7 +102,7 @@ pub(super) fn pairs(
         gaps = check::skipped_files(&skipped);
         gaps.extend(&change.gaps);
     }
-    Ok((pairs, gaps))
+    Ok((pairs, Remainder { gaps, findings: change.loose }))
 }
 
 /// Returns the commits that a revision or a range compares the work tree with. Tells the user if the comparison

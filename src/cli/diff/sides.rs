@@ -6,10 +6,9 @@ use std::sync::Arc;
 use swarm_plan_core::cluster::running::Running;
 use swarm_plan_core::cluster::snapshot::Snapshot;
 
-use crate::analysis::not_checked::NotChecked;
 use crate::cli::args::Global;
 use crate::cli::diff::arguments::Arguments;
-use crate::cli::diff::pair::{Old, Pair};
+use crate::cli::diff::pair::{Old, Pair, Remainder};
 use crate::cli::diff::revision;
 use crate::cli::error::Error;
 use crate::cli::project::Projects;
@@ -27,8 +26,7 @@ pub(super) struct Sides {
     pub pairs: Vec<Pair>,
     /// Whether the report is about one stack, and not an overview.
     pub one: bool,
-    /// The changed files that belong to no stack, and the removed ones that a script still deploys.
-    pub gaps: NotChecked,
+    pub rest: Remainder,
 }
 
 /// Moves an argument to `--git` if it names a revision, and no file or stack.
@@ -96,7 +94,7 @@ pub(super) fn sides(
     lookups::enable(&mut deploys, args.deploy.images, None, global.quiet);
     if let Some(path) = old_file {
         let pair = Pair::new(Old::File(path.to_owned()), deploys.pop());
-        return Ok(Sides { pairs: vec![pair], one: true, gaps: NotChecked::default() });
+        return Ok(Sides { pairs: vec![pair], one: true, rest: Remainder::default() });
     }
     let others = projects.others(&deploys, args.stack.nodes.as_ref());
     let workspace = Workspace::of(projects.texts.clone());
@@ -106,11 +104,11 @@ pub(super) fn sides(
         let baselines =
             Baseline::all(args.baseline.as_deref(), &deploys, &Disk).unwrap_or_default();
         let today = Stacks { chosen: deploys, others, baselines, workspace };
-        let (pairs, gaps) = revision::pairs(revision, today, is_named, (args, global), projects)?;
+        let (pairs, rest) = revision::pairs(revision, today, is_named, (args, global), projects)?;
         if pairs.is_empty() {
             return Err(choose::none(&args.stack));
         }
-        return Ok(Sides { one: is_named && pairs.len() == 1, pairs, gaps });
+        return Ok(Sides { one: is_named && pairs.len() == 1, pairs, rest });
     }
     if deploys.is_empty() {
         return Err(choose::none(&args.stack));
@@ -124,7 +122,7 @@ pub(super) fn sides(
     let is_overview = args.is_whole() && args.is_for_people();
     let one = deploys.len() == 1 && !is_overview;
     let pair = |new| Pair::new(old.clone(), Some(new));
-    Ok(Sides { pairs: deploys.into_iter().map(pair).collect(), one, gaps: NotChecked::default() })
+    Ok(Sides { pairs: deploys.into_iter().map(pair).collect(), one, rest: Remainder::default() })
 }
 
 /// Splits the arguments into the old stack file, if there is one, and the words for the new side.

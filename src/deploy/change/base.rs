@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use crate::deploy::change::{Relation, Request};
+use crate::deploy::change::{Relation, Request, destination};
 use crate::deploy::earlier::EarlierProject;
 use crate::deploy::report::{Baseline, Stacks};
 use crate::deploy::{Error, Memory, StackDeploy, Workspace, full_path, relative};
@@ -128,7 +128,10 @@ impl Base {
         let Some(old) = self.version(index) else { return Relation::Touched };
         let is_same = old.has_same_inputs(new)
             || self.before(index, new).is_some_and(|it| it.has_same_inputs(new));
-        if !is_same || old.script().is_some() && new.script().is_none() {
+        if !is_same
+            || old.script().is_some() && new.script().is_none()
+            || destination::between(old, new).is_some()
+        {
             Relation::Touched
         } else if old.script() != new.script()
             || !old.configuration_files().eq(new.configuration_files())

@@ -1,21 +1,23 @@
 //! The findings that a change itself brings, if its base is what runs.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use swarm_plan_core::parallel::in_parallel;
+use swarm_plan_core::plan::diff::{Diff, Object};
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
 
-use crate::analysis::outcome::{DeploySign, sign};
+use crate::analysis::outcome::{DeploySign, sign, starts_tasks};
 use crate::analysis::{Depth, PlanRequest, Rules, Scope};
 use crate::deploy::change::base::Base;
-use crate::deploy::change::{Change, Relation};
-use crate::deploy::compare::judge_after;
+use crate::deploy::change::{Change, Effect, Relation};
+use crate::deploy::compare::{judge_after, judge_refused};
 use crate::deploy::footprint::Loaded;
 use crate::deploy::old_state::OldState;
 use crate::deploy::report::{Report, StackReport, Stacks};
 use crate::deploy::{Inputs, StackDeploy, Workspace};
+use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, Origin};
 
@@ -30,6 +32,8 @@ pub(crate) struct Consequences {
     pub findings: Vec<Finding>,
     /// Whether the deploy stops, or a task cannot run.
     pub fails: bool,
+    /// The keys of the services of which the deploy starts no task.
+    pub idle: BTreeSet<String>,
 }
 
 /// Judges a deploy of `inputs` after `old`. `parsed` is the stack if it has been loaded. Unless it `is_simulated`,
@@ -53,31 +57,47 @@ pub(crate) fn consequences(
             found.filter(|it| it.origin == Origin::Change && it.severity >= Severity::Warning);
         let of_nodes = outcome.concerns().into_iter().map(|it| it.finding);
         let of_nodes = of_nodes.filter(|it| it.origin == Origin::State && inputs.cluster.is_some());
+        let services =
+            outcome.diff.iter().flat_map(Diff::changes).filter(|it| it.object == Object::Service);
         Consequences {
             findings: of_change.chain(of_nodes).cloned().collect(),
             fails: sign(outcome.diff.as_ref(), outcome.plan.as_ref(), []) == DeploySign::Fails,
+            idle: services.filter(|it| !starts_tasks(it)).filter_map(|it| it.key.clone()).collect(),
         }
     });
-    judged.unwrap_or(Consequences { findings: Vec::new(), fails: true })
+    judged.unwrap_or_else(|_| Consequences {
+        findings: judge_refused(inputs, old, Rules::AssumedChange, |_, findings| findings)
+            .unwrap_or_default(),
+        fails: true,
+        idle: BTreeSet::new(),
+    })
 }
 
 impl Change {
     /// Adds the consequences to each touched stack of `report`. In a merge, they must follow from every base.
-    /// Returns the indexes of the stacks whose deploy would fail.
-    pub(crate) fn add_consequences(&self, today: &Stacks, report: &mut Report) -> BTreeSet<usize> {
+    /// Returns the rest of them, without the findings, by the indexes of the stacks.
+    pub(crate) fn add_consequences(
+        &self,
+        today: &Stacks,
+        report: &mut Report,
+        facts: &BTreeMap<usize, ChangeFacts>,
+    ) -> BTreeMap<usize, Consequences> {
         let stacks = report.stacks.iter_mut();
-        let touched: Vec<_> =
-            stacks.filter(|it| self.relations[it.index] >= Relation::Touched).collect();
+        let touched: Vec<_> = stacks
+            .filter(|it| {
+                self.relations[it.index] >= Relation::Touched
+                    || facts.get(&it.index).is_some_and(ChangeFacts::has_harm)
+            })
+            .collect();
         let is_simulated = touched.len() <= MAX_SIMULATED;
-        let failing = in_parallel(touched, |stack: &mut StackReport| {
+        let all = in_parallel(touched, |stack: &mut StackReport| {
             let mut new = today.chosen[stack.index].clone();
             new.in_swarm.take_if(|_| !is_simulated);
             let index = stack.index;
-            let mut all = self
-                .bases
-                .iter()
-                .map(|it| it.consequences(index, &new, &today.workspace, is_simulated));
-            let Consequences { mut findings, fails } = all.next()??;
+            let mut all = self.bases.iter().map(|it| {
+                it.consequences(index, &new, facts.get(&index), &today.workspace, is_simulated)
+            });
+            let Consequences { mut findings, fails, idle } = all.next()??;
             for other in all.flatten() {
                 findings.retain(|own| other.findings.iter().any(|it| it.is_at_place_of(own)));
             }
@@ -87,10 +107,10 @@ impl Change {
             };
             findings.retain(|it| it.origin == Origin::Change || !is_old(it));
             stack.add(findings);
-            fails.then_some(index)
+            Some((index, Consequences { findings: Vec::new(), fails, idle }))
         });
         report.settle(&today.baselines);
-        failing.into_iter().flatten().collect()
+        all.into_iter().flatten().collect()
     }
 }
 
@@ -100,17 +120,20 @@ impl Base {
         &self,
         index: usize,
         new: &StackDeploy,
+        facts: Option<&ChangeFacts>,
         today: &Workspace,
         is_simulated: bool,
     ) -> Option<Consequences> {
         let inventories = Arc::clone(&today.inventories);
         let on_same_nodes = Workspace { inventories, ..self.stacks.workspace.clone() };
-        let old = match self.before(index, new) {
+        let mut old = match self.before(index, new) {
             Some(old) => {
                 OldState::revision(Loaded::read(old, &on_same_nodes).ok()?, "HEAD", Depth::Specs)
             }
             None => OldState::absent("HEAD"),
         };
+        old.effect =
+            Some(Effect { facts: facts.cloned().unwrap_or_default(), ..Effect::default() });
         let Loaded { inputs, sources, stack } = Loaded::read(new.clone(), today).ok()?;
         Some(consequences(&inputs, Some((sources, stack)), &old, is_simulated))
     }

@@ -9,12 +9,13 @@ use crate::analysis::not_checked::NotChecked;
 use crate::analysis::settings::Levels;
 use crate::analysis::tally::{Entry, Tally, is_of_leaks};
 use crate::deploy::change::base::{Base, Past};
-use crate::deploy::change::{Change, Relation, lost};
+use crate::deploy::change::{Change, Relation, destination, lost};
 use crate::deploy::departed::Departed;
 use crate::deploy::report::{Options, Report, StackReport, Stacks};
 use crate::deploy::{Error, StackDeploy};
 use crate::repository::disk::ReadAhead;
 use crate::rules;
+use crate::rules::framework::change::{ChangeFacts, LostInput};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::Group;
@@ -27,8 +28,8 @@ pub(crate) struct Difference {
     pub repaired: usize,
     /// What was not checked before the change either.
     pub old_gaps: BTreeMap<usize, NotChecked>,
-    /// The inputs that the change loses.
-    pub lost: BTreeMap<usize, NotChecked>,
+    /// What follows from comparing the repositories, and not the specs of one stack.
+    pub facts: BTreeMap<usize, ChangeFacts>,
     /// The labels of the stacks whose earlier version cannot be read, each with the reason.
     pub unreadable: Vec<(String, Error)>,
 }
@@ -40,8 +41,8 @@ pub(crate) struct Effect {
     pub is_touched: bool,
     /// Its findings, of which the new ones are marked.
     pub findings: Vec<Finding>,
-    /// The inputs that it loses.
-    pub lost: NotChecked,
+    /// Its changed routes, its lost inputs and its new destination.
+    pub facts: ChangeFacts,
     /// What was not checked before the change either.
     pub old_gaps: NotChecked,
 }
@@ -75,6 +76,9 @@ impl Change {
                 super::excuses::confirm_refusals(base, today, &earlier, report);
                 difference.repaired = repaired(&gone, report);
                 base.add_departed(&earlier, report, &mut today.chosen);
+                for (index, routes) in base.routes(&earlier, today, report, relations) {
+                    difference.facts.entry(index).or_default().routes = routes;
+                }
                 base.describe(earlier, (today, report), &self.paths.searched, &mut difference);
             }
         }
@@ -84,13 +88,20 @@ impl Change {
                 && self.has_base()
             {
                 let untracked = lost::untracked_files(stack, &self.paths.root);
-                difference.lost.entry(stack.index).or_default().extend(&untracked);
+                difference.facts.entry(stack.index).or_default().lost.extend(untracked);
             }
             for it in stack.findings.iter_mut().filter(|_| relations[stack.index] < Relation::Named)
             {
                 it.set_new(it.is_new && (!it.is_accepted || it.is_other_secret));
             }
         }
+        // The finding about the command says why its deploy is lost.
+        let is_told = |lost: &LostInput| {
+            self.broken
+                .iter()
+                .any(|it| matches!(lost, LostInput::Command(script) if *script == it.script))
+        };
+        difference.facts.values_mut().for_each(|it| it.lost.retain(|it| !is_told(it)));
         report.settle(&today.baselines);
         difference
     }
@@ -268,10 +279,11 @@ impl Base {
         for (old, new) in self.pairs(&earlier, report) {
             out.old_gaps.insert(new.index, old.not_checked.clone());
             if let Some(deploy) = self.version(new.index) {
-                out.lost.insert(
-                    new.index,
-                    lost::inputs((deploy, old), (&today.chosen[new.index], new), searched),
-                );
+                let (facts, now) =
+                    (out.facts.entry(new.index).or_default(), &today.chosen[new.index]);
+                facts.lost = lost::inputs((deploy, old), (now, new), searched);
+                facts.destination = destination::between(deploy, now);
+                facts.adds_removal = deploy.method.removal.is_none();
             }
         }
         let label = |(index, error): (usize, _)| (self.stacks.chosen[index].label(), error);

@@ -11,8 +11,10 @@ use crate::analysis::not_checked::{Kind, NotChecked};
 use crate::deploy::earlier::EarlierProject;
 use crate::deploy::report::StackReport;
 use crate::deploy::{StackDeploy, full_path, relative};
+use crate::repository::disk::revision::Revision;
 use crate::repository::disk::{Disk, ReadAhead, is_in_index};
 use crate::repository::project::{AbsentFile, Origin, Project, deployed_by};
+use crate::rules::framework::change::LostInput;
 
 fn shown(path: &Path) -> String {
     relative(path.to_owned()).display().to_string()
@@ -27,35 +29,80 @@ fn is_missing(root: &Path, path: &Path) -> bool {
 }
 
 /// Returns the files that a stack needs, and that Git neither has nor ignores. No clone can deploy it.
-pub(super) fn untracked_files(stack: &StackReport, root: &Path) -> NotChecked {
+pub(super) fn untracked_files(stack: &StackReport, root: &Path) -> Vec<LostInput> {
     let files = stack.files.iter().filter(|it| it.starts_with(root) && it.is_file());
     let (added, others): (Vec<_>, Vec<_>) =
         files.partition(|it| is_in_index(it) || it.canonicalize().is_ok_and(|it| is_in_index(&it)));
-    let mut gaps = NotChecked::default();
     // If none of its files is tracked, the stack is not part of the commit.
     let others = others.into_iter().filter(|it| !added.is_empty() && !Disk.is_ignored(it));
-    gaps.add(Kind::UntrackedFiles, others.map(|it| shown(it)));
-    gaps
+    others.map(|it| LostInput::Untracked(shown(it))).collect()
 }
 
-/// Returns the missing stack files that a command of `today` deploys, unless it did so in vain before.
-pub(super) fn stack_files(earlier: &EarlierProject, today: &Project) -> NotChecked {
-    let (mut gaps, before) = (NotChecked::default(), earlier.project());
-    for command in &today.absent {
+/// A command that deploys a missing file. Paths are as the user sees them.
+pub(super) struct BrokenCommand {
+    pub script: String,
+    /// Starts at 1.
+    pub line: usize,
+    pub file: String,
+    /// The path of the file, if the change renames it.
+    pub new_name: Option<String>,
+    /// The label of the stack that had the file; `None` if the change edits the command instead.
+    pub stack: Option<String>,
+}
+
+/// Returns the commands of `today` that deploy a missing file, unless they did so in vain before.
+pub(super) fn broken_commands(
+    earlier: &EarlierProject,
+    base: &Revision,
+    today: &Project,
+) -> Vec<BrokenCommand> {
+    let before = earlier.project();
+    let broken = |command: &AbsentFile| {
         let is_old = |it: &AbsentFile| it.path() == command.path();
-        let removed = before.stacks.iter().flat_map(|it| &it.files).find(|it| command.is(it));
-        let (kind, file) = match removed {
-            Some(file) => (Kind::RemovedFiles, file.as_str()),
+        let mut stacks = before.stacks.iter().enumerate();
+        let removed =
+            stacks.find_map(|(at, it)| Some((at, it.files.iter().find(|it| command.is(it))?)));
+        let (stack, file) = match removed {
+            Some((at, file)) => (Some(before.label(at)), file.as_str()),
             None if command.is_needed && !before.absent.iter().any(is_old) => {
-                (Kind::LostInputs, command.path())
+                (None, command.path())
             }
-            None => continue,
+            None => return None,
         };
-        let (file, script) = (today.path(file), shown(&today.path(&command.script)));
-        let name = format!("{} ({script}:{})", shown(&file), command.line);
-        gaps.add(kind, is_missing(&today.root, &file).then_some(name));
+        let renamed = || base.staged().renamed.iter().find(|(_, old)| *old == file);
+        is_missing(&today.root, &today.path(file)).then(|| BrokenCommand {
+            script: shown(&today.path(&command.script)),
+            line: command.line,
+            file: shown(&today.path(file)),
+            new_name: renamed().map(|(new, _)| shown(&today.path(new))),
+            stack,
+        })
+    };
+    today.absent.iter().filter_map(broken).collect()
+}
+
+impl NotChecked {
+    /// Adds the files that broken commands lack.
+    pub(super) fn add_commands(&mut self, commands: &[BrokenCommand]) {
+        for BrokenCommand { script, line, file, stack, .. } in commands {
+            let kind = if stack.is_some() { Kind::RemovedFiles } else { Kind::LostInputs };
+            self.add(kind, [format!("{file} ({script}:{line})")]);
+        }
     }
-    gaps
+
+    /// Adds the inputs that the stack with this `label` loses.
+    pub(crate) fn add_lost(&mut self, inputs: &[LostInput], label: &str) {
+        for input in inputs {
+            match input {
+                LostInput::File(path) => self.add(Kind::LostInputs, [path]),
+                LostInput::Untracked(path) => self.add(Kind::UntrackedFiles, [path]),
+                LostInput::Variable(name) => self.add(Kind::LostInputs, [format!("${name}")]),
+                LostInput::Command(script) => {
+                    self.add(Kind::LostInputs, [format!("the deploy of {label} in {script}")])
+                }
+            }
+        }
+    }
 }
 
 /// Returns the files, variables and commands that the deploy of a stack had, and lacks today. The stacks
@@ -64,7 +111,7 @@ pub(super) fn inputs(
     (old, before): (&StackDeploy, &StackReport),
     (new, after): (&StackDeploy, &StackReport),
     searched: &ReadAhead,
-) -> NotChecked {
+) -> Vec<LostInput> {
     let root = &new.root;
     let absent = |it: &StackDeploy| -> BTreeSet<_> {
         let of_compose = it.method.pipeline.iter().flat_map(|it| &it.absent_env_files);
@@ -90,17 +137,19 @@ pub(super) fn inputs(
         .extend(env_files.filter(|it| new.script().is_some_and(|by| is_named(it, &root.join(by)))));
     files.retain(|it| is_missing(root, it));
 
-    let mut gaps = NotChecked::default();
-    gaps.add(Kind::LostInputs, files.iter().map(|it| shown(it)));
-    if let Some(script) = old.script().filter(|_| new.script().is_none()) {
-        let script = shown(&root.join(script));
-        gaps.add(Kind::LostInputs, [format!("the deploy of {} in {script}", before.label)]);
-    } else if files.is_empty() {
-        let unset = after.variables.iter().filter(|it| !*it.1);
-        let lost = unset.filter(|it| before.variables.get(it.0) == Some(&true));
-        gaps.add(Kind::LostInputs, lost.map(|it| format!("${}", it.0)));
+    // Each of these is the cause of those after it.
+    if !files.is_empty() {
+        files.iter().map(|it| LostInput::File(shown(it))).collect()
+    } else if let (Some(script), None) = (old.script(), new.script()) {
+        vec![LostInput::Command(shown(&root.join(script)))]
+    } else {
+        let unset = after.variables.iter().filter(|(_, is_set)| !**is_set).map(|(name, _)| name);
+        unset
+            .filter(|it| before.variables.get(*it) == Some(&true))
+            .cloned()
+            .map(LostInput::Variable)
+            .collect()
     }
-    gaps
 }
 
 /// Whether the commands in a file are only examples.

@@ -5,13 +5,17 @@
 
 mod base;
 mod consequences;
+mod destination;
 mod difference;
 mod excuses;
+mod loose;
 mod lost;
 mod paths;
+mod routes;
 
-pub(crate) use consequences::consequences;
+pub(crate) use consequences::{Consequences, consequences};
 pub(crate) use difference::Effect;
+pub(crate) use loose::LooseFinding;
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -21,6 +25,7 @@ use swarm_plan_core::parallel::in_parallel;
 
 use crate::analysis::not_checked::{Kind, NotChecked};
 use crate::deploy::change::base::Base;
+use crate::deploy::change::lost::BrokenCommand;
 use crate::deploy::change::paths::ChangedPaths;
 use crate::deploy::earlier::{self, EarlierProject};
 use crate::deploy::report::Stacks;
@@ -76,6 +81,9 @@ pub(crate) struct Change {
     is_local: bool,
     /// The inputs that the change loses, and that belong to none of these stacks.
     pub gaps: NotChecked,
+    broken: Vec<BrokenCommand>,
+    /// The findings that belong to none of these stacks. Empty if the user names the stacks.
+    pub loose: Vec<LooseFinding>,
 }
 
 impl Change {
@@ -86,6 +94,21 @@ impl Change {
     ///
     /// If Git cannot read a base, or its settings cannot be read.
     pub(crate) fn open(
+        request: &Request,
+        today: &mut Stacks,
+        project: &mut Project,
+    ) -> Result<Self, Error> {
+        let mut change = Self::with_bases(request, today, project)?;
+        change.gaps.add_commands(&change.broken);
+        if request.directory.is_some() {
+            change.loose = change.loose_findings(request, project);
+        } else {
+            change.broken.clear();
+        }
+        Ok(change)
+    }
+
+    fn with_bases(
         request: &Request,
         today: &mut Stacks,
         project: &mut Project,
@@ -106,6 +129,8 @@ impl Change {
             relations: Vec::new(),
             is_local: false,
             gaps: NotChecked::default(),
+            broken: Vec::new(),
+            loose: Vec::new(),
         };
         change.gaps.add(
             Kind::ChangedFiles,
@@ -116,11 +141,12 @@ impl Change {
             return Ok(change);
         }
         for revision in revisions {
-            let earlier = EarlierProject::of(&project.root, revision, request.settings.clone())?;
+            let earlier =
+                EarlierProject::of(&project.root, Arc::clone(&revision), request.settings.clone())?;
             let is_first = change.bases.is_empty();
             if is_first {
                 change.is_local = earlier.project().has_deploys_of(project);
-                change.gaps.extend(&lost::stack_files(&earlier, project));
+                change.broken = lost::broken_commands(&earlier, &revision, project);
             }
             let project = Some(&mut *project).filter(|_| is_first);
             change.bases.push(Base::new(earlier, request, today, project)?);

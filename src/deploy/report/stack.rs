@@ -11,12 +11,13 @@ use crate::analysis::Analyzed;
 use crate::analysis::not_checked::{Gap, Kind, NotChecked};
 use crate::deploy::{Inputs, make_names_relative};
 use crate::rules::framework::assumption::Assumption;
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::{Finding, Listing, Origin};
 use crate::rules::framework::found::place;
 use crate::rules::framework::suppression::Silenced;
+use crate::rules::traefik::side;
 
 /// The findings of a stack, and the files that they refer to.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct StackReport {
     /// Its index among the chosen stacks.
     pub index: usize,
@@ -33,6 +34,8 @@ pub(crate) struct StackReport {
     pub files: BTreeSet<PathBuf>,
     /// The variables that it uses, each with whether the deploy is known to set it.
     pub variables: BTreeMap<String, bool>,
+    /// See [`side::digest`].
+    pub routing: Option<u64>,
     /// The data needed to locate the secrets in `sources`.
     clues: Clues,
     /// The secrets to mask, located on first use.
@@ -105,15 +108,25 @@ impl StackReport {
                 .iter()
                 .map(|it| (it.name.clone(), is_set(&it.name)))
                 .collect(),
+            routing: side::digest(stack),
             clues,
             hidden: OnceLock::new(),
         }
     }
 
+    /// Returns the report of a file that belongs to no stack. Its `sources` must not have a secret.
+    pub(crate) fn of_file(label: String, sources: Sources, mut finding: Finding) -> Self {
+        finding.listing =
+            Some(Listing { labels: vec![label.clone()], is_partial: false, is_new: true });
+        Self { label, sources, findings: vec![finding], ..Self::default() }
+    }
+
     /// Adds the findings of another analysis of the same files as new, except those that the stack has.
     pub(crate) fn add(&mut self, mut findings: Vec<Finding>) {
         findings.retain(|new| {
-            !self.findings.iter().any(|it| it.is_at_place_of(new) && it.severity >= new.severity)
+            let mut same = self.findings.iter_mut().filter(|it| it.is_at_place_of(new));
+            let known = same.find(|it| it.severity >= new.severity);
+            known.map(|it| it.is_new |= new.origin == Origin::Change).is_none()
         });
         self.findings.retain(|old| !findings.iter().any(|it| it.is_at_place_of(old)));
         // The other analysis has added the same env files to its sources, in the same order.

@@ -12,17 +12,17 @@ use crate::output::changes::advice::Advice;
 use crate::output::changes::document::{self, Document};
 use crate::output::changes::edit::{Edit, sizes};
 use crate::output::changes::gaps::{Gaps, has_changed_file};
+use crate::output::changes::headline::Effect;
 use crate::output::changes::place::Place;
+use crate::output::changes::problem::Problem;
 use crate::output::changes::value::SecretFilter;
 use crate::output::changes::{Reviewed, left, routes, words};
-use crate::output::concern::ShownConcern;
 use crate::output::connections::Dependents;
 use crate::output::signs::Sign;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::traefik::route_change::RouteChange;
 
 pub(super) struct Answer {
-    pub sign: Sign,
-    /// The headline, which follows the label of the stack.
-    pub verdict: String,
     /// An extra sentence below the headline.
     pub remark: Option<&'static str>,
     pub content: Content,
@@ -46,10 +46,12 @@ pub(super) struct Content {
     pub remedy: Option<String>,
     /// Where the deploy stops, and what it has changed by then.
     pub halt: Option<String>,
-    /// One line for each change of a route.
-    pub routes: Vec<(Sign, String)>,
-    /// The findings that affect the verdict, beyond those in the rows.
-    pub findings: Vec<ShownConcern>,
+    pub problems: Vec<Problem>,
+    pub effects: Vec<Effect>,
+    /// What happens to the stack as a whole, if the effects on its services are not known.
+    pub event: Option<&'static str>,
+    /// The level of `--fail-on`, if the change adds a finding of at least that level.
+    pub fails_on: Option<Severity>,
     /// The objects that are no longer in the stack file, but stay in the swarm.
     pub left: Vec<left::Group>,
     /// The secrets and configs whose content cannot be compared.
@@ -88,14 +90,12 @@ pub(super) struct Row {
 impl Answer {
     pub(super) fn of(reviewed: &Reviewed, document: &Document, veil: &SecretFilter) -> Self {
         let moves_tasks = reviewed.diff.changes().any(moves_tasks);
-        let mut gaps = Gaps::of(reviewed.review, moves_tasks && !reviewed.review.is_old_refused);
+        let mut gaps = Gaps::of(reviewed, moves_tasks && !reviewed.review.is_old_refused);
         let mut content = Content::of(reviewed, document, veil);
         if reviewed.review.old_gaps.is_some() && !has_changed_file(&gaps.all) {
             gaps.add_unversioned(std::mem::take(&mut content.unread));
         }
         Self {
-            sign: reviewed.sign().into(),
-            verdict: document.summary.text.clone(),
             remark: remark(reviewed),
             content,
             gaps,
@@ -107,22 +107,34 @@ impl Answer {
 }
 
 impl Content {
+    /// Returns as much as the first line needs.
+    pub(super) fn summary(reviewed: &Reviewed, veil: &SecretFilter) -> Self {
+        let review = reviewed.review;
+        Self {
+            label: review.label.as_deref().unwrap_or(reviewed.diff.name).to_owned(),
+            problems: reviewed.problems(veil),
+            effects: if review.is_old_refused { Vec::new() } else { reviewed.effects() },
+            event: review.is_old_refused.then_some("Docker no longer refuses the file"),
+            fails_on: review.adds_too_much,
+            ..Self::default()
+        }
+    }
+
     fn of(reviewed: &Reviewed, document: &Document, veil: &SecretFilter) -> Self {
         let (diff, review) = (reviewed.diff, reviewed.review);
         // After a refused version, everything only seems to be new.
-        let lists_new = review.file_edits.0.is_empty();
-        let routes = document.route_changes.iter().filter(|it| lists_new || it.is_loss());
+        let lists_new = !review.is_old_refused;
         let mut content = Self {
-            label: review.label.as_deref().unwrap_or(diff.name).to_owned(),
             qualifier: review.qualifier.clone(),
-            rows: review.file_edits.0.clone(),
+            rows: review.draft_edits.0.clone(),
             remedy: reviewed.remedy(),
             halt: diff.halt.map(|it| words::halt(diff, it).join(" ")),
-            routes: routes.map(routes::line).collect(),
-            findings: reviewed.shown().map(|it| veil.concern(it)).collect(),
             left: left::groups(diff),
-            ..Self::default()
+            ..Self::summary(reviewed, veil)
         };
+        if review.concerns.iter().any(|it| it.is_of_removal) {
+            content.left.retain(|it| it.object != Some(Object::Service));
+        }
         let dependents = review.connections.dependents();
         for (step, shown) in diff.steps.iter().zip(&document.steps) {
             let stops = diff.halt.is_some_and(|it| it.stage == step.stage);
@@ -143,7 +155,35 @@ impl Content {
                 }
             }
         }
+        if lists_new {
+            document.route_changes.iter().for_each(|it| content.add_route(it));
+        }
+        let has_fix = content.rows.iter().any(|it| it.fix.is_some());
+        for finding in content.problems.iter_mut().flat_map(|it| &mut it.finding) {
+            if reviewed.has_better_help(finding, has_fix) {
+                finding.help = None;
+            }
+        }
         content
+    }
+
+    /// Lists an address that appears or moves below the service whose edit causes that.
+    fn add_route(&mut self, route: &RouteChange) {
+        let (Some(line), Some(cause)) = (routes::line(route), &route.cause) else { return };
+        let name = cause.full_name();
+        let at = self.rows.iter().rposition(|it| it.name == name).unwrap_or_else(|| {
+            self.rows.push(Row::new((Sign::Update, "route"), name, String::new()));
+            self.rows.len() - 1
+        });
+        match self.rows[at].edits.last_mut().filter(|it| it.name == "route") {
+            Some(edit) => edit.lines.push(line),
+            None => self.rows[at].edits.push(Edit {
+                name: "route".to_owned(),
+                lines: vec![line],
+                place: None,
+                note: None,
+            }),
+        }
     }
 }
 
@@ -172,11 +212,12 @@ fn moves_tasks(change: &diff::Change) -> bool {
 }
 
 fn remark(reviewed: &Reviewed) -> Option<&'static str> {
-    if reviewed.review.is_old_refused {
-        return Some("What runs now is not known, so each service may restart or be created.");
-    }
     if reviewed.review.is_untouched && !reviewed.succeeds() {
-        return Some("The change does not touch this stack. `--changed` leaves it out.");
+        return Some("The change does not touch this stack. `--new` accepts it.");
+    }
+    // The reviewer of a commit would read this each time.
+    if reviewed.review.old_gaps.is_some() {
+        return None;
     }
     let mut running = reviewed
         .diff

@@ -1,4 +1,4 @@
-//! Groups the rows of one or more stacks by their edits, so that each edit is printed once.
+//! Groups the rows of one or more stacks under headings: one for each service, and one for a widely shared edit.
 
 use indexmap::{IndexMap, IndexSet};
 use rustc_hash::FxHashSet;
@@ -10,6 +10,9 @@ use crate::output::changes::place::Places;
 use crate::output::connections::Affected;
 use crate::output::signs::Sign;
 use crate::output::text::few;
+
+/// The number of services from which an edit that reaches them all gets a heading of its own.
+const LEAST_SHARED: usize = 3;
 
 /// The edits that reach the same objects.
 pub(super) struct Block<'a> {
@@ -89,11 +92,32 @@ fn groups<'a>(mentions: &[Mention<'a>]) -> Vec<Group<'a>> {
             edits.push(edit);
         }
     }
-    let mut edited: IndexMap<Vec<usize>, Vec<Vec<&Edit>>> = IndexMap::new();
-    for (indexes, edits) in copies.into_values() {
-        edited.entry(indexes).or_default().push(edits);
+    let mut shared: IndexMap<Vec<usize>, Vec<Vec<&Edit>>> = IndexMap::new();
+    let mut keys = FxHashSet::default();
+    for (key, (indexes, edits)) in copies {
+        let names: FxHashSet<_> = indexes.iter().map(|it| &mentions[*it].row.name).collect();
+        if names.len() >= LEAST_SHARED {
+            keys.insert(key);
+            shared.entry(indexes).or_default().push(edits);
+        }
     }
-    edited.into_iter().chain(unedited.into_values().map(|it| (it, Vec::new()))).collect()
+    // Services with the same other edits share a heading.
+    let mut own: IndexMap<Vec<_>, Group> = IndexMap::new();
+    for (index, Mention { row, .. }) in mentions.iter().enumerate() {
+        let edits: Vec<_> = row.edits.iter().filter(|it| !keys.contains(&it.key())).collect();
+        if !edits.is_empty() {
+            let (indexes, copies) =
+                own.entry(edits.iter().map(|it| it.key()).collect()).or_default();
+            indexes.push(index);
+            copies.resize(edits.len(), Vec::new());
+            copies.iter_mut().zip(edits).for_each(|(copies, edit)| copies.push(edit));
+        }
+    }
+    shared
+        .into_iter()
+        .chain(own.into_values())
+        .chain(unedited.into_values().map(|it| (it, Vec::new())))
+        .collect()
 }
 
 fn targets<'a>(mentions: &[Mention<'a>], reached: Reached) -> Vec<Target<'a>> {

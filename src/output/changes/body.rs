@@ -3,37 +3,31 @@
 use std::collections::BTreeMap;
 
 use indexmap::{IndexMap, IndexSet};
-use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::plan::diff::Object;
 
 use crate::output::changes::answer::{Content, Reached};
 use crate::output::changes::blocks::{self, Block};
+use crate::output::changes::headline::Headline;
 use crate::output::changes::left;
-use crate::output::changes::place::Places;
-use crate::output::concern::ShownConcern;
-use crate::output::signs::Sign;
-use crate::output::text::{few, listed};
+use crate::output::changes::problem::{self, ListedProblem};
+use crate::output::text::few;
 
-/// A report without its headline and its gaps.
+/// A report without its gaps.
 pub(super) struct Body<'a> {
+    pub headline: Headline,
     blocks: Vec<Block<'a>>,
-    /// Sentences about how the updates stop losing requests.
+    /// Sentences about how the updates stop losing requests. Each deploy would get them, so they are shown on request.
     pub remedies: IndexSet<&'a String>,
     /// Sentences about where the deploys stop.
     pub halts: Vec<String>,
-    pub routes: Vec<&'a (Sign, String)>,
-    /// Those that the change adds, and then the older ones, each under their title.
-    pub findings: Vec<(&'static str, Vec<ListedFinding>)>,
+    /// The worst first. The headline has the text of the first.
+    pub problems: Vec<ListedProblem>,
+    /// Whether it is about more than one stack.
+    pub has_several: bool,
     /// The sentence about the secrets and configs whose content is not known.
     pub unread: Option<String>,
     pub left: IndexSet<&'a left::Group>,
     pub unchanged: BTreeMap<Object, Vec<&'a str>>,
-}
-
-/// Findings that differ only in their places and services.
-pub(super) struct ListedFinding {
-    pub first: ShownConcern,
-    pub places: Vec<String>,
 }
 
 /// The titles of the changes that a deploy may not reach.
@@ -46,18 +40,15 @@ impl<'a> Body<'a> {
         for (object, name) in stacks.iter().flat_map(|it| &it.unchanged) {
             unchanged.entry(*object).or_default().push(name);
         }
-        let mut seen = FxHashSet::default();
-        let routes = stacks.iter().flat_map(|it| &it.routes).filter(|it| seen.insert(&it.1));
         let unread: IndexSet<_> = stacks.iter().flat_map(|it| &it.unread).collect();
-        let titles =
-            [("The change adds:", true), ("Already there, and in the way of this deploy:", false)];
-        let findings = titles.into_iter().map(|(title, is_new)| (title, findings(stacks, is_new)));
+        let problems = problem::list(stacks);
         Self {
             blocks: blocks::of(stacks),
             remedies: stacks.iter().flat_map(|it| &it.remedy).collect(),
             halts: halts(stacks),
-            routes: routes.collect(),
-            findings: findings.filter(|it| !it.1.is_empty()).collect(),
+            headline: Headline::of(stacks, &problems),
+            problems,
+            has_several: stacks.iter().any(|it| it.label != stacks[0].label),
             unread: (!unread.is_empty()).then(|| {
                 format!(
                     "Cannot compare the content of {}. Docker needs the same content as before.",
@@ -90,49 +81,4 @@ fn halts(stacks: &[&Content]) -> Vec<String> {
         }
     };
     labels.into_iter().map(labeled).collect()
-}
-
-/// Returns the new or the old findings, the worst first. Each help is given once.
-fn findings(stacks: &[&Content], is_new: bool) -> Vec<ListedFinding> {
-    let mut copies: IndexMap<_, (&ShownConcern, IndexSet<&str>)> = IndexMap::new();
-    for stack in stacks {
-        let qualifier = stack.qualifier.as_deref().filter(|_| stacks.len() > 1);
-        let mut counts = FxHashMap::default();
-        for it in stack.findings.iter().filter(|it| it.is_new == is_new) {
-            // The findings of one stack are no copies of each other.
-            let count: &mut usize = counts.entry(&it.copies.in_file).or_default();
-            *count += 1;
-            let key = (&it.copies.in_file, *count);
-            copies.entry(key).or_insert((it, IndexSet::new())).1.extend(qualifier);
-        }
-    }
-    let mut alike: IndexMap<_, (&ShownConcern, Places, IndexSet<String>)> = IndexMap::new();
-    for (it, deploys) in copies.into_values() {
-        let is_of_some = (1..stacks.len()).contains(&deploys.len());
-        let deploys = is_of_some.then(|| format!(" (in {})", few(&Vec::from_iter(deploys))));
-        let service = it
-            .service
-            .as_ref()
-            .map(|it| format!("`{it}`"))
-            .filter(|name| it.message.contains(name));
-        let rest = service
-            .as_ref()
-            .map_or_else(|| it.message.clone(), |name| it.message.replace(name, ""));
-        let key = (it.rule, it.severity, rest, &it.help, deploys.unwrap_or_default());
-        let (_, places, services) =
-            alike.entry(key).or_insert((it, Places::default(), IndexSet::new()));
-        places.add(&it.path, it.line);
-        services.extend(service);
-    }
-    alike.sort_by_key(|_, (it, ..)| std::cmp::Reverse((it.breaks, it.severity)));
-    let mut helps = FxHashSet::default();
-    let list = alike.into_iter().map(|((.., deploys), (it, places, services))| {
-        let others: Vec<_> = services.into_iter().skip(1).collect();
-        let others =
-            (!others.is_empty()).then(|| format!("; the same goes for {}", listed(&others)));
-        let message = format!("{}{}{deploys}", it.message, others.unwrap_or_default());
-        let help = it.help.clone().filter(|_| helps.insert((it.rule, &it.help)));
-        ListedFinding { first: ShownConcern { message, help, ..it.clone() }, places: places.all() }
-    });
-    list.collect()
 }

@@ -252,7 +252,7 @@ impl<'a> Document<'a> {
             old: &diff.running.name,
             summary: Summary {
                 verdict: verdict_word(it.sign().into()),
-                text: it.verdict(),
+                text: it.verdict_with(veil),
                 succeeds: it.succeeds(),
                 changes: !diff.is_empty(),
                 counts: counts.collect(),

@@ -1,13 +1,17 @@
 //! The wording of what a deploy does to the tasks of one service.
 
+use swarm_plan_core::image::has_role;
+use swarm_plan_core::image::program::Role;
 use swarm_plan_core::plan::diff::{self, Object, Outcome, Reach, Stage};
 use swarm_plan_core::plan::{Plan, Update};
 use swarm_plan_core::plural::count;
 use swarm_plan_core::swarm::spec::{Mode, ServiceSpec, UpdateConfig};
 
-use crate::analysis::requests::Entrances;
+use crate::analysis::requests::{Entrances, Way};
+use crate::output::changes::headline::Downtime;
 use crate::output::changes::value::duration;
 use crate::output::changes::{Reviewed, words};
+use crate::rules::framework::rule::Stops;
 
 impl Reviewed<'_> {
     /// Returns the text next to an object's name, such as `4 tasks, 1 at a time`.
@@ -25,14 +29,13 @@ impl Reviewed<'_> {
         if change.outcome != Outcome::Restart || change.remarks.contains(&diff::Remark::RunsAgain) {
             return text;
         }
+        // The simulation assumes that the new tasks work.
+        let mut stopping =
+            self.review.concerns.iter().filter(|it| it.breaks && it.stops == Stops::Tasks);
+        if stopping.any(|it| it.service == change.key && !it.is_of_placement) {
+            return format!("{text}, and the update fails");
+        }
         if let Some((plan, update)) = self.simulation(change) {
-            // The simulation assumes that the new tasks work.
-            let mut concerns = self.review.concerns.iter();
-            if !update.never_ends()
-                && concerns.any(|it| it.breaks && it.service == change.key && !it.is_in_plan(plan))
-            {
-                return format!("{text}, but see the error");
-            }
             return simulated_update(plan, update, self.entrances());
         }
         let spec = self.spec(change).filter(|_| change.replaced() != Some(0));
@@ -59,8 +62,6 @@ impl Reviewed<'_> {
     fn loses_requests(&self, change: &diff::Change) -> bool {
         let lost = || match self.simulation(change) {
             Some((plan, update)) => self.entrances().lost_requests(plan, update),
-            // The reviewer of a commit would get the same advice for each new tag.
-            None if self.review.old_gaps.is_some() => None,
             None => self.entrances().lost_without_plan(self.spec(change)?),
         };
         change.outcome == Outcome::Restart && change.replaced() != Some(0) && lost().is_some()
@@ -78,6 +79,32 @@ impl Reviewed<'_> {
         let update = planned_update(plan, &change.name)?;
         let planned = plan.services[update.service].change.as_ref().map(|it| it.replaced as u64);
         (planned.is_none() || planned == change.replaced()).then_some((plan, update))
+    }
+
+    /// Returns what the callers of a service notice while its tasks are replaced.
+    pub(super) fn downtime(&self, change: &diff::Change) -> Downtime {
+        let Some(spec) = self.spec(change) else { return Downtime::Unknown };
+        let (entrance, simulation) = (self.entrances().of(spec), self.simulation(change));
+        let outage =
+            simulation.and_then(|(plan, update)| entrance.outage(update, plan.assumptions));
+        let about = |millis| format!("for about {}", time(millis));
+        if self.is_down(change) {
+            let without_tasks = simulation.and_then(|(_, update)| update.below(1));
+            let lasts = outage.map(|it| it.all).filter(|it| *it > 0).or(without_tasks);
+            let lasts = lasts.map_or_else(|| "meanwhile".to_owned(), about);
+            let is_proxy = has_role(&spec.task_template.container_spec.image, Role::Traefik);
+            return if is_proxy { Downtime::OfProxy(lasts) } else { Downtime::Whole(lasts) };
+        }
+        let is_ready = entrance.has_health_check == Some(true);
+        match outage {
+            Some(outage) if outage.some > 0 => Downtime::Partial(about(outage.some)),
+            None if entrance.lag().is_some() || entrance.way == Way::HostPort => {
+                Downtime::Partial("meanwhile".to_owned())
+            }
+            // Without nodes, a global service may have only one task.
+            _ if is_ready && change.tasks.is_some() => Downtime::None,
+            _ => Downtime::Unknown,
+        }
     }
 
     /// Whether a service runs no task for some time during or after the deploy.
@@ -127,7 +154,7 @@ fn simulated_update(plan: &Plan, update: &Update, entrances: &Entrances) -> Stri
     let lasts = update.below(wanted).map(|it| format!(" for {}", time(it))).unwrap_or_default();
     let fewer = match least {
         0 => format!("down{lasts}"),
-        some => format!("only {some} running{lasts}"),
+        some => format!("{some} of {wanted} run{lasts}"),
     };
     format!("{tasks}, {fewer}, takes ~{} in total", time(done))
 }

@@ -1,11 +1,16 @@
-//! What a comparison did not check. The gaps that bear on the change are listed, and the others take a few words.
+//! What a comparison did not check. It takes one line, and none if the change has no part in it.
 
+use std::collections::BTreeSet;
 use std::io::{self, Write};
 
+use swarm_plan_core::plan::diff::Outcome;
+use swarm_plan_core::plural::count;
+
 use crate::analysis::not_checked::{GivenUp, Kind, NotChecked};
-use crate::output::changes::{Review, View};
-use crate::output::markdown::plain;
+use crate::output::changes::{Reviewed, View};
+use crate::output::markdown::with_code;
 use crate::output::not_checked;
+use crate::output::text::wrap_to;
 
 /// The gaps of one or more stacks.
 #[derive(Clone, Default)]
@@ -13,6 +18,8 @@ pub(super) struct Gaps {
     pub all: NotChecked,
     /// Those that bear on the change.
     relevant: NotChecked,
+    /// The images that the change brings, if they were not looked up.
+    images: BTreeSet<String>,
 }
 
 /// Returns a few words for the gaps of a kind, unless they bear on every change.
@@ -35,7 +42,8 @@ pub(super) fn has_changed_file(gaps: &NotChecked) -> bool {
 
 impl Gaps {
     /// Takes the gaps of a comparison. If its deploy `moves_tasks`, an old gap in their placement bears on it.
-    pub(super) fn of(review: &Review, moves_tasks: bool) -> Self {
+    pub(super) fn of(reviewed: &Reviewed, moves_tasks: bool) -> Self {
+        let review = reviewed.review;
         let (mut relevant, mut old) = (review.not_checked.clone(), NotChecked::default());
         for (kind, gaps) in review.old_gaps.iter().flat_map(NotChecked::iter) {
             let is_relevant = match kind {
@@ -48,7 +56,18 @@ impl Gaps {
             }
         }
         relevant.subtract(&old);
-        Self { all: review.not_checked.clone(), relevant }
+        let mut images = BTreeSet::new();
+        if !review.is_old_refused && review.not_checked.iter().any(|(kind, _)| kind == Kind::Images)
+        {
+            let changes = reviewed.diff.changes();
+            let new = changes.filter(|it| {
+                it.outcome == Outcome::Create || it.fields.iter().any(|it| it.name == "image")
+            });
+            images.extend(new.filter_map(|it| {
+                Some(reviewed.spec(it)?.task_template.container_spec.image.clone())
+            }));
+        }
+        Self { all: review.not_checked.clone(), relevant, images }
     }
 
     /// Adds gaps that bear on the change.
@@ -66,32 +85,39 @@ impl Gaps {
         );
     }
 
-    /// Returns the words for the gaps that do not bear on the change, such as `placement, variables`.
-    fn others(&self) -> Option<String> {
+    /// Returns the line. The gaps that every deploy of the stack has take a word each, if there are others.
+    fn line(&self) -> Option<String> {
+        let images = (!self.images.is_empty()).then(|| count(self.images.len(), "new image"));
+        let mut topics: Vec<_> =
+            images.into_iter().chain(not_checked::topics(&self.relevant)).collect();
+        if topics.is_empty() {
+            return None;
+        }
         let mut others = self.all.clone();
         others.subtract(&self.relevant);
-        let topics: indexmap::IndexSet<_> = others.iter().filter_map(|it| topic(it.0)).collect();
-        (!topics.is_empty()).then(|| Vec::from_iter(topics).join(", "))
+        let others: indexmap::IndexSet<_> =
+            others.iter().filter_map(|(kind, _)| topic(kind)).collect();
+        topics.extend((!others.is_empty()).then(|| Vec::from_iter(others).join(", ")));
+        Some(format!("Not checked: {}", topics.join("; ")))
     }
 
-    /// Writes the section for a terminal, after an empty line.
+    /// Writes the line or the whole section for a terminal, after an empty line.
     pub(super) fn write(&self, view: View, out: &mut dyn Write) -> io::Result<()> {
         if view.shows_all() {
-            return not_checked::human(&self.all, view.room(), out);
+            return not_checked::human_in_full(&self.all, view.room(), out);
         }
-        not_checked::human_of_change(&self.relevant, self.others(), view.room(), out)
+        let Some(line) = self.line() else { return Ok(()) };
+        // The option is kept on one line.
+        let text = wrap_to(&format!("{line} (--show=all)"), 0, 2, view.room());
+        writeln!(out, "\n{}(--show all)", text.trim_end_matches("(--show=all)"))
     }
 
-    /// Returns the section for a comment, after an empty line.
+    /// Like [`Self::write`], for a comment.
     pub(super) fn markdown(&self, view: View) -> String {
-        match (not_checked::markdown(&self.relevant), self.others()) {
-            _ if view.shows_all() => not_checked::markdown(&self.all),
-            (list, None) => list,
-            (list, Some(others)) if list.is_empty() => {
-                format!("\nNot checked, as before: {}\n", plain(&others))
-            }
-            (list, Some(others)) => format!("{list}- as before: {}\n", plain(&others)),
+        if view.shows_all() {
+            return not_checked::markdown(&self.all);
         }
+        self.line().map(|it| format!("\n{}\n", with_code(&it))).unwrap_or_default()
     }
 }
 
@@ -100,6 +126,7 @@ impl<'a> FromIterator<&'a Self> for Gaps {
         let mut sum = Self::default();
         for stack in stacks {
             sum.all.extend(&stack.all);
+            sum.images.extend(stack.images.iter().cloned());
             sum.relevant.extend(&stack.relevant);
         }
         sum

@@ -8,11 +8,11 @@ use termcolor::{NoColor, WriteColor};
 use crate::analysis::not_checked::NotChecked;
 use crate::output::changes::answer::{Answer, Reached};
 use crate::output::changes::blocks::{Block, Target};
-use crate::output::changes::body::{AFTER_HALT, Body, ListedFinding};
-use crate::output::changes::routes;
+use crate::output::changes::body::{AFTER_HALT, Body};
+use crate::output::changes::headline::Headline;
+use crate::output::changes::problem::ListedProblem;
 use crate::output::changes::{Comparison, left};
-use crate::output::concern::ShownConcern;
-use crate::output::plan::{STYLE, causes, escaped_html as text};
+use crate::output::plan::{STYLE, escaped_html as text};
 use crate::output::signs::Sign;
 use crate::output::{PlanFormat, escaped, not_checked};
 
@@ -34,7 +34,11 @@ pub(super) fn write(
     answer: &Answer,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
-    let body = body(comparison, answer);
+    let remark = answer.remark.map(|it| format!(". {it}")).unwrap_or_default();
+    let body = body(
+        &Body::of(&[&answer.content]),
+        &format!("Compared with {}{remark}", comparison.diff.running.name),
+    );
     let gaps = not_checked::html(&answer.gaps.all);
     let Some(plan) = comparison.plan else {
         let name = shown(comparison.diff.name);
@@ -50,57 +54,43 @@ pub(super) fn write(
     write!(out, "{head}{OWN}</style>{between}<body>\n{body}{plan}{gaps}<svg hidden>{rest}")
 }
 
-/// Writes one page for several stacks. Each comes with its sign, its name, its verdict, and its own page
-/// if it has one.
-pub(super) fn write_several<'a>(
-    (sign, verdict): (Sign, String),
-    stacks: impl Iterator<Item = (Sign, &'a str, &'a str, &'a [u8])>,
+/// Writes one page for several stacks. A `remark` follows the first line.
+pub(super) fn write_several(
+    report: &Body,
+    remark: &str,
     gaps: &NotChecked,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
-    let header = |sign: Sign, level: u8, title: &str| {
-        let (class, sign, title) = (class(sign), sign.sign(), shown(title));
-        format!(
-            "<header class=\"card verdict {class}\">\n<span class=\"sign\" aria-hidden=\"true\">{sign}</span>\
-             <div><h{level}>{title}</h{level}></div></header>"
-        )
-    };
     writeln!(out, "{HEAD}<title>Changes</title>\n<style>{STYLE}{OWN}</style>\n</head>\n<body>")?;
-    writeln!(out, "{MAIN}\n{}", header(sign, 1, &verdict))?;
-    for (sign, name, verdict, page) in stacks {
-        let page = String::from_utf8_lossy(page);
-        match page.split_once(MAIN).and_then(|it| it.1.split_once("</main>")) {
-            Some((changes, _)) => write!(out, "{changes}")?,
-            None => writeln!(out, "{}", header(sign, 2, &format!("{name}: {verdict}")))?,
-        }
-    }
-    writeln!(out, "</main>\n{}</body>\n</html>", not_checked::html(gaps))
+    writeln!(out, "{}{}</body>\n</html>", body(report, remark), not_checked::html(gaps))
 }
 
 fn shown(value: &str) -> String {
     text(&escaped(value))
 }
 
-fn body(comparison: &Comparison, answer: &Answer) -> String {
+fn body(report: &Body, remark: &str) -> String {
     let mut page = String::new();
     // Writing to a string cannot fail.
-    let _ = fill(comparison, answer, &mut page);
+    let _ = fill(report, remark, &mut page);
     page
 }
 
-fn fill(it: &Comparison, answer: &Answer, page: &mut String) -> std::fmt::Result {
-    let class = class(answer.sign);
-    writeln!(page, "{MAIN}\n<header class=\"card verdict {class}\">")?;
-    writeln!(page, "<span class=\"sign\" aria-hidden=\"true\">{}</span><div>", answer.sign.sign())?;
-    let (stack, verdict) = (shown(&answer.content.label), shown(&answer.verdict));
-    writeln!(page, "<h1>{stack}: <span class=\"said\">{verdict}</span></h1>")?;
-    for (_, sign, cause) in it.plan.map(causes).unwrap_or_default() {
-        writeln!(page, "<p>{sign} {}</p>", shown(&cause))?;
+fn fill(body: &Body, remark: &str, page: &mut String) -> std::fmt::Result {
+    let Headline { sign, label, text } = &body.headline;
+    writeln!(page, "{MAIN}\n<header class=\"card verdict {}\">", class(*sign))?;
+    writeln!(page, "<span class=\"sign\" aria-hidden=\"true\">{}</span><div>", sign.sign())?;
+    let label = label.as_ref().map(|it| shown(it) + ": ").unwrap_or_default();
+    writeln!(page, "<h1>{label}<span class=\"said\">{}</span></h1>", shown(text))?;
+    body.problems.iter().take(1).try_for_each(|it| details(it, page))?;
+    writeln!(page, "<p class=\"soft\">{}</p></div></header>", shown(remark))?;
+    for problem in body.problems.iter().skip(1) {
+        let (class, sign, text) =
+            (class(problem.sign), problem.sign.sign(), shown(&problem.sentence(body.has_several)));
+        writeln!(page, "<div class=\"card change\"><b class=\"{class}\">{sign}</b> <b>{text}</b>")?;
+        details(problem, page)?;
+        writeln!(page, "</div>")?;
     }
-    let remark = answer.remark.map(|it| format!(". {it}")).unwrap_or_default();
-    let old = shown(&it.diff.running.name);
-    writeln!(page, "<p class=\"soft\">Compared with {old}{remark}</p></div></header>")?;
-    let body = Body::of(&[&answer.content]);
     body.blocks(Reached::Yes).iter().try_for_each(|it| block(it, page))?;
     body.remedies.iter().try_for_each(|it| writeln!(page, "<p>{}</p>", shown(it)))?;
     body.halts.iter().try_for_each(|it| writeln!(page, "<p class=\"halt\">{}</p>", shown(it)))?;
@@ -110,16 +100,6 @@ fn fill(it: &Comparison, answer: &Answer, page: &mut String) -> std::fmt::Result
             writeln!(page, "<h2>{}</h2>", title.trim_end_matches(':'))?;
         }
         blocks.iter().try_for_each(|it| block(it, page))?;
-    }
-    if !body.routes.is_empty() {
-        writeln!(page, "<h2>{}</h2>", routes::TITLE.trim_end_matches(':'))?;
-    }
-    for (sign, line) in &body.routes {
-        writeln!(page, "<p>{} {}</p>", sign.sign(), shown(line))?;
-    }
-    for (title, findings) in &body.findings {
-        writeln!(page, "<h2>{}</h2>", title.trim_end_matches(':'))?;
-        findings.iter().try_for_each(|it| finding(it, page))?;
     }
     if let Some(text) = &body.unread {
         writeln!(page, "<p class=\"soft\">{}</p>", shown(text))?;
@@ -141,22 +121,19 @@ fn fill(it: &Comparison, answer: &Answer, page: &mut String) -> std::fmt::Result
     writeln!(page, "</main>")
 }
 
-fn finding(
-    ListedFinding { first: finding, places }: &ListedFinding,
-    page: &mut String,
-) -> std::fmt::Result {
-    let ShownConcern { severity, message, rule, .. } = finding;
-    let class = class(finding.mark());
-    write!(
-        page,
-        "<p class=\"card change\"><b class=\"{class}\">{severity}</b> {}",
-        shown(message)
-    )?;
-    write!(page, " <span class=\"soft\">{} {}</span>", shown(&places.join(" ")), shown(rule))?;
-    if let Some(help) = &finding.help {
-        write!(page, "<br>help: {}", shown(help))?;
+/// Writes the lines below the sentence of a problem.
+fn details(problem: &ListedProblem, page: &mut String) -> std::fmt::Result {
+    if let Some(code) = problem.code() {
+        writeln!(
+            page,
+            "<p class=\"soft\">{} {}</p>",
+            shown(&problem.places.join(" ")),
+            shown(&code)
+        )?;
     }
-    writeln!(page, "</p>")
+    let help = problem.help.iter().map(|it| format!("Help: {it}"));
+    help.chain(problem.notes.iter().cloned())
+        .try_for_each(|it| writeln!(page, "<p>{}</p>", shown(&it)))
 }
 
 fn block(block: &Block, page: &mut String) -> std::fmt::Result {

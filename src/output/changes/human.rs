@@ -8,12 +8,13 @@ use termcolor::{ColorSpec, WriteColor};
 
 use crate::output::changes::answer::{Answer, Reached};
 use crate::output::changes::body::{AFTER_HALT, Body};
+use crate::output::changes::problem::ListedProblem;
 use crate::output::changes::table::Table;
 use crate::output::changes::{View, left};
-use crate::output::plan::{causes, left_out, placement, problems};
+use crate::output::escaped;
+use crate::output::plan::{left_out, placement, problems};
 use crate::output::signs::Sign;
 use crate::output::text::wrap_to;
-use crate::output::{escaped, not_checked};
 
 pub(super) fn write(
     answer: &Answer,
@@ -21,30 +22,15 @@ pub(super) fn write(
     view: View,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
-    let Answer { content, verdict, gaps, .. } = answer;
-    let text = format!("{}: {verdict}{}", content.label, not_checked::clause(&gaps.all));
-    headline(answer.sign, &text, view, out)?;
-    for (_, sign, cause) in plan.filter(|_| content.halt.is_none()).map(causes).unwrap_or_default()
-    {
-        writeln!(out, "  {sign} {}", wrap(&cause, 4, 4, view))?;
-    }
-    if let Some(remark) = answer.remark {
-        writeln!(out, "  {}", wrap(remark, 2, 2, view))?;
-    }
-    body(&Body::of(&[content]), view, out)?;
+    body(&Body::of(&[&answer.content]), answer.remark, view, out)?;
     if let Some(plan) = plan {
         placement_problems(answer, plan, view, out)?;
     }
-    gaps.write(view, out)
+    answer.gaps.write(view, out)
 }
 
 /// Writes a sign and a bold line.
-pub(super) fn headline(
-    sign: Sign,
-    text: &str,
-    view: View,
-    out: &mut dyn WriteColor,
-) -> io::Result<()> {
+fn headline(sign: Sign, text: &str, view: View, out: &mut dyn WriteColor) -> io::Result<()> {
     sign.write(out)?;
     write!(out, " ")?;
     out.set_color(ColorSpec::new().set_bold(true))?;
@@ -74,13 +60,36 @@ fn placement_problems(
     Ok(())
 }
 
-/// Writes the edits, the findings and the remaining objects, each after an empty line.
-pub(super) fn body(body: &Body, view: View, out: &mut dyn WriteColor) -> io::Result<()> {
-    edits(body, view, out)?;
-    for (title, findings) in &body.findings {
-        writeln!(out, "\n{title}")?;
-        findings.iter().try_for_each(|it| it.first.write_at(&it.places, view.room(), out))?;
+/// Writes the lines below the sentence of a problem.
+fn details(problem: &ListedProblem, view: View, out: &mut dyn WriteColor) -> io::Result<()> {
+    if let Some(code) = problem.code() {
+        write!(out, "  ")?;
+        out.set_color(ColorSpec::new().set_dimmed(true))?;
+        write!(out, "{}", wrap(&format!("{}  {code}", problem.places.join(" ")), 2, 2, view))?;
+        out.reset()?;
+        writeln!(out)?;
     }
+    let help = problem.help.iter().map(|it| format!("help: {it}"));
+    help.chain(problem.notes.iter().cloned())
+        .try_for_each(|it| writeln!(out, "  {}", wrap(&it, 2, 4, view)))
+}
+
+/// Writes the first line, the problems, the services and the remaining objects. A `remark` follows the first line.
+pub(super) fn body(
+    body: &Body,
+    remark: Option<&str>,
+    view: View,
+    out: &mut dyn WriteColor,
+) -> io::Result<()> {
+    headline(body.headline.sign, &body.headline.sentence(), view, out)?;
+    body.problems.iter().take(1).try_for_each(|it| details(it, view, out))?;
+    remark.iter().try_for_each(|it| writeln!(out, "  {}", wrap(it, 2, 2, view)))?;
+    for problem in body.problems.iter().skip(1) {
+        writeln!(out)?;
+        headline(problem.sign, &problem.sentence(body.has_several), view, out)?;
+        details(problem, view, out)?;
+    }
+    edits(body, view, out)?;
     if let Some(text) = &body.unread {
         writeln!(out, "\n{}", wrap(text, 0, 0, view))?;
     }
@@ -100,7 +109,7 @@ pub(super) fn body(body: &Body, view: View, out: &mut dyn WriteColor) -> io::Res
     Ok(())
 }
 
-/// Writes the edits in the order in which the deploy reaches them, and then the routes.
+/// Writes the edits in the order in which the deploy reaches them.
 fn edits(body: &Body, view: View, out: &mut dyn WriteColor) -> io::Result<()> {
     let write = |title: Option<&str>, table: Table, out: &mut dyn WriteColor| {
         if !table.is_empty() {
@@ -110,8 +119,8 @@ fn edits(body: &Body, view: View, out: &mut dyn WriteColor) -> io::Result<()> {
         table.write(out)
     };
     let mut reached = Table::new(&body.blocks(Reached::Yes), view.room());
-    for remedy in &body.remedies {
-        reached.add_note(remedy);
+    if view.placement {
+        body.remedies.iter().for_each(|it| reached.add_note(it));
     }
     write(None, reached, out)?;
     for halt in &body.halts {
@@ -120,11 +129,7 @@ fn edits(body: &Body, view: View, out: &mut dyn WriteColor) -> io::Result<()> {
     for (reached, title) in AFTER_HALT {
         write(Some(title), Table::new(&body.blocks(reached), view.room()), out)?;
     }
-    let mut routes = Table::new(&[], view.room());
-    for (sign, line) in &body.routes {
-        routes.add_row(*sign, &format!("{} route", sign.sign()), line);
-    }
-    write(None, routes, out)
+    Ok(())
 }
 
 /// Escapes text, and wraps it between words. The first line begins at `column`, and the others after `indent` spaces.

@@ -10,7 +10,7 @@ use crate::output::text::few;
 #[derive(PartialEq, Eq, Hash)]
 pub(super) struct Group {
     /// The kind of the objects, or `None` for volumes.
-    object: Option<Object>,
+    pub object: Option<Object>,
     names: Vec<String>,
     users: Option<Vec<String>>,
     /// The services whose rollback needs the objects.

@@ -10,6 +10,7 @@ use swarm_plan_core::plan::diff::{
 };
 use swarm_plan_core::plural::count;
 
+use crate::output::changes::problem::Problem;
 use crate::output::changes::value::SecretFilter;
 use crate::output::changes::{Comparison, Reviewed, words};
 use crate::output::plan::{nowhere, time};
@@ -33,7 +34,7 @@ pub fn service_lines(it: &Comparison) -> BTreeMap<String, String> {
 
 impl Reviewed<'_> {
     /// Returns words such as `down for 13s`, if all requests fail during the update of a service.
-    fn downtime(&self, change: &Change) -> Option<String> {
+    fn time_down(&self, change: &Change) -> Option<String> {
         let (plan, entrances) = (self.plan?, &self.review.connections.entrances);
         let update = plan
             .update_of(place(plan, change)?)
@@ -62,6 +63,19 @@ impl Reviewed<'_> {
                 change.outcome == Outcome::Fails
                     || plan.and_then(|it| pending(it, change)).is_some()
             };
+            let mut harms = self
+                .review
+                .concerns
+                .iter()
+                .filter(|it| it.can_be_planned || !it.outages.is_empty());
+            if let Some(harm) = harms.find(|it| it.service == change.key)
+                && diff.succeeds()
+            {
+                return Some((
+                    key.clone(),
+                    shown(&Problem::of(harm.clone(), None).text).replace('`', ""),
+                ));
+            }
             let text = match change.outcome {
                 _ if diff.reach(Stage::Services) == Reach::Not => {
                     shown(&failure(failing_object(diff, key)?))
@@ -69,7 +83,7 @@ impl Reviewed<'_> {
                 Outcome::None => return None,
                 _ if fails() && is_told(key) => return None,
                 Outcome::Fails => shown(&failure(change)),
-                _ => line(change, plan, self.downtime(change), &shown),
+                _ => line(change, plan, self.time_down(change), &shown),
             };
             Some((key.clone(), text))
         };

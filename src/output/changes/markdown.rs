@@ -5,14 +5,16 @@ use std::io;
 use swarm_plan_core::plan::Plan;
 use termcolor::{NoColor, WriteColor};
 
+use crate::output::PlanFormat;
 use crate::output::changes::answer::{Answer, Reached};
 use crate::output::changes::blocks::{Block, Target};
 use crate::output::changes::body::{AFTER_HALT, Body};
-use crate::output::changes::{View, left, routes};
+use crate::output::changes::headline::Headline;
+use crate::output::changes::problem::ListedProblem;
+use crate::output::changes::{View, left};
 use crate::output::markdown::{Comment, code, folded, plain, with_code};
-use crate::output::plan::{causes, markdown_placement, markdown_problems};
+use crate::output::plan::{markdown_placement, markdown_problems};
 use crate::output::signs::Sign;
-use crate::output::{PlanFormat, not_checked};
 
 /// The most lines in a cell. A longer block takes several rows, so that a full comment can end between them.
 const MAX_LINES: usize = 40;
@@ -27,33 +29,56 @@ pub(super) fn write(
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
     let mut comment = Comment::default();
-    let (sign, stack) = (sign(answer.sign), plain(&answer.content.label));
-    let clause = not_checked::clause(&answer.gaps.all);
-    comment.close(&format!("### {sign} {stack}: {}{clause}\n", with_code(&answer.verdict)));
-    if let Some(remark) = answer.remark {
-        comment.close(&format!("\n{remark}\n"));
-    }
     comment.end_with(answer.gaps.markdown(view));
-    body(&Body::of(&[&answer.content]), &[&PlanText::of(answer, plan, view)?], view, &mut comment);
+    body(
+        &Body::of(&[&answer.content]),
+        answer.remark,
+        &[&PlanText::of(answer, plan, view)?],
+        view,
+        &mut comment,
+    );
     write!(out, "{}", comment.into_text())
 }
 
-/// Adds the report of one or more stacks without the verdict and the gaps.
-pub(super) fn body(body: &Body, plans: &[&PlanText], view: View, comment: &mut Comment) {
+/// Returns the lines below the sentence of a problem.
+fn details(problem: &ListedProblem) -> Vec<String> {
+    let place = problem.rule.map(|(level, rule)| {
+        format!("{}, {level} {}", code(&problem.places.join(" ")), code(rule))
+    });
+    let help = problem.help.iter().map(|it| format!("Help: {}", with_code(it)));
+    place.into_iter().chain(help).chain(problem.notes.iter().map(|it| with_code(it))).collect()
+}
+
+/// Adds the report of one or more stacks without the gaps. A `remark` follows the first line.
+pub(super) fn body(
+    body: &Body,
+    remark: Option<&str>,
+    plans: &[&PlanText],
+    view: View,
+    comment: &mut Comment,
+) {
+    let Headline { sign: verdict, label, text } = &body.headline;
+    let label = label.as_ref().map(|it| plain(it) + ": ").unwrap_or_default();
+    comment.close(&format!("### {} {label}{}\n", sign(*verdict), with_code(text)));
+    let first = body.problems.iter().take(1).flat_map(details).chain(remark.map(str::to_owned));
+    if let Some(text) = first.reduce(|all, it| format!("{all}<br>{it}")) {
+        comment.add(&format!("\n{text}\n"));
+    }
+    let others = body.problems.iter().skip(1).map(|it| {
+        let lines = [with_code(&it.sentence(body.has_several))].into_iter().chain(details(it));
+        format!("- {} {}\n", sign(it.sign), lines.collect::<Vec<_>>().join("<br>"))
+    });
+    list("Also:", others, comment);
     for text in plans.iter().flat_map(|it| &it.problems) {
         comment.add(text);
     }
-    for (title, findings) in &body.findings {
-        list(title, findings.iter().map(|it| it.first.markdown_at(&it.places)), comment);
-    }
     table(None, &body.blocks(Reached::Yes), comment);
-    for text in body.remedies.iter().copied().chain(&body.halts) {
+    for text in body.remedies.iter().copied().take_while(|_| view.placement).chain(&body.halts) {
         comment.add(&format!("\n{}\n", with_code(text)));
     }
     for (reached, title) in AFTER_HALT {
         table(Some(title), &body.blocks(reached), comment);
     }
-    list(routes::TITLE, body.routes.iter().map(|it| format!("- {}\n", plain(&it.1))), comment);
     if let Some(text) = &body.unread {
         comment.add(&format!("\n{}\n", plain(text)));
     }
@@ -95,9 +120,6 @@ impl PlanText {
         let Some(plan) = plan else { return Ok(text) };
         // The deploy does not get as far as placing tasks if it stops.
         if answer.content.halt.is_none() {
-            for (_, sign, cause) in causes(plan) {
-                text.problems.push(format!("\n{} {}\n", plain(sign), with_code(&cause)));
-            }
             text.problems.push(text_of(|out| markdown_problems(plan, &answer.swarm, out))?);
         }
         if view.placement {
@@ -162,7 +184,7 @@ fn rows(block: &Block) -> Vec<String> {
 }
 
 /// Returns the emoji for a verdict.
-pub(super) fn sign(sign: Sign) -> &'static str {
+fn sign(sign: Sign) -> &'static str {
     match sign {
         Sign::Fails => "❌",
         Sign::Risk | Sign::Unknown => "⚠️",

@@ -5,10 +5,11 @@ mod answer;
 mod blocks;
 mod body;
 mod document;
+mod draft_edits;
 mod edit;
 mod effect;
-mod file_edits;
 mod gaps;
+mod headline;
 mod html;
 mod human;
 mod left;
@@ -16,6 +17,7 @@ mod line;
 mod markdown;
 mod overview;
 mod place;
+mod problem;
 mod review;
 mod routes;
 mod table;
@@ -23,7 +25,7 @@ mod value;
 mod view;
 mod words;
 
-pub(super) use file_edits::FileEdits;
+pub(super) use draft_edits::DraftEdits;
 pub use line::service_lines;
 pub use overview::{Overview, StackChange};
 pub(crate) use review::{Refusal, Review, Reviewed};
@@ -61,7 +63,7 @@ impl Comparison<'_> {
 
     /// Writes the diff with the sections and the width of `view`.
     pub fn show(&self, format: PlanFormat, view: View, out: &mut dyn WriteColor) -> io::Result<()> {
-        Reviewed { comparison: *self, review: &Review::default() }.show(format, view, out)
+        Reviewed { comparison: *self, review: &Review::of(self) }.show(format, view, out)
     }
 
     /// Writes the diff as JSON. `undeclared` lists the running stacks without a file, each with its
@@ -71,7 +73,7 @@ impl Comparison<'_> {
         undeclared: &[(String, Vec<String>)],
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
-        Reviewed { comparison: *self, review: &Review::default() }.json_of_swarm(
+        Reviewed { comparison: *self, review: &Review::of(self) }.json_of_swarm(
             undeclared,
             &[],
             out,

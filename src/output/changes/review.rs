@@ -4,21 +4,19 @@ use std::collections::BTreeMap;
 use std::ops::Deref;
 use std::sync::Arc;
 
-use swarm_plan_core::plan::{Cause, Problem};
-
-use crate::analysis::not_checked::Kind;
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::outcome::{self, DeploySign};
+use crate::analysis::partial::findings_of_diff;
 use crate::deploy::ChangedVariable;
 use crate::deployers::command::SwarmSelection;
-use crate::output::changes::routes;
-use crate::output::changes::{Comparison, FileEdits, words};
-use crate::output::text::few;
-use crate::output::{Connections, ShownConcern, counted};
+use crate::output::changes::answer::Content;
+use crate::output::changes::headline::Headline;
+use crate::output::changes::value::SecretFilter;
+use crate::output::changes::{Comparison, DraftEdits, problem};
+use crate::output::views::concerns;
+use crate::output::{Connections, ShownConcern};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::traefik::route_change::RouteChange;
-
-use crate::rules::framework::rule::Stops;
 
 /// The parts of an outcome for which [`Comparison`] has no fields.
 #[derive(Clone, Debug, Default)]
@@ -35,8 +33,8 @@ pub(crate) struct Review {
     pub image_reasons: BTreeMap<String, &'static str>,
     /// Whether Docker refuses the old stack files, so that all services count as new.
     pub is_old_refused: bool,
-    /// The changed lines, if it does.
-    pub file_edits: FileEdits,
+    /// The edits, if it does.
+    pub draft_edits: DraftEdits,
     /// Whether the old side has the same files, so that the change is not the cause of any problem.
     pub is_untouched: bool,
     /// Whether all that keeps the deploy from succeeding did so before the change.
@@ -59,18 +57,26 @@ pub(crate) struct Review {
     pub swarm: Arc<SwarmSelection>,
 }
 
+impl Review {
+    /// Returns what follows from a comparison alone.
+    pub(super) fn of(it: &Comparison) -> Self {
+        Self {
+            concerns: concerns::of_findings(findings_of_diff(it.diff, it.sources), it.sources),
+            ..Self::default()
+        }
+    }
+}
+
 /// What an overview says about a stack whose files Docker refuses.
 #[derive(Debug)]
 pub(crate) struct Refusal {
-    /// The first mistake, with its place.
-    pub reason: String,
-    /// Whether the old version has that mistake too.
-    pub is_old: bool,
+    /// The first mistake, followed by the other findings that the change adds.
+    pub findings: Vec<ShownConcern>,
+    /// Takes the place of the first mistake if no finding has it.
+    pub dockers_error: Option<String>,
     pub is_untouched: bool,
-    /// The changed lines, if Docker also refuses the old version.
-    pub file_edits: FileEdits,
-    /// The other findings that the change adds.
-    pub added: Vec<ShownConcern>,
+    /// The edits, if Docker also refuses the old version.
+    pub draft_edits: DraftEdits,
 }
 
 /// The outcome of a deploy as `diff` shows it.
@@ -92,16 +98,9 @@ impl Reviewed<'_> {
     pub(crate) fn sign(&self) -> DeploySign {
         let concerns = self.review.concerns.iter().map(ShownConcern::sign);
         let doubted = self.review.concerns.iter().filter_map(|it| it.doubted_service.as_deref());
-        let losses = self.review.routes.iter().filter(|it| it.is_loss());
-        let concerns = concerns.chain(losses.map(|_| DeploySign::Risk));
         let is_half_read = self.review.is_inventory_half_read;
-        outcome::sign(
-            Some(self.diff),
-            self.plan.filter(|it| !is_half_read && !outcome::fails_only_for(it, doubted)),
-            concerns
-                .chain(is_half_read.then_some(DeploySign::Risk))
-                .chain([DeploySign::of_gaps(&self.review.not_checked)]),
-        )
+        let plan = self.plan.filter(|it| !is_half_read && !outcome::fails_only_for(it, doubted));
+        outcome::sign(Some(self.diff), plan, concerns)
     }
 
     /// Whether the exit code is 0: the deploy certainly finishes, and its tasks then run.
@@ -111,60 +110,13 @@ impl Reviewed<'_> {
             && self.review.adds_too_much.is_none()
     }
 
-    /// Whether Docker refuses the deploy, or a part of it.
-    pub(super) fn is_refused(&self) -> bool {
-        let stops = |it: &ShownConcern| it.breaks && it.stops == Stops::Deploy;
-        let is_refusal = |it: &Problem| matches!(it.cause, Cause::NoQuorum | Cause::Refused);
-        !self.diff.succeeds()
-            || self.review.concerns.iter().any(stops)
-            || self.plan.is_some_and(|it| it.problems().iter().any(is_refusal))
-    }
-
-    /// Returns the concerns that neither the table nor the plan covers.
-    pub(crate) fn shown(&self) -> impl Iterator<Item = &ShownConcern> {
-        let is_in_plan = |it: &ShownConcern| self.plan.is_some_and(|plan| it.is_in_plan(plan));
-        self.review.concerns.iter().filter(move |it| !it.is_in_diff && !is_in_plan(it))
-    }
-
-    pub(super) fn counts(&self) -> words::ServiceCounts {
-        words::ServiceCounts::of(self.diff, |it| self.is_down(it))
-    }
-
     /// Returns the headline, which follows the name of the stack.
     pub(crate) fn verdict(&self) -> String {
-        let clause = |is_new: bool, start: &str| match counted(
-            self.shown().filter(|it| it.is_new == is_new).map(|it| it.severity),
-        ) {
-            none if none.is_empty() => none,
-            some => format!("; {start} {}", some.replace(", ", " and ")),
-        };
-        let files = self.review.not_checked.iter().filter(|it| it.0 == Kind::ChangedFiles);
-        let files: Vec<&str> = files.flat_map(|it| it.1).map(|it| it.name.as_str()).collect();
-        let unfollowed = if files.is_empty() {
-            String::new()
-        } else {
-            format!("; the effect of the change to {} is not known", few(&files))
-        };
-        let changes = if self.review.is_old_refused {
-            "Docker no longer refuses the file".to_owned()
-        } else {
-            self.counts().to_string()
-        };
-        words::verdict(self.diff, self.plan, changes)
-            + &routes::clause(&self.review.routes)
-            + &unfollowed
-            + if self.review.is_inventory_half_read {
-                "; a part of the inventory was not understood"
-            } else {
-                ""
-            }
-            + self.review.not_checked.lost_clause()
-            + &clause(true, "the change adds")
-            + &clause(false, "the stack already had")
-            + &self
-                .review
-                .adds_too_much
-                .map(|it| format!("; fails with --fail-on {it}"))
-                .unwrap_or_default()
+        self.verdict_with(&SecretFilter::of(self.hidden))
+    }
+
+    pub(super) fn verdict_with(&self, veil: &SecretFilter) -> String {
+        let stacks = [&Content::summary(self, veil)];
+        Headline::of(&stacks, &problem::list(&stacks)).text
     }
 }

@@ -29,6 +29,8 @@ impl<'a> SecretFilter<'a> {
         ShownConcern {
             message: self.text(&concern.message),
             help: concern.help.as_ref().map(|it| self.text(it)),
+            effects: concern.effects.iter().map(|it| self.text(it)).collect(),
+            outages: concern.outages.iter().map(|it| self.text(it)).collect(),
             ..concern.clone()
         }
     }
@@ -63,17 +65,6 @@ impl<'a> SecretFilter<'a> {
             other => starred(path, name, other, 0),
         };
         self.masked(&starred)
-    }
-
-    /// Masks a line of a stack file, as if it set a variable.
-    pub(super) fn line(&self, line: &str) -> String {
-        let Some(at) = line.find([':', '=']).filter(|_| self.masks.is_some()) else {
-            return self.text(line);
-        };
-        let value = line[at + 1..].trim_start();
-        let name = line[..at].trim_matches([' ', '-', '"', '\'']);
-        let start = &line[..line.len() - value.len()];
-        self.text(&format!("{start}{}", stars(value, &leaks("Env[", name, value))))
     }
 
     fn masked(&self, value: &Value) -> Value {

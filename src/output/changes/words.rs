@@ -1,9 +1,5 @@
 //! The wording of a diff.
 
-use std::fmt;
-use std::iter::Sum;
-
-use swarm_plan_core::plan::Plan;
 use swarm_plan_core::plan::diff::{
     Change, Diff, Field, FieldNote, Halt, Object, Outcome, Reach, Remark, Stage,
 };
@@ -31,54 +27,8 @@ pub(super) fn sign(change: &Change) -> (Sign, &'static str) {
     (sign, sign.word())
 }
 
-/// Returns the headline of a diff, which follows the name of the stack. `changes` sums up what the deploy does.
-pub(super) fn verdict(diff: &Diff, plan: Option<&Plan>, changes: String) -> String {
-    if let Some(halt) = diff.halt {
-        return format!("the deploy stops at {}", refused(diff, halt));
-    }
-    let mut parts = vec![match diff.changes().any(|it| it.outcome == Outcome::Ignored) {
-        _ if !diff.is_empty() => changes,
-        true => "no changes, because Docker ignores what is different".to_owned(),
-        false => "no changes".to_owned(),
-    }];
-    if let Some(waiting) = plan.map(Plan::waiting).filter(|it| *it > 0) {
-        parts.push(format!("{} cannot run", count(waiting, "task")));
-    }
-    if let Some(risky) = diff.may_stop().next() {
-        parts.push(format!("the deploy might stop at {} {}", risky.object.word(), risky.name));
-    }
-    parts.extend(diff.changes().find_map(service_note::doubt));
-    let is_ignored = |it: &&Change| it.fields.iter().any(|it| it.outcome == Outcome::Ignored);
-    if let Some(ignored) = diff.changes().find(is_ignored).filter(|_| !diff.is_empty()) {
-        parts.push(format!(
-            "Docker ignores a change of {} {}",
-            ignored.object.word(),
-            ignored.name
-        ));
-    }
-    parts.join(", ") + &not_running(diff)
-}
-
-/// Returns a clause for the headline about services whose tasks are failing now, or an empty
-/// string.
-fn not_running(diff: &Diff) -> String {
-    let found = diff.changes().filter_map(|it| {
-        let is_failing = |it: &&Remark| matches!(it, Remark::NotRunning { error: Some(_), .. });
-        let note = it.remarks.iter().find(is_failing)?;
-        Some((&it.name, note))
-    });
-    match found.collect::<Vec<_>>().as_slice() {
-        [] => String::new(),
-        [(name, Remark::NotRunning { running: 0, .. })] => format!("; no task of {name} runs now"),
-        [(name, Remark::NotRunning { running, tasks, .. })] => {
-            format!("; {name} runs only {running} of {} now", count(*tasks, "task"))
-        }
-        more => format!("; not all tasks of {} run now", count(more.len(), "service")),
-    }
-}
-
 /// Names the objects at which the deploy can stop. Docker's random order decides which comes first.
-fn refused(diff: &Diff, halt: Halt) -> String {
+pub(super) fn refused(diff: &Diff, halt: Halt) -> String {
     let step = diff.steps.iter().filter(|it| it.stage == halt.stage).flat_map(|it| &it.changes);
     let refused: Vec<&Change> = step.filter(|it| it.outcome == Outcome::Fails).collect();
     let word = refused.first().map_or("", |it| it.object.word());
@@ -94,75 +44,10 @@ pub(super) fn may_restart(change: &Change) -> bool {
     change.fields.is_empty() || !change.fields.iter().all(|it| it.path.starts_with("Labels["))
 }
 
-/// Returns the old and the new number of replicas, if a deploy changes it without restarting tasks.
-fn scaling(change: &Change) -> Option<(u64, u64)> {
+/// Returns the old and the new number of replicas, if a deploy changes it.
+pub(super) fn scaling(change: &Change) -> Option<(u64, u64)> {
     let field = change.fields.iter().find(|it| it.outcome == Outcome::Scale)?;
-    let numbers = field.old.as_ref()?.as_u64().zip(field.new.as_ref()?.as_u64());
-    numbers.filter(|_| matches!(change.outcome, Outcome::InPlace | Outcome::Scale))
-}
-
-/// What can happen to services, in the singular and the plural.
-const EVENTS: [[&str; 2]; 7] = [
-    ["restarts", "restart"],
-    ["with downtime", "with downtime"],
-    ["might restart", "might restart"],
-    ["runs again", "run again"],
-    ["stops", "stop"],
-    ["is created", "are created"],
-    ["is removed", "are removed"],
-];
-
-/// The number of services for each of [`EVENTS`]. It is displayed as `2 services restart, 1 is created`.
-#[derive(Clone, Copy, Default)]
-pub(super) struct ServiceCounts([usize; EVENTS.len()]);
-
-impl ServiceCounts {
-    pub(super) fn of(diff: &Diff, is_down: impl Fn(&Change) -> bool) -> Self {
-        let services = || diff.changes().filter(|it| it.object == Object::Service);
-        let is_job = |it: &&Change| it.remarks.contains(&Remark::RunsAgain);
-        let with = |outcome| services().filter(move |it| it.outcome == outcome);
-        Self([
-            with(Outcome::Restart).filter(|it| !is_job(it)).count(),
-            with(Outcome::Restart).filter(|it| is_down(it)).count(),
-            with(Outcome::Unknown).filter(|it| may_restart(it)).count(),
-            with(Outcome::Restart).filter(is_job).count(),
-            services().filter(|it| matches!(scaling(it), Some((1.., 0)))).count(),
-            with(Outcome::Create).count(),
-            with(Outcome::Delete).count(),
-        ])
-    }
-
-    /// The sign of the largest change.
-    pub(super) fn sign(self) -> Sign {
-        let [restarting, .., created, _] = self.0;
-        match (restarting, created) {
-            (1.., _) => Sign::Restart,
-            (_, 1..) => Sign::Create,
-            _ => Sign::Update,
-        }
-    }
-}
-
-impl Sum for ServiceCounts {
-    fn sum<I: Iterator<Item = Self>>(all: I) -> Self {
-        all.fold(Self::default(), |sum, it| Self(std::array::from_fn(|at| sum.0[at] + it.0[at])))
-    }
-}
-
-impl fmt::Display for ServiceCounts {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let mut numbers = self.0;
-        // The row of a single service says whether it is down.
-        if let [1, down, ..] = &mut numbers {
-            *down = 0;
-        }
-        let mut events = numbers.into_iter().zip(EVENTS).filter(|it| it.0 > 0);
-        let Some((number, verb)) = events.next() else { return f.write_str("no service restarts") };
-        write!(f, "{} {}", count(number, "service"), verb[usize::from(number > 1)])?;
-        events.try_for_each(|(number, verb)| {
-            write!(f, ", {number} {}", verb[usize::from(number > 1)])
-        })
-    }
+    field.old.as_ref()?.as_u64().zip(field.new.as_ref()?.as_u64())
 }
 
 /// Describes the effect of the deploy on an object. The result follows the object's name.

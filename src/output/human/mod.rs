@@ -41,9 +41,9 @@ pub(super) fn write(
     }
     let labels = extras.map(|it| it.labels).unwrap_or_default();
     match extras.and_then(|it| it.novelty) {
-        Some(novelty) => verdict::of_change(report, novelty.verdict(report, labels, gaps), out)?,
+        Some(novelty) => verdict::of_change(report, novelty.verdict(report, labels), out)?,
         None if report.stacks.is_empty() && extras.is_some() => {
-            verdict::of_change(report, Novelty::default().verdict(report, labels, gaps), out)?;
+            verdict::of_change(report, Novelty::default().verdict(report, labels), out)?;
         }
         None => verdict::write(report, gaps, by_cause, out)?,
     }

@@ -178,7 +178,7 @@ impl<'a> PlanExtras<'a> {
             half_read_inventory: None,
             not_checked,
             blockers: &[],
-            sign: outcome::sign(None, Some(plan), None),
+            sign: outcome::sign_of_problems(plan),
             is_certain: true,
             assumed_nodes: None,
             assumed: &[],

@@ -4,17 +4,16 @@ use swarm_plan_core::hidden::Hidden;
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
 
-use crate::analysis::{Judgment, PlanRequest, Scope};
-use crate::deploy::compare::{Refused, judge_after, judge_unchanged, not_checked};
+use crate::analysis::{Judgment, PlanRequest, Prepared, Rules, Scope};
+use crate::deploy::compare::{Refused, judge_after, judge_refused, judge_unchanged, not_checked};
 use crate::deploy::old_state::{OldStack, OldState};
 use crate::deploy::review::has_only_old_failures;
 use crate::deploy::{Inputs, digests, make_names_relative};
-use crate::output::changes::FileEdits;
+use crate::output::changes::DraftEdits;
 use crate::output::views::{concerns, connections};
 use crate::output::{Checked, Comparison, Refusal, Review, Reviewed};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::Stops;
-use crate::rules::traefik::route_change;
 
 /// How a comparison is made.
 #[derive(Clone, Copy, Debug)]
@@ -55,18 +54,24 @@ pub(crate) fn compare<T>(
         }
         let comparison = Comparison { diff, plan, sources: &named, hidden: secrets };
         let old_variables = old.stack.as_ref().and_then(OldStack::environment);
-        let gaps = not_checked(inputs, old, &prepared.stack, sources, diff, plan.is_some());
+        let change = outcome.report.change.clone().unwrap_or_default();
+        let gaps =
+            not_checked(inputs, old, &prepared.stack, sources, diff, &change, plan.is_some());
         let is_untouched = old.effect.as_ref().is_some_and(|it| !it.is_touched);
-        let earlier = old.stack.as_ref().map(|it| it.routing.clone()).unwrap_or_default();
+        let is_old_refused = old.stack.as_ref().is_some_and(|it| it.is_refused);
+        let mut concerns =
+            concerns::describe(outcome, sources, is_masked.then_some(&hidden), inputs);
+        // After a refused version, each service only seems to start anew.
+        concerns.retain(|it| !is_old_refused || it.is_new || it.breaks);
         let review = Review {
-            routes: route_change::of_deploy(diff, &earlier, &prepared.stack),
+            routes: if diff.succeeds() { change.routes.clone() } else { Vec::new() },
             swarm: inputs.deploy.swarm().cloned().unwrap_or_default(),
             label: Some(inputs.deploy.label()),
             qualifier: inputs.deploy.qualifier.clone(),
             variables: old_variables
                 .map(|it| inputs.changed_variables(&prepared.stack, it))
                 .unwrap_or_default(),
-            concerns: concerns::describe(outcome, sources, is_masked.then_some(&hidden), inputs),
+            concerns,
             connections: connections::describe(
                 prepared,
                 sources,
@@ -75,8 +80,8 @@ pub(crate) fn compare<T>(
                 &[],
             ),
             image_reasons: digests::reasons(prepared, &old.running),
-            is_old_refused: old.stack.as_ref().is_some_and(|it| it.is_refused),
-            file_edits: file_edits(old, inputs, (&named, &hidden), is_masked),
+            is_old_refused,
+            draft_edits: draft_edits(old, prepared, (&named, &hidden), is_masked),
             old_gaps: old.effect.as_ref().map(|it| it.old_gaps.clone()),
             is_untouched,
             has_only_old_failures: is_untouched || has_only_old_failures(outcome),
@@ -92,19 +97,20 @@ pub(crate) fn compare<T>(
     })
 }
 
-/// Returns the changed lines of the stack files, if Docker refuses the old ones.
-fn file_edits(
+/// Returns the edits of a stack whose old files Docker refuses.
+fn draft_edits(
     old: &OldState,
-    inputs: &Inputs,
+    new: &Prepared,
     (sources, hidden): (&Sources, &Hidden),
     is_masked: bool,
-) -> FileEdits {
-    let Some(old) = old.stack.as_ref().filter(|it| it.is_refused && !inputs.in_editor) else {
-        return FileEdits::default();
+) -> DraftEdits {
+    let Some(old) = old.stack.as_ref().filter(|it| it.is_refused) else {
+        return DraftEdits::default();
     };
     let stacks = [(&old.sources, &old.hidden), (sources, hidden)]
         .map(|(sources, hidden)| Checked { hidden, ..Checked::new(sources, &[]) });
-    FileEdits::between(&stacks, [old.stack_files(), &inputs.files], is_masked)
+    let hidden = is_masked.then_some(&stacks[..]);
+    old.with_edits(new, |diff| DraftEdits::of(Comparison { diff, plan: None, sources, hidden }))
 }
 
 /// Describes stack files that Docker refuses, after the revision `old`. `dockers_error` is the reason if no finding
@@ -120,22 +126,24 @@ pub(crate) fn refusal(
     let mut outcome = Judgment::default();
     outcome.report.findings = effect.findings;
     let hidden = inputs.secrets(&refused.sources, &refused.stack);
-    let mut added =
-        concerns::describe(&outcome, &refused.sources, (!show_secrets).then_some(&hidden), inputs);
-    let stopping = added.iter().enumerate().filter(|it| it.1.breaks && it.1.stops == Stops::Deploy);
-    let first = stopping.min_by_key(|it| !it.1.is_new).map(|it| it.0).map(|it| added.remove(it));
-    added.retain(|it| it.is_new);
     let mut named = refused.sources.clone();
     make_names_relative(&mut named);
+    let edits = judge_refused(inputs, old, Rules::Verdict, |prepared, findings| {
+        outcome.report.findings.extend(findings);
+        draft_edits(old, prepared, (&named, &hidden), !show_secrets)
+    });
+    let mut findings =
+        concerns::describe(&outcome, &refused.sources, (!show_secrets).then_some(&hidden), inputs);
+    let stopping =
+        findings.iter().enumerate().filter(|(_, it)| it.breaks && it.stops == Stops::Deploy);
+    let first =
+        stopping.min_by_key(|(_, it)| !it.is_new).map(|(at, _)| at).map(|at| findings.remove(at));
+    findings.retain(|it| it.is_new);
     Refusal {
-        is_old: first.as_ref().is_some_and(|it| !it.is_new),
+        dockers_error: first.is_none().then(|| dockers_error(refused)),
+        findings: first.into_iter().chain(findings).collect(),
         is_untouched: !effect.is_touched,
-        file_edits: file_edits(old, inputs, (&named, &hidden), !show_secrets),
-        added,
-        reason: first.map_or_else(
-            || dockers_error(refused),
-            |it| format!("{} ({}:{}:{}, {})", it.message, it.path, it.line, it.column, it.rule),
-        ),
+        draft_edits: edits.unwrap_or_default(),
     }
 }
 

@@ -1,16 +1,15 @@
 //! Describes the findings that keep a deploy from getting a tick.
 
 use swarm_plan_core::hidden::Hidden;
-use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::source::Sources;
 
 use crate::analysis::Judgment;
-use crate::analysis::outcome::{Concern, DeploySign, sign};
+use crate::analysis::outcome::{Concern, DeploySign};
 use crate::deploy::review::has_check;
 use crate::deploy::{Inputs, make_names_relative};
 use crate::output::{self, Checked, ShownConcern, without_secrets};
 use crate::rules;
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::diagnostic::Diagnostic;
 use crate::rules::framework::finding::{Finding, Origin};
 use crate::rules::framework::rule::Check;
 
@@ -20,6 +19,25 @@ pub(super) fn describe(
     sources: &Sources,
     hidden: Option<&Hidden>,
     inputs: &Inputs,
+) -> Vec<ShownConcern> {
+    shown(outcome, sources, hidden, !inputs.in_editor)
+}
+
+/// Describes findings that come without a diff. Their secrets are not masked.
+pub(in crate::output) fn of_findings(
+    findings: Vec<Finding>,
+    sources: &Sources,
+) -> Vec<ShownConcern> {
+    let mut outcome = Judgment::default();
+    outcome.report.findings = findings;
+    shown(&outcome, sources, None, false)
+}
+
+fn shown(
+    outcome: &Judgment,
+    sources: &Sources,
+    hidden: Option<&Hidden>,
+    is_relative: bool,
 ) -> Vec<ShownConcern> {
     let concerns = outcome.concerns();
     if concerns.is_empty() {
@@ -31,10 +49,9 @@ pub(super) fn describe(
         findings = without_secrets(&Checked { hidden, ..Checked::new(sources, &findings) });
     }
     let mut sources = sources.clone();
-    if !inputs.in_editor {
+    if is_relative {
         make_names_relative(&mut sources);
     }
-    let of_table = sign(outcome.diff.as_ref(), None, []);
     let describe = |(concern, finding): (&Concern, Diagnostic)| {
         let span = finding.span;
         let (line, column) = output::place(&sources, span, span.start());
@@ -53,26 +70,18 @@ pub(super) fn describe(
             stops: concern.finding.stops,
             copies: concern.finding.copies(&sources),
             is_other_side: concern.finding.origin == Origin::OtherSide,
-            is_in_diff: outcome
-                .diff
-                .as_ref()
-                .is_some_and(|diff| is_in_table(concern.finding, diff, of_table)),
+            is_in_diff: rules::traits(finding.rule).is_in_diff
+                || rules::is_refusal(finding.rule, finding.severity),
+            is_of_removal: concern.finding.removed_service.is_some(),
+            harm: concern.finding.harm(),
+            effects: concern.finding.effects.clone(),
+            outages: concern.finding.outages.clone(),
+            can_be_planned: concern.finding.can_be_planned(),
             is_of_placement: is_of_placement(&finding),
             service: finding.service,
         }
     };
     concerns.iter().zip(findings).map(describe).collect()
-}
-
-/// Whether the table of the changes, which has this sign, already says the same as a finding.
-fn is_in_table(finding: &Finding, diff: &Diff, sign: DeploySign) -> bool {
-    let stops = !diff.succeeds() || diff.may_stop().next().is_some();
-    let has_row = rules::traits(finding.rule).is_in_diff;
-    (has_row || rules::is_refusal(finding.rule, finding.severity))
-        && (stops
-            || finding.severity < Severity::Error
-                && finding.conflict().is_none()
-                && sign > DeploySign::Works)
 }
 
 /// Whether a finding is about a problem that a plan explains.

@@ -2,7 +2,7 @@
 
 mod about;
 pub(crate) mod compare;
-mod concerns;
+pub(super) mod concerns;
 mod connections;
 pub(crate) mod pages;
 pub(crate) mod planned;

@@ -38,9 +38,14 @@ impl Target {
         *self != Self::default()
     }
 
+    /// Returns the most specific of its names.
+    pub(crate) fn name(&self) -> Option<&String> {
+        self.context.as_ref().or(self.host.as_ref()).or(self.environment.as_ref())
+    }
+
     /// Whether two deploys are known to go to different swarms. Only names of one kind can show that: a
     /// host, a context, a tool's name and a variable can all stand for the same swarm.
-    pub(super) fn differs_from(&self, other: &Self) -> bool {
+    pub(crate) fn differs_from(&self, other: &Self) -> bool {
         fn kind(name: &str) -> (bool, Option<&str>) {
             (name.starts_with("${"), name.split_once('/').map(|it| it.0))
         }

@@ -12,6 +12,7 @@ pub(super) mod hide;
 pub(crate) mod incoming;
 mod locate;
 pub(crate) mod networks;
+pub(crate) mod published;
 mod script;
 mod settings;
 

@@ -7,8 +7,9 @@ use rustc_hash::FxHashMap;
 
 use crate::deployers::command::SwarmSelection;
 use crate::rules::framework::assumption::decide;
+use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::diagnostic::{ALSO_HERE, Diagnostic, Label};
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::{Finding, Origin};
 use crate::rules::framework::found::{self, Found, MOST, Unlisted, place};
 
 /// The maximum number of related locations that a finding collects when duplicates are merged.
@@ -22,6 +23,8 @@ pub(crate) struct Collected {
     unlisted: Vec<Finding>,
     /// The swarm that the commands in the findings reach. `None` is the default swarm.
     pub swarm: Option<Arc<SwarmSelection>>,
+    /// What the deploy changes beyond its specs, if the state before it is known.
+    pub change: Option<Arc<ChangeFacts>>,
 }
 
 impl Collected {
@@ -108,6 +111,10 @@ pub(crate) fn merged(mut findings: Vec<Finding>) -> Vec<Finding> {
             return false;
         }
         share_fix(first, other);
+        // A rule can report a standing fault again for the deploy that runs into it.
+        if other.origin == Origin::Change {
+            (first.origin, first.is_new) = (other.origin, other.is_new);
+        }
         first.subjects.append(&mut other.subjects);
         first.identities.append(&mut other.identities);
         for label in std::mem::take(&mut other.related) {

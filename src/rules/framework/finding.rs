@@ -31,6 +31,12 @@ pub(crate) struct Finding {
     /// What it costs if it stops nothing.
     pub(super) harm: Harm,
     pub origin: Origin,
+    /// The full name of the service whose removal causes it. All findings with one such cause become one.
+    pub removed_service: Option<String>,
+    /// The messages of the other findings that it stands for.
+    pub effects: Vec<String>,
+    /// The addresses that worked before the change which adds it, and that it takes down.
+    pub outages: Vec<String>,
     /// The number of findings that it stands for, if it is beyond the limit of its rule and only counted.
     pub unlisted: Option<usize>,
     /// Whether it is an error whatever the settings say.
@@ -85,6 +91,9 @@ impl Finding {
             stops: Stops::Nothing,
             harm: Harm::Other,
             origin: Origin::State,
+            removed_service: None,
+            effects: Vec::new(),
+            outages: Vec::new(),
             unlisted: None,
             is_certain: false,
             level_if_added: None,

@@ -1,6 +1,7 @@
 //! The types that rules are made of. The public ones are re-exported at the root of the crate.
 
 pub(crate) mod assumption;
+pub(crate) mod change;
 pub(crate) mod collected;
 pub(crate) mod copies;
 pub mod diagnostic;

@@ -306,3 +306,8 @@ impl Sweep {
         (line < self.silent_until).then_some(self.reason)
     }
 }
+
+/// Returns the sentence that says how to accept a planned finding of a rule.
+pub(crate) fn acceptance(rule: &str) -> String {
+    format!("If this is planned, add above that line: `# swarm-plan: ignore[{rule}] REASON`")
+}

@@ -67,7 +67,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
+pub(crate) const TRAITS: Traits = Traits { can_be_planned: true, ..Traits::STOPS_TASKS };
 
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     for change in diff.changes().filter(|it| it.object == Object::Service) {

@@ -28,6 +28,7 @@ pub(super) mod node_service_port;
 pub(super) mod only_internal_networks;
 pub(super) mod prometheus_record_type;
 pub(super) mod random_published_port;
+pub(super) mod route_removed;
 pub(super) mod service_labels_wrong_level;
 pub(super) mod service_name_unresolvable;
 pub(super) mod static_address_ignored;

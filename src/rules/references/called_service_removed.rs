@@ -18,7 +18,7 @@
 //!     image: example/queue:2.0
 //! ```
 //!
-//! ```yaml bad also orphaned-service
+//! ```yaml bad
 //! services:
 //!   web:
 //!     image: example/shop:4.2
@@ -77,7 +77,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::BREAKS };
+pub(crate) const TRAITS: Traits =
+    Traits { needs_all_files: true, can_be_planned: true, ..Traits::BREAKS };
 
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     let (names, stack) = (lost_names(diff), deployment.stack);
@@ -95,10 +96,12 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         let Some(loss) = Loss::of(name, diff, stack) else { continue };
         let (host, caller) = (code(&call.host), code(&call.caller.full_name()));
         let message = format!("{caller} still calls {host}{}, but {}", origin(call), loss.clause);
+        let is_kept = diff.specs.services.values().any(|it| it.name == name.service);
+        let draft = found.draft().of_removed((!is_kept).then_some(name.service));
         let finding = match loss.span.or_else(|| services_key(stack)) {
-            _ if is_own => found.report_call(call, message),
+            _ if is_own => draft.report_call(call, message),
             Some(span) if reported.insert((&call.caller, name.service)) => {
-                found.report(span, message)
+                draft.report(span, message)
             }
             _ => continue,
         };
@@ -146,8 +149,9 @@ impl Loss {
         else {
             let is_deleted =
                 changes().any(|it| it.name == name.service && it.outcome == Outcome::Delete);
+            let fate = if runs_on { "has left the file" } else { "is removed" };
             let (clause, help) =
-                (format!("{service} is removed"), "change the caller, or keep the service");
+                (format!("{service} {fate}"), "change the caller, or keep the service");
             return (runs_on || is_deleted).then_some(Self { clause, help, span: None, runs_on });
         };
         let (clause, help) =

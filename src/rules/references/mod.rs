@@ -1,8 +1,10 @@
 //! Rules for references to things that do not exist, and for unused definitions.
 
+pub(super) mod called_port_closed;
 pub(super) mod called_service_removed;
 pub(super) mod config_must_be_writable;
 pub(super) mod config_path_not_read;
+pub(super) mod deploy_input_missing;
 pub(super) mod localhost_for_service;
 pub(super) mod missing_external_volume;
 pub(super) mod misspelt_host;

@@ -1,5 +1,7 @@
 //! Rules for updates, health checks and restarts.
 
+pub(super) mod change_effect_unknown;
+pub(super) mod deploy_destination_changed;
 pub(super) mod deploy_waits_for_one_shot;
 pub(super) mod first_health_check_late;
 pub(super) mod healthcheck_localhost;
@@ -8,6 +10,7 @@ pub(super) mod healthcheck_port_mismatch;
 pub(super) mod healthcheck_through_proxy;
 pub(super) mod healthcheck_tool_missing;
 pub(super) mod host_port_start_first;
+pub(super) mod image_overwritten;
 pub(super) mod job_runs_again;
 pub(super) mod one_shot_repeated;
 pub(super) mod orphaned_service;
@@ -19,6 +22,7 @@ pub(super) mod rollback_config_missing;
 pub(super) mod scale_overwritten;
 pub(super) mod scheduler_many_replicas;
 pub(super) mod server_stays_down;
+pub(super) mod service_not_running;
 pub(super) mod service_without_healthcheck;
 pub(super) mod shell_as_first_process;
 pub(super) mod single_writer_start_first;

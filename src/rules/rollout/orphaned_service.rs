@@ -39,9 +39,10 @@
 //! docker/cli, `cli/command/stack`, `--prune`. Reported in moby/moby#29898.
 
 use swarm_plan_core::plan::diff::{Diff, Object, Remark};
+use swarm_plan_core::source::Span;
 
-use crate::deployers::command::Command;
-use crate::rules::framework::diagnostic::Severity;
+use crate::deployers::command::{Command, SwarmSelection};
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::{guessed_stack, services_key};
 use crate::rules::words::code;
@@ -56,7 +57,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { is_in_diff: true, ..Traits::STOPS_NOTHING };
+pub(crate) const TRAITS: Traits = Traits { can_be_planned: true, ..Traits::STOPS_NOTHING };
 
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     let top = services_key(deployment.stack);
@@ -68,11 +69,8 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         });
         let Some(span) = renamed.and_then(|it| it.span).or(top) else { continue };
         let message = match renamed {
-            Some(it) => format!("{} still runs next to {}", code(&left.name), code(&it.name)),
-            None => format!(
-                "{} still runs, but the file does not contain it any more",
-                code(&left.name)
-            ),
+            Some(it) => format!("{} keeps running next to {}", code(&left.name), code(&it.name)),
+            None => format!("{} left the file, but keeps running", code(&left.name)),
         };
         let removal = Command::remove_service(
             &found.swarm(),
@@ -80,6 +78,19 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             guessed_stack(diff, deployment.stack),
         );
         let help = format!("deploy with `--prune`, or run `{removal}`");
-        found.report(span, message).help(help);
+        found.draft().of_removed(Some(&left.name)).report(span, message).help(help);
     }
+}
+
+/// Returns the finding for a stack that no file deploys any more. `swarm` is where it runs, or `None` if another
+/// deploy may have its name, so that it must not be removed.
+pub(crate) fn of_stack(name: &str, swarm: Option<&SwarmSelection>) -> Diagnostic {
+    let doubt = if swarm.is_some() { "" } else { " if it was deployed" };
+    let message = format!("no file deploys {} any more, but it keeps running{doubt}", code(name));
+    let mut finding = Diagnostic::new(RULE.id, RULE.severity, Span::default(), message);
+    finding.help(match swarm.map(|it| Command::docker(it, "stack rm").argument(name)) {
+        Some(removal) => format!("`{removal}` stops all its services; their volumes stay"),
+        None => "check under which name it runs".to_owned(),
+    });
+    finding
 }

@@ -41,13 +41,14 @@
 //!
 //! [moby/moby#29293](https://github.com/moby/moby/issues/29293).
 
+use swarm_plan_core::plan::diff::{Diff, ServiceNote};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::is_true;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::{network, networks};
-use crate::rules::words::code;
+use crate::rules::words::{code, together};
 
 pub(crate) const RULE: Rule = Rule {
     id: "stack-removed-before-deploy",
@@ -55,11 +56,25 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Rollout,
     severity: Severity::Warning,
     preset: Preset::Default,
-    check: Check::Stack(check),
+    check: Check::Several(&[Check::Stack(check), Check::Change(check_downtime)]),
     ..Rule::USUAL
 };
 
 pub(crate) const TRAITS: Traits = Traits::BREAKS;
+
+/// Reports that all services are down, also if the script waits.
+fn check_downtime(diff: &Diff, _: &Deployment, found: &mut Findings) {
+    let stopped: Vec<_> =
+        diff.changes().filter(|it| it.service_notes.contains(&ServiceNote::RemovedFirst)).collect();
+    let Some(span) = stopped.iter().find_map(|it| it.span) else { return };
+    let (is_old, names) =
+        (!found.change().adds_removal, together(stopped.iter().map(|it| it.name.as_str())));
+    found
+        .draft()
+        .of_every_restart_if(is_old)
+        .report(span, format!("`docker stack rm` stops all tasks first, and takes {names} down"))
+        .help("deploy over the running stack; an edited config or secret then needs a new name");
+}
 
 fn check(stack: &Stack, found: &mut Findings) {
     let Some((script, line)) = &stack.tool.removed_just_before else { return };

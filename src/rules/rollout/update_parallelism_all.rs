@@ -34,13 +34,14 @@
 //! SwarmKit's updater (`manager/orchestrator/update/updater.go`): with parallelism 0 it updates all
 //! tasks at the same time.
 
+use swarm_plan_core::plan::diff::{Diff, Outcome};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::{may_start_first, replicas};
 use crate::rules::words::code;
 
@@ -50,11 +51,20 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Rollout,
     severity: Severity::Warning,
     preset: Preset::Default,
-    check: Check::Service(check),
+    check: Check::Several(&[Check::Service(check), Check::Change(check_update)]),
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
+pub(crate) const TRAITS: Traits = Traits { can_be_planned: true, ..Traits::STOPS_NOTHING };
+
+/// Reports the services that this deploy takes down in that way.
+fn check_update(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
+    let restarted =
+        diff.changes().filter(|it| it.outcome == Outcome::Restart && it.replaced() == it.tasks);
+    for service in restarted.filter_map(|it| deployment.stack.service(it.key.as_ref()?)) {
+        check(service, deployment.stack, found);
+    }
+}
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some(count) = replicas(service).filter(|it| *it > 1) else { return };
@@ -64,6 +74,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         let message = format!("an update stops all {count} replicas of {name} at the same time");
         let patch = found.site(at_once.span()).and_then(|it| it.write("1"));
         let finding = found.report(at_once, message);
+        finding.service = Some(service.name.value.clone());
         finding.help("use `parallelism: 1`, or `order: start-first`");
         finding.fix(Patch::risky(patch, "use `parallelism: 1`"));
         if at_once.value == 0 {

@@ -11,6 +11,7 @@ pub(super) mod insecure_admin_interface;
 pub(super) mod no_cap_drop;
 pub(super) mod not_read_only;
 pub(super) mod plain_http_router;
+pub(super) mod route_loses_protection;
 pub(super) mod routed_without_login;
 pub(super) mod runs_as_root;
 pub(super) mod sensitive_host_mount;

@@ -62,7 +62,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { needs_registry: true, ..Traits::BREAKS };
+pub(crate) const TRAITS: Traits =
+    Traits { needs_registry: true, is_of_restart: true, ..Traits::BREAKS };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(known) = known(service).filter(Known::is_keeper) else { return };

@@ -1,5 +1,6 @@
 //! Rules for parts of a deploy that the swarm refuses.
 
+pub(super) mod change_ignored;
 pub(super) mod config_content_changed;
 mod content;
 pub(super) mod network_of_another_stack;

@@ -1,22 +1,18 @@
 //! The addresses that Traefik serves, with the service, the login and the TLS of each.
 
-use std::collections::BTreeMap;
-
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::derived::Derived;
-use swarm_plan_core::stack::neighbors::Neighbors;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::calls::ServiceId;
 use crate::rules::calls::config::traefik::tree::Node;
 use crate::rules::traefik::complete::service_of;
 use crate::rules::traefik::fault::{Effect, Fault};
-use crate::rules::traefik::labels::{self, Protocol, Section};
+use crate::rules::traefik::labels::{Protocol, Section};
 use crate::rules::traefik::matchers::Requests;
 use crate::rules::traefik::resolve::Parts;
 use crate::rules::traefik::select::Selection;
 use crate::rules::traefik::tables::{proxies, readers};
-use crate::rules::traefik::view::{Definition, Entry, Link, Member, Seen, View};
+use crate::rules::traefik::view::{Definition, Entry, Member, Seen, View};
 use crate::rules::traefik::{judge, merge};
 
 /// A protection: the types of middleware that give it, and words that suggest it in the name of an unknown one.
@@ -65,6 +61,17 @@ pub(crate) struct Route {
     /// Whether only some client addresses get through.
     pub filter: Presence,
     pub tls: Presence,
+    /// The name of the router.
+    pub router: String,
+    /// The service with the labels of the router; `None` if a file of the proxy has it.
+    pub owner: Option<ServiceId>,
+    /// The services that define its middlewares and its other parts.
+    pub suppliers: Vec<ServiceId>,
+    pub proxy: Option<ServiceId>,
+    /// The ports of its entry points, inside the container of the proxy.
+    pub ports: Vec<u16>,
+    /// Whether a file of the proxy has the router or one of its parts.
+    pub uses_file: bool,
 }
 
 fn has_guard(parts: &Parts, (kinds, words): Guard) -> Presence {
@@ -120,10 +127,12 @@ impl View {
                 Some(found) => entry.filter(is_own).or(found.entry),
                 None => entry.filter(|_| !service.contains('@')),
             };
-        let full_name = |stack: Option<&str>, service: &str| {
-            ServiceId { stack: stack.unwrap_or(name).to_owned(), service: service.to_owned() }
-                .full_name()
+        let id = |stack: Option<&str>, service: &str| ServiceId {
+            stack: stack.unwrap_or(name).to_owned(),
+            service: service.to_owned(),
         };
+        let full_name = |stack: Option<&str>, service: &str| id(stack, service).full_name();
+        let id_of = |it: &Entry| id(it.stack.as_deref(), &it.service);
         let of_proxy = self.seen.as_ref().filter(|_| service.ends_with("@internal"));
         let target = holder.map(|it| full_name(it.stack.as_deref(), &it.service));
         let target = target
@@ -150,6 +159,13 @@ impl View {
             filter: has_guard(&parts, FILTER).max(Presence::of(requests.has_client_filter, false)),
             tls: Presence::of(has_tls, may_have_tls),
             requests,
+            router: object.name().to_owned(),
+            owner: entry.map(id_of),
+            suppliers: parts.known.iter().filter_map(|it| it.entry).map(id_of).collect(),
+            proxy: self.seen.as_ref().map(|it| id(it.stack.as_deref(), &it.proxy.service.name)),
+            ports: points.iter().filter_map(|it| Some(it.address?.port)).collect(),
+            uses_file: parts.known.iter().any(|it| it.entry.is_none())
+                || options().any(|it| it.has("http")),
         };
         let all = if object.protocol == Protocol::Udp {
             vec![Requests::default()]
@@ -175,16 +191,16 @@ impl View {
     }
 }
 
-fn routes(
+/// Returns the routes that `proxies` serve for these services of the swarm of a stack called `name`.
+pub(super) fn routes(
     proxies: &[Seen],
     members: &[Member],
-    links: &[Link],
     name: &str,
     stack: &Stack,
 ) -> Vec<Route> {
     let mut all = Vec::new();
     for seen in readers(proxies) {
-        let view = View::new(seen, members, links.to_vec(), stack);
+        let view = View::new(seen, members, Vec::new(), stack);
         all.extend(view.routers().flat_map(|it| view.routes_of(it, name, stack)));
     }
     all
@@ -199,52 +215,5 @@ pub(crate) fn to_services(
 ) -> Vec<Route> {
     let members: Vec<_> =
         services.iter().map(|it| Member::of(it.1, Some(it.0).filter(|it| *it != name))).collect();
-    routes(&proxies(&stack.surroundings.routing, stack), &members, &[], name, stack)
-}
-
-/// A stack before or after a deploy.
-pub(super) struct State<'a> {
-    /// The labels of its services, by their keys.
-    pub services: BTreeMap<&'a str, &'a BTreeMap<String, String>>,
-    /// Its proxies. If they were not read, those of the current files count.
-    pub routing: &'a Derived,
-}
-
-/// Returns the routes that a deploy of a stack called `name` can change, before and after it.
-pub(super) fn around_deploy(states: [&State; 2], name: &str, stack: &Stack) -> [Vec<Route>; 2] {
-    let proxies = states.map(|it| proxies(it.routing, stack));
-    let has_proxy = proxies.iter().flatten().any(|it| it.stack.is_none());
-    let [old, new] = states.map(|it| {
-        let routed = it.services.iter().filter(|it| it.1.keys().any(|it| labels::is_label(it)));
-        routed.flat_map(|(key, all)| {
-            all.iter().filter(|it| !it.0.starts_with("com.docker.")).map(move |it| (key, it))
-        })
-    });
-    if !has_proxy && old.eq(new) {
-        return Default::default();
-    }
-    let written = states
-        .map(|it| it.services.iter().map(|it| (*it.0, labels::of_spec(it.1))).collect::<Vec<_>>());
-    // Both sides need the same services of other stacks.
-    let decoded =
-        states.iter().flat_map(|it| it.services.values()).map(|it| labels::Labels::of_spec(it));
-    let links: Vec<_> = decoded.flat_map(|it| Link::of(&it)).collect();
-    let neighbors = if has_proxy { stack.neighborhood().all() } else { Neighbors::default() };
-    let stacks = neighbors.0.iter().map(|it| &it.stack);
-    [0, 1].map(|side| {
-        let own = written[side].iter().map(|(service, labels)| Member {
-            service,
-            stack: None,
-            labels,
-            has_tasks: true,
-            is_tied: true,
-        });
-        let others = stacks
-            .clone()
-            .flat_map(|it| it.services.iter().map(|own| Member::of(&own.service, Some(&it.name))));
-        let members: Vec<_> = own.chain(others).collect();
-        let has_reader = |side: usize| proxies[side].iter().any(|it| it.proxy.may_read_services());
-        let is_blind = !has_reader(side) && has_reader(1 - side) && !proxies[side].is_empty();
-        if is_blind { Vec::new() } else { routes(&proxies[side], &members, &links, name, stack) }
-    })
+    routes(&proxies(&stack.surroundings.routing, stack), &members, name, stack)
 }

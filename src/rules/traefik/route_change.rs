@@ -3,13 +3,20 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Serialize;
-use swarm_plan_core::plan::diff::{self, Diff, Object, Outcome};
+use swarm_plan_core::hidden::Hidden;
+use swarm_plan_core::plan::diff::{Diff, Object, Outcome};
+use swarm_plan_core::secret;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::derived::Derived;
-use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 
-use crate::rules::traefik::labels::is_label;
-use crate::rules::traefik::route::{Presence, Route, State, around_deploy};
+use crate::rules::calls::ServiceId;
+use crate::rules::calls::config::traefik::tree::{has_unknown_part, may_be_equal};
+use crate::rules::traefik::proxy::is_traefik;
+use crate::rules::traefik::route::{Presence, Route};
+use crate::rules::traefik::side::{Resident, Side};
+
+/// A part of a path with at least this many letters and digits in a row may be a token.
+const TOKEN_LENGTH: usize = 16;
 
 /// What happens to an address.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -37,47 +44,146 @@ pub(crate) struct RouteChange {
     pub old_services: BTreeSet<String>,
     /// The services that answer after the deploy.
     pub new_services: BTreeSet<String>,
-    /// The rule from which `address` is taken.
+    /// The route before the change, or after it if it appears.
     #[serde(skip)]
-    pub rule: String,
+    pub route: Route,
+    /// The service whose edit causes it.
+    #[serde(skip)]
+    pub cause: Option<ServiceId>,
+    /// The published port of the proxy that closes, if that is how it goes.
+    #[serde(skip)]
+    pub closed_port: Option<u32>,
+    /// The address as a finding can name it, without secrets.
+    #[serde(skip)]
+    pub name: String,
+    /// Whether a finding about a fault already reports it.
+    #[serde(skip)]
+    pub is_explained: bool,
 }
 
 impl RouteChange {
     pub(crate) fn is_loss(&self) -> bool {
         self.change < RouteEvent::Moves
     }
+
+    /// Keeps the secrets of an earlier state out of its name. Reports mask only those of today's files.
+    pub(crate) fn hide(&mut self, hidden: &Hidden) {
+        if hidden.values.iter().any(|it| !it.is_empty() && self.route.rule.contains(it)) {
+            self.name = format!("{} (router)", self.route.router);
+        }
+    }
+
+    /// Returns the services on which the address depends.
+    pub(crate) fn services(&self) -> impl Iterator<Item = &ServiceId> + Clone {
+        let Route { owner, suppliers, proxy, .. } = &self.route;
+        owner.iter().chain(suppliers).chain(proxy)
+    }
 }
 
-/// Returns what a deploy of `stack` does to the routes, the losses first. `earlier` has the proxies of the old stack
-/// files, if there are any. Empty if the deploy does not finish.
+/// Returns the address of a route without a path that may be a secret.
+pub(super) fn public_name(route: &Route) -> String {
+    let is_token =
+        |it: &str| it.len() >= TOKEN_LENGTH && it.contains(|it: char| it.is_ascii_digit());
+    match route.address.split_once('/') {
+        Some((host, path))
+            if path.split(|it: char| !it.is_ascii_alphanumeric()).any(is_token)
+                || !secret::shapes(&route.rule).is_empty() =>
+        {
+            format!("{host}/…")
+        }
+        _ => route.address.clone(),
+    }
+}
+
+/// Returns what a deploy of only `stack` does to the routes. `earlier` has the proxies of the old stack files, if
+/// there are any. Empty if the deploy does not finish.
 pub(crate) fn of_deploy(diff: &Diff, earlier: &Derived, stack: &Stack) -> Vec<RouteChange> {
-    if !diff.succeeds() {
+    let services = || diff.changes().filter(|it| it.object == Object::Service);
+    let is_read = |path: &str| path.starts_with("Labels[") || path.starts_with("Mode");
+    let matters = services().any(|it| {
+        matches!(it.outcome, Outcome::Create | Outcome::Delete)
+            || it.fields.iter().any(|it| is_read(&it.path))
+    });
+    if !diff.succeeds() || !matters && !stack.services.iter().any(|it| is_traefik(it)) {
         return Vec::new();
     }
-    let prefix = format!("{}_", diff.name);
-    let running = diff.running.services.values().map(|it| &it.spec);
-    let own = running.filter(|it| it.labels.get(NAMESPACE_LABEL).is_some_and(|it| it == diff.name));
-    let own = own.filter(|it| it.labels.keys().any(|it| is_label(it))).filter_map(|spec| {
-        let key = spec.name.strip_prefix(&prefix)?;
-        let new = diff
-            .specs
-            .services
-            .get(key)
-            .filter(|_| spec.labels.values().any(|it| it.contains("sha256:")));
-        Some((key, new.map_or_else(|| spec.labels.clone(), |it| diff::revealed(spec, it).labels)))
-    });
-    let own: Vec<_> = own.collect();
-    let old = State { services: own.iter().map(|it| (it.0, &it.1)).collect(), routing: earlier };
-    // A service that the files no longer have keeps its routes, unless the deploy removes it.
-    let mut new = State { services: old.services.clone(), routing: &stack.surroundings.routing };
-    let removed =
-        diff.changes().filter(|it| it.object == Object::Service && it.outcome == Outcome::Delete);
-    for key in removed.filter_map(|it| it.name.strip_prefix(&prefix)) {
-        new.services.remove(key);
+    let neighbors = stack.neighborhood().all();
+    let mut new = Side::of_files(stack, diff.name, &neighbors);
+    let old = new.before(diff, earlier);
+    let prunes = services().any(|it| it.outcome == Outcome::Delete);
+    between(&old, new, &|it| prunes && it == diff.name)
+}
+
+/// Compares the routing tables of two states of a swarm, and returns the losses first. `is_pruned` says for the name
+/// of a stack whether its deploy removes the services that have left its files.
+pub(crate) fn between<'a>(
+    old: &Side<'a>,
+    mut new: Side<'a>,
+    is_pruned: &dyn Fn(&str) -> bool,
+) -> Vec<RouteChange> {
+    new.keep_running(old, is_pruned);
+    // A side without a proxy in sight is taken to have one elsewhere, unless the change removes it.
+    let was_blind = !old.has_reader() && new.has_reader() && !old.proxies.is_empty();
+    let was_replaced =
+        new.proxies.is_empty() && old.proxy_ids().iter().any(|it| new.services.contains_key(it));
+    let is_blind = old.has_reader() && !new.has_reader() && !was_replaced;
+    let mut before = if was_blind { Vec::new() } else { old.routes() };
+    let mut after = if is_blind { Vec::new() } else { new.routes() };
+    let is_edited = |id: &ServiceId| {
+        old.services.get(id).map(Resident::digest) != new.services.get(id).map(Resident::digest)
+    };
+    // A stack that may run elsewhere can have the same address, and must not hide its loss.
+    let edited = before.iter().filter(|it| it.owner.as_ref().is_some_and(is_edited));
+    let edited: BTreeSet<String> = edited.map(|it| it.address.clone()).collect();
+    let is_stranger =
+        |id: &ServiceId| old.services.get(id).is_some_and(|it| !it.is_tied) && !is_edited(id);
+    for routes in [&mut before, &mut after] {
+        routes.retain(|it| {
+            !(edited.contains(&it.address) && it.owner.as_ref().is_some_and(is_stranger))
+        });
     }
-    new.services.extend(diff.specs.services.iter().map(|it| (it.0.as_str(), &it.1.labels)));
-    let [old, new] = around_deploy([&old, &new], diff.name, stack);
-    compare(&by_address(&old), &by_address(&new))
+    let mut changes = compare(&by_address(&before), &by_address(&after));
+    let is_unread =
+        was_replaced || new.proxies.iter().any(|it| it.proxy.starts() && !it.proxy.is_complete());
+    changes.retain_mut(|change| {
+        let owners =
+            after.iter().filter(|it| it.address == change.address).flat_map(|it| &it.owner);
+        let Route { owner, suppliers, proxy, uses_file, .. } = &change.route;
+        let edited = owner.iter().chain(suppliers).chain(owners).find(|it| is_edited(it));
+        change.cause = edited.or(proxy.as_ref()).or(owner.as_ref()).cloned();
+        // What can no longer be read has not gone away.
+        !(change.is_loss() && edited.is_none() && is_unread && (*uses_file || !change.certain))
+    });
+    let gone = changes.iter().filter(|it| it.change == RouteEvent::Goes);
+    let mut gone: BTreeSet<String> = gone.map(|it| it.address.clone()).collect();
+    for route in &before {
+        if let Some(port) = closed_port(route, old, &new)
+            && gone.insert(route.address.clone())
+        {
+            let change = RouteChange::new(RouteEvent::Goes, route, &[route], &[]);
+            changes.push(RouteChange {
+                closed_port: Some(port),
+                cause: route.proxy.clone(),
+                ..change
+            });
+        }
+    }
+    changes.sort_by_key(|it| it.change);
+    changes
+}
+
+/// Returns a port under which the proxy has published a route, and that nothing publishes any more.
+fn closed_port(route: &Route, old: &Side, new: &Side) -> Option<u32> {
+    let proxy = route.proxy.as_ref()?;
+    let (before, after) =
+        (old.services.get(proxy)?.ports.as_ref()?, new.services.get(proxy)?.ports.as_ref()?);
+    let targets = if route.ports.is_empty() { &[80, 443] } else { &route.ports[..] };
+    let used =
+        before.iter().filter(|(_, target)| targets.iter().any(|it| u32::from(*it) == **target));
+    used.map(|(published, _)| *published).rfind(|port| {
+        let mut others = new.services.values().filter(|it| it.is_tied).flat_map(|it| &it.ports);
+        !after.contains_key(port) && !others.any(|it| it.contains_key(port))
+    })
 }
 
 type Addresses<'a> = BTreeMap<String, Vec<&'a Route>>;
@@ -107,22 +213,44 @@ fn targets(routes: &[&Route]) -> BTreeSet<String> {
     routes.iter().map(|it| it.target.clone()).collect()
 }
 
+impl RouteChange {
+    fn new(change: RouteEvent, route: &Route, before: &[&Route], after: &[&Route]) -> Self {
+        Self {
+            address: route.address.clone(),
+            change,
+            certain: true,
+            old_services: targets(before),
+            new_services: targets(after),
+            route: route.clone(),
+            cause: None,
+            closed_port: None,
+            name: public_name(route),
+            is_explained: false,
+        }
+    }
+}
+
 fn compare(old: &Addresses, new: &Addresses) -> Vec<RouteChange> {
     let mut changes = Vec::new();
     let mut add = |change, certain, before: &[&Route], after: &[&Route]| {
-        changes.extend(before.iter().chain(after).next().map(|route| RouteChange {
-            address: route.address.clone(),
-            change,
-            certain,
-            old_services: targets(before),
-            new_services: targets(after),
-            rule: route.rule.clone(),
-        }));
+        let first = before.iter().chain(after).next();
+        changes.extend(
+            first.map(|it| RouteChange { certain, ..RouteChange::new(change, it, before, after) }),
+        );
     };
+    let added: Vec<_> = new.iter().filter(|(address, _)| !old.contains_key(*address)).collect();
     for (address, before) in old {
+        // A variable in place of a host, or the reverse, can leave the address as it is.
+        let respelled = || {
+            let mut others =
+                added.iter().filter(|(it, _)| has_unknown_part(it) != has_unknown_part(address));
+            let found = others
+                .find(|(it, after)| may_be_equal(it, address) && targets(after) == targets(before));
+            found.map(|(_, after)| *after)
+        };
         let answers = |it: &&Vec<&Route>| !it[0].is_redirection || before[0].is_redirection;
-        let after = new.get(address).or_else(|| fallback(address, new)).filter(answers);
-        let after = after.map_or(&[][..], Vec::as_slice);
+        let after = new.get(address).or_else(|| fallback(address, new)).or_else(respelled);
+        let after = after.filter(answers).map_or(&[][..], Vec::as_slice);
         if targets(before) != targets(after) {
             if after.is_empty() || !new.contains_key(address) {
                 add(RouteEvent::Goes, true, before, after);
@@ -135,7 +263,14 @@ fn compare(old: &Addresses, new: &Addresses) -> Vec<RouteChange> {
             [&before[..], after].map(|it| it.iter().map(read).max())
         };
         let worst = |read: fn(&&Route) -> Presence| {
-            [&before[..], after].map(|it| it.iter().map(read).min())
+            // A router without the guard may be for another entry point, so each that loses it counts too.
+            let same = |old: &&Route| {
+                after.iter().find(|it| (&it.router, &it.proxy) == (&old.router, &old.proxy))
+            };
+            let mut pairs =
+                before.iter().filter_map(|old| Some([Some(read(old)), Some(read(same(old)?))]));
+            let weakened = pairs.find(|[had, has]| has < had);
+            weakened.unwrap_or_else(|| [&before[..], after].map(|it| it.iter().map(read).min()))
         };
         for (event, [had, has]) in [
             (RouteEvent::Goes, best(|it| it.presence)),
@@ -148,9 +283,8 @@ fn compare(old: &Addresses, new: &Addresses) -> Vec<RouteChange> {
             }
         }
     }
-    for (_, after) in new.iter().filter(|it| !old.contains_key(it.0)) {
+    for (_, after) in added {
         add(RouteEvent::Appears, after.iter().any(|it| it.presence == Presence::Yes), &[], after);
     }
-    changes.sort_by_key(|it| it.change);
     changes
 }

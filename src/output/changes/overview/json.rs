@@ -7,12 +7,12 @@ use serde_json::Value;
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
-use crate::output::About;
 use crate::output::changes::document::Undeclared;
 use crate::output::changes::overview::Overview;
 use crate::output::changes::overview::stack::State;
 #[cfg(test)]
 use crate::output::schema;
+use crate::output::{About, ShownConcern};
 use crate::secrecy::escape::write_json;
 
 const SCHEMA: &str = "swarm-plan/diffs/1";
@@ -28,6 +28,9 @@ struct Document<'a> {
     stacks: Vec<Entry<'a>>,
     #[cfg_attr(test, schemars(transform = schema::may_be_absent))]
     not_checked: NotChecked,
+    /// The findings that belong to none of today's stacks: about a script, a template or a removed stack.
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    findings: Vec<&'a ShownConcern>,
     /// Stacks that run and that no file of the repository has. Only if `diff --live` compares the
     /// whole swarm.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
@@ -98,6 +101,7 @@ impl Overview<'_> {
         let undeclared = Undeclared::all(undeclared);
         let not_checked = self.gaps().all;
         let standalone_services = standalone.iter().map(String::as_str).collect();
+        let loose = self.stacks.iter().flat_map(|it| &it.loose).flat_map(|it| &it.problems);
         write_json(
             out,
             &Document {
@@ -105,6 +109,7 @@ impl Overview<'_> {
                 version,
                 stacks,
                 not_checked,
+                findings: loose.flat_map(|it| &it.finding).collect(),
                 undeclared,
                 standalone_services,
             },

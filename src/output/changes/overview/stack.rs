@@ -7,40 +7,39 @@ use termcolor::Buffer;
 
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::outcome::DeploySign;
+use crate::deploy::change::LooseFinding;
 use crate::deployers::command::{Command, SwarmSelection};
 use crate::output::changes::answer::{Answer, Content};
 use crate::output::changes::document::Document;
 use crate::output::changes::gaps::Gaps;
 use crate::output::changes::markdown::PlanText;
+use crate::output::changes::problem::Problem;
 use crate::output::changes::value::SecretFilter;
-use crate::output::changes::words::ServiceCounts;
 use crate::output::changes::{Comparison, Refusal, Review, Reviewed, View};
-use crate::output::plan::{causes, nowhere, problems};
+use crate::output::plan::problems;
 use crate::output::signs::Sign;
-use crate::output::{About, PlanFormat};
+use crate::output::views::concerns;
+use crate::output::{About, PlanFormat, ShownConcern};
 
 /// The result of comparing one stack.
 pub struct StackChange {
     pub(super) about: About,
     pub(super) state: State,
-    pub(super) sign: Sign,
-    /// The one-line summary that follows its label.
-    pub(super) verdict: String,
-    /// The numbers of its services that change, if the deploy has no problem.
-    pub(super) counts: Option<ServiceCounts>,
     /// The complete report for this stack alone, in the requested format.
     pub(super) report: Vec<u8>,
     pub(super) content: Content,
     /// The problems of its plan for a terminal, and its plan for a comment.
     pub(super) problems: Vec<u8>,
     pub(super) plan: PlanText,
-    /// Whether Docker refuses the deploy, or a part of it.
-    pub(super) is_refused: bool,
-    /// Whether it has a problem, and the change does nothing to it.
+    /// Whether the command passes despite its problems.
+    pub(super) is_excused: bool,
+    /// Whether the change does nothing to it.
     pub(super) is_untouched: bool,
     /// The services that still run, if the stack was removed from the repository.
     pub(super) left: Vec<String>,
     pub(super) gaps: Gaps,
+    /// The findings of the whole change that belong to no stack. Only the first stack of an overview has them.
+    pub(super) loose: Vec<Content>,
 }
 
 /// The effect of the change on a stack.
@@ -71,7 +70,7 @@ impl StackChange {
         Self::reviewed(
             about,
             is_new,
-            &Reviewed { comparison: *it, review: &Review::default() },
+            &Reviewed { comparison: *it, review: &Review::of(it) },
             how,
             out,
         )
@@ -88,7 +87,7 @@ impl StackChange {
         let veil = SecretFilter::of(it.hidden);
         let document = Document::of(it, &veil);
         let answer = Answer::of(it, &document, &veil);
-        let state = match (answer.sign != Sign::Fails, is_new, document.summary.changes) {
+        let state = match (it.sign() != DeploySign::Fails, is_new, document.summary.changes) {
             (false, _, _) => State::Fails,
             (true, true, _) => State::New,
             (true, false, true) => State::Changed,
@@ -97,101 +96,108 @@ impl StackChange {
         it.write(&document, &answer, (format, view), &mut out)?;
         let report = out.as_slice().to_vec();
         out.clear();
-        let mut verdict = answer.verdict.clone();
-        let is_untouched = answer.sign != Sign::Works
-            && (it.review.is_untouched || has_only_old_risks(it, &answer.content));
-        let plan = it.plan.filter(|_| answer.content.halt.is_none());
-        if is_untouched {
-            verdict = problem(it, &answer.content).unwrap_or(verdict);
-        } else if format == PlanFormat::Human {
-            let causes = plan.map(causes).unwrap_or_default();
-            verdict.extend(causes.iter().flat_map(|it| ["; ", it.2.as_str()]));
-        }
-        if let Some(plan) = plan.filter(|it| format == PlanFormat::Human && !it.pending.is_empty())
-        {
+        let plan = it.plan.filter(|it| answer.content.halt.is_none() && !it.pending.is_empty());
+        if let (Some(plan), PlanFormat::Human) = (plan, format) {
             problems(plan, &answer.swarm, &mut out)?;
         }
         Ok(Self {
-            about,
-            state,
-            sign: answer.sign,
-            verdict,
-            counts: (answer.sign == Sign::Works && it.succeeds()).then(|| it.counts()),
             report,
             problems: out.into_inner(),
             plan: PlanText::of(&answer, it.plan.filter(|_| format == PlanFormat::Markdown), view)?,
-            is_refused: state == State::Fails && it.is_refused(),
-            is_untouched,
-            left: Vec::new(),
+            is_untouched: it.review.is_untouched && !answer.content.problems.is_empty()
+                || has_only_old_risks(it, &answer.content),
             content: answer.content,
             gaps: answer.gaps,
+            ..Self::new(about, state, Vec::new())
         })
     }
 
     /// Like [`Self::refused`], with the reason and what else the change does.
     pub(crate) fn refused_for(about: About, refusal: Refusal) -> Self {
-        let still = if refusal.is_old && !refusal.is_untouched { " still" } else { "" };
-        let verdict = format!("Docker{still} refuses the file: {}", refusal.reason);
-        let mut stack = Self::without_details(about, State::Refused, verdict, Vec::new());
-        stack.is_untouched = refusal.is_untouched;
-        (stack.content.rows, stack.content.findings) = (refusal.file_edits.0, refusal.added);
+        let mut findings = refusal.findings.into_iter();
+        let of_error = refusal
+            .dockers_error
+            .map(|it| Problem::failure(format!("Docker refuses the file: {it}")));
+        let first = of_error.or_else(|| {
+            let first = findings.next()?;
+            let still = if first.is_new || refusal.is_untouched { "" } else { " still" };
+            Some(Problem::of(first, Some(format!("Docker{still} refuses the file"))))
+        });
+        let problems = first.into_iter().chain(findings.map(|it| Problem::of(it, None)));
+        let mut stack = Self::new(about, State::Refused, problems.collect());
+        (stack.is_untouched, stack.content.rows) = (refusal.is_untouched, refusal.draft_edits.0);
         stack
     }
 
     /// Creates the entry for a stack that Docker refuses before it changes anything.
     pub fn refused(about: About) -> Self {
-        let verdict = "Docker refuses the file and changes nothing".to_owned();
-        Self::without_details(about, State::Refused, verdict, Vec::new())
+        let problem = Problem::failure("Docker refuses the file and changes nothing".to_owned());
+        Self::new(about, State::Refused, vec![problem])
     }
 
     /// Creates the entry for a stack that no file deploys any more. `left` names its services.
     pub fn gone(about: About, left: Vec<String>) -> Self {
-        Self::gone_from(SwarmSelection::DEFAULT, about, left)
+        let removal = Command::docker(SwarmSelection::DEFAULT, "stack rm").argument(&about.name);
+        let text = format!("no file deploys it; it runs until `{removal}`");
+        Self {
+            left,
+            ..Self::new(about, State::Gone, vec![Problem { sign: Sign::Risk, text, finding: None }])
+        }
     }
 
-    /// Like [`Self::gone`], with a command that reaches `swarm`.
-    pub(crate) fn gone_from(swarm: &SwarmSelection, about: About, left: Vec<String>) -> Self {
-        let removal = Command::docker(swarm, "stack rm").argument(&about.name);
-        let verdict = format!("no file deploys it; it runs until `{removal}`");
-        Self::without_details(about, State::Gone, verdict, left)
-    }
-
-    /// Like [`Self::gone`], for a stack whose name another deploy may have.
-    pub(crate) fn gone_without_name(about: About, left: Vec<String>) -> Self {
-        let verdict = "no file deploys it; if it was deployed, it keeps running".to_owned();
-        Self::without_details(about, State::Gone, verdict, left)
+    /// Like [`Self::gone`], if a finding of the whole change reports that.
+    pub(crate) fn removed(about: About, left: Vec<String>) -> Self {
+        let mut stack = Self { left, ..Self::new(about, State::Gone, Vec::new()) };
+        stack.content.event = Some("a stack leaves the repository");
+        stack
     }
 
     /// Creates the entry for a stack without changes or concerns, if its report is not shown.
     pub(crate) fn same(about: About) -> Self {
-        let verdict = "no changes".to_owned();
-        Self {
-            sign: Sign::Works,
-            ..Self::without_details(about, State::Unchanged, verdict, Vec::new())
-        }
+        Self::new(about, State::Unchanged, Vec::new())
     }
 
-    fn without_details(about: About, state: State, verdict: String, left: Vec<String>) -> Self {
+    fn new(about: About, state: State, problems: Vec<Problem>) -> Self {
         Self {
-            content: Content { label: about.name.clone(), ..Content::default() },
+            content: Content { label: about.name.clone(), problems, ..Content::default() },
             about,
             state,
-            sign: if state == State::Gone { Sign::Risk } else { Sign::Fails },
-            verdict,
-            counts: None,
             report: Vec::new(),
             problems: Vec::new(),
             plan: PlanText::default(),
-            is_refused: state == State::Refused,
+            is_excused: false,
             is_untouched: false,
-            left,
+            left: Vec::new(),
             gaps: Gaps::default(),
+            loose: Vec::new(),
         }
     }
 
-    /// Adds the gaps of the whole change.
-    pub(crate) fn add_gaps(&mut self, gaps: &NotChecked) {
+    /// Adds the gaps and the findings of the whole change that belong to no stack.
+    pub(crate) fn add_remainder(&mut self, gaps: &NotChecked, findings: &[LooseFinding]) {
         self.gaps.add(gaps);
+        for LooseFinding { report, .. } in findings {
+            let findings =
+                concerns::of_findings(report.findings.clone(), &report.sources).into_iter();
+            // A removed stack has no line for a comment.
+            let problems =
+                findings.map(|it| Problem::of(ShownConcern { can_be_planned: false, ..it }, None));
+            let content = Content {
+                label: report.label.clone(),
+                problems: problems.collect(),
+                ..Content::default()
+            };
+            self.loose.extend(Some(content).filter(|it| !it.problems.is_empty()));
+        }
+    }
+
+    /// Says whether the command passes despite its problems.
+    pub(crate) fn excused_if(self, is_excused: bool) -> Self {
+        Self { is_excused, ..self }
+    }
+
+    pub(super) fn sign(&self) -> Sign {
+        self.content.problems.iter().map(|it| it.sign).max().unwrap_or(Sign::Works)
     }
 
     /// Sets the label, which is the name of the stack until then.
@@ -210,7 +216,9 @@ impl StackChange {
 
     /// Whether nothing changes, and nothing needs attention.
     pub(super) fn is_unremarkable(&self) -> bool {
-        self.state == State::Unchanged && self.sign != Sign::Risk
+        self.state == State::Unchanged
+            && self.content.problems.is_empty()
+            && self.content.rows.is_empty()
     }
 
     /// Whether the overview only names the stack.
@@ -225,30 +233,7 @@ fn has_only_old_risks(it: &Reviewed, content: &Content) -> bool {
     it.succeeds()
         && !it.diff.running.is_whole
         && content.rows.is_empty()
-        && content.routes.is_empty()
         && content.left.is_empty()
         && !concerns.is_empty()
         && concerns.iter().all(|it| !it.is_new)
-        && DeploySign::of_gaps(&it.review.not_checked) == DeploySign::Works
-}
-
-/// Returns the worst problem of a stack that the change does not touch.
-fn problem(it: &Reviewed, content: &Content) -> Option<String> {
-    let refused = content.rows.iter().find(|it| it.sign == Sign::Fails);
-    let refusal = refused.map(|it| format!("{}: {}", it.name, it.effect));
-    let finding = || {
-        let mut all = content.findings.iter().chain(&it.review.concerns);
-        let worst = all.find(|finding| finding.breaks || it.succeeds())?;
-        Some(format!("{} ({}:{})", worst.message, worst.path, worst.line))
-    };
-    let pending = || {
-        let (plan, first) = it.plan.and_then(|plan| Some((plan, plan.pending.first()?)))?;
-        Some(format!(
-            "a task of {} cannot run: {}",
-            plan.services[first.service].name,
-            nowhere(plan, first)
-        ))
-    };
-    let cause = || Some(causes(it.plan?).into_iter().next()?.2);
-    refusal.or_else(pending).or_else(finding).or_else(cause)
 }

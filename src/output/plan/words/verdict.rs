@@ -59,7 +59,7 @@ pub(in crate::output::plan) fn verdict_with(
     causes.extend(dead_address_clause(plan).map(|it| (Cause::NotRunning, it)));
     causes.sort_by_key(|it| !it.0.is_fatal());
     let fatal = causes.iter().filter(|it| it.0.is_fatal()).count();
-    let sign = extras.map_or_else(|| outcome::sign(None, Some(plan), None), |it| it.sign);
+    let sign = extras.map_or_else(|| outcome::sign_of_problems(plan), |it| it.sign);
     let all = success(plan);
     let text = match (causes.first(), sign) {
         (Some((_, text)), _) if fatal > 1 => {

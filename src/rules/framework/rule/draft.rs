@@ -19,6 +19,7 @@ pub(super) struct Facts {
     pub(super) is_mild_unless_added: bool,
     pub(super) stops: Option<Stops>,
     pub(super) origin: Option<Origin>,
+    pub(super) removed_service: Option<String>,
 }
 
 /// A finding that is not reported yet.
@@ -88,6 +89,12 @@ impl<'f> Draft<'f, '_> {
     /// If `condition` holds, says that every restart brings the finding, so that this change does not add it.
     pub(crate) fn of_every_restart_if(mut self, condition: bool) -> Self {
         self.facts.origin = condition.then_some(Origin::Restart);
+        self
+    }
+
+    /// Says that the finding is one effect of taking the service with this full name out of the stack.
+    pub(crate) fn of_removed(mut self, service: Option<&str>) -> Self {
+        self.facts.removed_service = service.map(str::to_owned);
         self
     }
 

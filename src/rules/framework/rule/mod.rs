@@ -30,6 +30,7 @@ use swarm_plan_core::stack::{File, Search, Service, Stack};
 use crate::deployers::command::SwarmSelection;
 use crate::rules::calls::{Call, Calls};
 use crate::rules::framework::assumption::decide;
+use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::collected::Collected;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity, Spot};
 use crate::rules::framework::edit::Site;
@@ -212,6 +213,14 @@ impl<'a> Findings<'a> {
         }
     }
 
+    /// Returns what the deploy changes beyond its specs.
+    pub(crate) fn change(&self) -> Arc<ChangeFacts> {
+        match &self.out {
+            Sink::Collected(it) => it.change.clone().unwrap_or_default(),
+            Sink::Found(_) => Arc::default(),
+        }
+    }
+
     fn new(rule: &'static Rule, sources: &'a Sources, options: &'a Options, out: Sink<'a>) -> Self {
         let before = out.len();
         let (files, service, problem) = (&[][..], None, None);
@@ -337,6 +346,7 @@ impl<'a> Findings<'a> {
         }
         finding.level_if_added = facts.is_mild_unless_added.then_some(severity);
         finding.stated_stops = facts.stops;
+        finding.removed_service = facts.removed_service;
         finding.origin = facts.origin.unwrap_or(self.origin);
         finding.service = self.service.map(str::to_owned);
         if let Some(note) = self.problem.and_then(docker_note) {

@@ -29,6 +29,12 @@ pub(crate) struct Traits {
     pub(crate) depends_on_capacity: bool,
     /// Whether some findings need what only the registry knows about an image.
     pub(crate) needs_registry: bool,
+    /// Whether a change can have the effect on purpose, so that the findings name the comment that accepts them.
+    pub(crate) can_be_planned: bool,
+    /// Whether the harm is done each time that the tasks of the service are replaced.
+    pub(crate) is_of_restart: bool,
+    /// Whether the findings compare two versions of the repository, and hold whatever runs.
+    pub(crate) is_of_repository: bool,
 }
 
 impl Traits {
@@ -45,6 +51,9 @@ impl Traits {
         needs_visitors: false,
         depends_on_capacity: false,
         needs_registry: false,
+        can_be_planned: false,
+        is_of_restart: false,
+        is_of_repository: false,
     };
     /// The traits of a rule whose findings leave a port, a page, a secret or a node open.
     pub(crate) const EXPOSES: Self = Self { harm: Harm::Exposure, ..Self::STOPS_NOTHING };

@@ -4,6 +4,7 @@
 //!
 //! A volume is known by its name, and a local volume exists on one node. After a rename or a move
 //! to another node or stack, Docker creates a new, empty volume, and a database starts as if it were new.
+//! The same happens if its data was in a bind mount or in the task, or if it now looks in another directory.
 //!
 //! Every restart can be such a move: the old task still counts on its node, so another node that
 //! matches the constraints looks emptier to Swarm.
@@ -47,15 +48,14 @@
 //!
 //! [Volumes with a service](https://docs.docker.com/engine/storage/volumes/#start-a-service-with-volumes).
 
+mod replaced;
 mod restart;
 mod returns;
 
 use swarm_plan_core::image::repository;
 use swarm_plan_core::plan::diff::{Change, Diff, FieldNote, Object, Outcome, Remark};
-use swarm_plan_core::plan::host_directory;
 use swarm_plan_core::plan::local_volumes;
 use swarm_plan_core::source::{Named, Spanned};
-use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::neighborhood::StackName;
 use swarm_plan_core::stack::nodes::Holds;
@@ -80,7 +80,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::BREAKS;
+pub(crate) const TRAITS: Traits = Traits { can_be_planned: true, ..Traits::BREAKS };
 
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     for change in diff.changes().filter(|it| it.object == Object::Service) {
@@ -96,7 +96,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         let own =
             predecessor(change, diff).or_else(|| in_other_stack(key, new, diff, deployment.stack));
         if let Some(old) = own {
-            replaced_mounts(old, new, service, found);
+            replaced::check(old, new, service, found);
         }
         // Data belongs to a volume, whichever service has written it.
         let shares_volume = |old: &&ServiceSpec| {
@@ -150,52 +150,6 @@ fn in_other_stack<'a>(
 
 fn mounts(spec: &ServiceSpec) -> &[Mount] {
     &spec.task_template.container_spec.mounts
-}
-
-/// Returns the directory or the volume that holds the files of a mount.
-fn storage(mount: &Mount) -> &str {
-    host_directory(mount).unwrap_or(&mount.source).trim_end_matches('/')
-}
-
-/// Reports each path whose volume is replaced by another one, or by none.
-fn replaced_mounts(
-    old: &ServiceSpec,
-    new: &ServiceSpec,
-    service: &Named<Service>,
-    found: &mut Findings,
-) {
-    let data = services::known(service).and_then(|known| data_mount(service, &known));
-    for before in mounts(old).iter().filter(|it| !it.read_only && !it.source.is_empty()) {
-        let written = service.volumes.iter().find(|it| text(it.target.as_ref()) == before.target);
-        let is_data = data.is_some_and(|it| text(it.target.as_ref()) == before.target);
-        let is_unknown = Field::of(written.and_then(|it| it.source.as_ref())).is_unknown();
-        // Most bind mounts hold configuration or sockets, and no data.
-        let holds_data = before.kind == "volume" || before.kind == "bind" && is_data;
-        // An existing volume keeps its directory, even if the options name another one.
-        let is_kept = mounts(new)
-            .iter()
-            .any(|it| it.source == before.source || storage(it) == storage(before));
-        if !holds_data || is_kept || is_unknown || before.source.contains('$') {
-            continue;
-        }
-        let (name, source) = (code(&service.name.value), code(&before.source));
-        // The same key and image in another stack only suggest a move.
-        let is_guess = old.labels.get(NAMESPACE_LABEL) != new.labels.get(NAMESPACE_LABEL);
-        let name =
-            if is_guess { format!("if {} has moved here, it", code(&old.name)) } else { name };
-        let message = match mounts(new).iter().find(|it| it.target == before.target) {
-            Some(after) if !after.source.is_empty() => format!(
-                "{name} starts without its data, unless you have copied it from {source} to {}",
-                code(&after.source)
-            ),
-            _ => format!("{name} starts without its data: it no longer mounts {source}"),
-        };
-        let finding =
-            found.report(written.map_or(service.name.span(), |it| it.place.span), message);
-        finding.service = Some(service.name.value.clone());
-        finding.note("Docker creates a volume that does not exist yet, and it is empty.");
-        finding.help(format!("copy the data before the deploy, or keep {source}"));
-    }
 }
 
 /// Reports a local volume or a data directory that stays on a node which the new constraints exclude. Returns whether it did.

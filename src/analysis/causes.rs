@@ -1,0 +1,62 @@
+//! Makes one finding of those that have one cause.
+
+use std::cmp::Reverse;
+
+use indexmap::IndexMap;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Finding;
+use crate::rules::id;
+use crate::rules::traefik::route_change::{RouteChange, RouteEvent};
+
+/// The most other effects that a finding lists.
+const MAX_EFFECTS: usize = 8;
+
+/// Joins the findings about the removal of a service into the worst of them.
+pub(super) fn join_removals(findings: &mut Vec<Finding>) {
+    let mut groups: IndexMap<_, Vec<Finding>> = IndexMap::new();
+    for it in findings.extract_if(.., |it| it.removed_service.is_some() && it.unlisted.is_none()) {
+        groups.entry(it.removed_service.clone()).or_default().push(it);
+    }
+    for mut group in groups.into_values() {
+        group.sort_by_key(|it| Reverse((it.severity, it.harm())));
+        let mut worst = group.remove(0);
+        let effects = group.iter().take(MAX_EFFECTS).map(|it| it.message.clone());
+        let rest =
+            (group.len() > MAX_EFFECTS).then(|| format!("{} more", group.len() - MAX_EFFECTS));
+        for effect in effects.chain(rest) {
+            worst.note(format!("Also, {effect}."));
+            worst.effects.push(effect);
+        }
+        findings.push(worst);
+    }
+}
+
+/// Lets each finding that `is_cause` accepts stand for the `routes` that it takes down, in place of the findings
+/// about those routes. `stack` is the name of their stack.
+pub(crate) fn join_routes(
+    findings: &mut Vec<Finding>,
+    stack: &str,
+    routes: &[RouteChange],
+    is_cause: impl Fn(&Finding) -> bool,
+) {
+    let mut open: Vec<_> =
+        routes.iter().filter(|it| it.is_loss() && !it.is_explained).cloned().collect();
+    if open.is_empty() {
+        return;
+    }
+    for finding in findings.iter_mut().filter(|it| is_cause(it) && it.outages.is_empty()) {
+        finding.explain(stack, &mut open);
+    }
+    findings.retain(|finding| {
+        let is_of_loss = [id::ROUTE_REMOVED, id::ROUTE_LOSES_PROTECTION].contains(&finding.rule);
+        let is_about = |it: &RouteChange| {
+            it.key_in(stack) == finding.service.as_deref()
+                && (it.change == RouteEvent::Goes) == (finding.rule == id::ROUTE_REMOVED)
+        };
+        // The settings can make a loss an error, which its cause may not be.
+        !is_of_loss
+            || finding.severity == Severity::Error
+            || open.iter().any(|it| !it.is_explained && is_about(it))
+    });
+}

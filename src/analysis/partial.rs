@@ -1,0 +1,70 @@
+//! Judges a change for which no stack is at hand.
+
+use swarm_plan_core::cluster::Cluster;
+use swarm_plan_core::plan::Policy;
+use swarm_plan_core::plan::diff::Diff;
+use swarm_plan_core::scheduler::NetworkDrivers;
+use swarm_plan_core::source::{Sources, Span};
+use swarm_plan_core::stack::Stack;
+
+use crate::analysis::judge::decide_all;
+use crate::analysis::settings::Levels;
+use crate::analysis::suppressions::directives;
+use crate::rules;
+use crate::rules::framework::change::ChangeFacts;
+use crate::rules::framework::collected::Collected;
+use crate::rules::framework::diagnostic::Diagnostic;
+use crate::rules::framework::finding::{Finding, Origin};
+use crate::rules::framework::identity::{Identity, Marked};
+use crate::rules::framework::rule::{Deployment, Options, Subjects};
+use crate::rules::framework::subject::Subject;
+use crate::rules::framework::suppression;
+
+/// Gives the finding of a change to a script or a template its level. Returns `None` if the settings or a comment in
+/// `sources` turn it off.
+pub(crate) fn finding_in_file(
+    diagnostic: Diagnostic,
+    sources: &Sources,
+    levels: &Levels,
+) -> Option<Finding> {
+    if levels.is_off(rules::find(diagnostic.rule)?.rule) {
+        return None;
+    }
+    let subject = Subject::named(&sources.get(diagnostic.span.source).name);
+    let mut finding = Finding::new(diagnostic);
+    finding.identities.push(Identity::of(&subject, Marked::default()));
+    finding.subjects.push(subject);
+    (finding.origin, finding.is_new) = (Origin::Change, true);
+    let mut findings = vec![finding];
+    decide_all(&mut findings, levels);
+    let line_of = |span: Span| sources.get(span.source).line_of(span.start());
+    suppression::silence(&mut directives(sources, &Stack::default()), line_of, &mut findings);
+    findings.pop()
+}
+
+/// Returns the findings that follow from a diff alone, as a program has it that uses the library.
+pub(crate) fn findings_of_diff(diff: &Diff, sources: &Sources) -> Vec<Finding> {
+    let deployment = Deployment {
+        cluster: &Cluster::default(),
+        stack: &Stack::default(),
+        name: diff.name,
+        specs: diff.specs,
+        all: diff.specs,
+        networks: &NetworkDrivers::default(),
+        policy: &Policy::default(),
+        schedule: None,
+        diff: Some(diff),
+    };
+    let mut found = Collected::default();
+    found.change = Some(ChangeFacts { is_asked: true, ..ChangeFacts::default() }.into());
+    let calls = std::sync::OnceLock::new();
+    for rule in rules::about(Subjects::CHANGES) {
+        rule.run_on_with(&deployment, None, &calls, sources, &Options::default(), &mut found);
+    }
+    let mut findings = found.into_vec();
+    decide_all(&mut findings, &Levels::default());
+    for finding in &mut findings {
+        finding.is_new = finding.origin == Origin::Change;
+    }
+    findings
+}

@@ -1,0 +1,122 @@
+//! The findings of a change that belong to none of today's stacks: about a command, a template or a removed stack.
+
+use std::path::{Path, PathBuf};
+
+use swarm_plan_core::source::{Files, Sources, Span, decode};
+
+use crate::analysis::not_checked::Kind;
+use crate::analysis::partial::finding_in_file;
+use crate::deploy::change::lost::BrokenCommand;
+use crate::deploy::change::{Change, Request};
+use crate::deploy::report::StackReport;
+use crate::deploy::{StackDeploy, full_path, relative};
+use crate::repository::disk::Disk;
+use crate::repository::project::{Inventories, Project};
+use crate::rules;
+use crate::rules::framework::diagnostic::Diagnostic;
+
+/// One such finding, in the form of the report of a stack.
+#[derive(Clone, Debug)]
+pub(crate) struct LooseFinding {
+    /// Stands for the file, and has its settings.
+    pub deploy: StackDeploy,
+    pub report: StackReport,
+}
+
+/// A finding before its level is known.
+struct Draft {
+    diagnostic: Diagnostic,
+    /// The label of the stack that it was about, if there was one.
+    stack: Option<String>,
+    file: PathBuf,
+    /// Starts at 1.
+    line: usize,
+}
+
+impl Change {
+    /// Returns the findings about the broken `commands`, the removed stacks, and the changed files among the gaps.
+    pub(super) fn loose_findings(
+        &self,
+        request: &Request,
+        project: &mut Project,
+    ) -> Vec<LooseFinding> {
+        let mut drafts = Vec::new();
+        for BrokenCommand { script, line, file, new_name, stack, .. } in &self.broken {
+            let diagnostic = rules::missing_stack_file(script, file, new_name.as_deref());
+            drafts.push(Draft {
+                diagnostic,
+                stack: stack.clone(),
+                file: script.into(),
+                line: *line,
+            });
+        }
+        for (old, may_keep_name) in self.removed() {
+            let is_still_deployed = self
+                .broken
+                .iter()
+                .any(|it| old.files.iter().any(|file| file == Path::new(&it.file)));
+            let Some(file) = old.files.last().filter(|_| !is_still_deployed) else { continue };
+            let swarm = (!may_keep_name).then(|| old.swarm().cloned().unwrap_or_default());
+            let diagnostic = rules::orphaned_stack(&old.stack_name(), swarm.as_deref());
+            drafts.push(Draft {
+                diagnostic,
+                stack: Some(old.label()),
+                file: file.clone(),
+                line: 1,
+            });
+        }
+        for gap in self
+            .gaps
+            .iter()
+            .filter(|(kind, _)| *kind == Kind::ChangedFiles)
+            .flat_map(|(_, gaps)| gaps)
+        {
+            let diagnostic = rules::unknown_effect(gap.name.clone());
+            drafts.push(Draft { diagnostic, stack: None, file: PathBuf::from(&gap.name), line: 1 });
+        }
+        drafts.into_iter().filter_map(|it| it.decide(request, project)).collect()
+    }
+}
+
+impl Draft {
+    /// Applies the settings and the comments of its file.
+    fn decide(mut self, request: &Request, project: &mut Project) -> Option<LooseFinding> {
+        let (name, path) = (self.file.display().to_string(), full_path(&self.file));
+        let label = self.stack.unwrap_or_else(|| name.clone());
+        let text = Disk.read(&path).ok().and_then(|it| decode(it).ok()).unwrap_or_default();
+        let bare =
+            StackDeploy { files: vec![path], name: Some(label.clone()), ..StackDeploy::default() };
+        let mut deploy =
+            bare.clone().configured_in(project, &mut Inventories::default(), &Disk).unwrap_or(bare);
+        (request.apply_options)(&mut deploy);
+
+        let mut sources = Sources::default();
+        let id = sources.add(name, text);
+        let source = sources.get(id);
+        let line = self.line.min(source.lines()).saturating_sub(1);
+        let range = source.line_range(line);
+        self.diagnostic.span = Span::new(id, range.start, range.end);
+        let mut finding = finding_in_file(self.diagnostic, &sources, &deploy.levels)?;
+
+        // The secrets of such a file are not located, so a report gets only the words of the deploy command.
+        let (before, command) = split_command(&source.text[range]);
+        let start = "\n".repeat(line) + &" ".repeat(before.chars().count());
+        finding.span = Span::new(id, start.len(), start.len() + command.len());
+        let text = format!("{start}{command}\n");
+        sources.replace(id, text);
+        Some(LooseFinding {
+            deploy: deploy.map_paths(relative),
+            report: StackReport::of_file(label, sources, finding),
+        })
+    }
+}
+
+/// Returns the text before `stack deploy` in a line, and that command as far as it has only plain words.
+fn split_command(line: &str) -> (&str, &str) {
+    let Some(start) = line.find("docker stack deploy").or_else(|| line.find("stack deploy")) else {
+        return ("", "");
+    };
+    let command =
+        line[start..].split(['&', '|', ';', '#', '<', '>', '(', '`']).next().unwrap_or_default();
+    (&line[..start], command.trim_end())
+}

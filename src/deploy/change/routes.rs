@@ -1,0 +1,154 @@
+//! Compares the routes of each swarm once, and gives each difference to the stack that causes it.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::neighbors::Neighbors;
+
+use crate::deploy::change::Relation;
+use crate::deploy::change::base::{Base, Past};
+use crate::deploy::footprint::Loaded;
+use crate::deploy::report::{Report, StackReport, Stacks};
+use crate::deploy::{StackDeploy, Workspace};
+use crate::rules::framework::finding::Finding;
+use crate::rules::framework::rule::Stops;
+use crate::rules::reach::Proxy;
+use crate::rules::traefik;
+use crate::rules::traefik::route_change::{self, RouteChange};
+use crate::rules::traefik::side::Side;
+
+/// The changed routes, by the indexes of today's stacks that cause them.
+type Changes = BTreeMap<usize, Vec<RouteChange>>;
+
+/// A stack whose labels or proxies may have changed.
+struct Edited<'a> {
+    name: String,
+    deploy: &'a StackDeploy,
+    report: &'a StackReport,
+    /// Its earlier report; `None` if it is new.
+    earlier: Option<&'a StackReport>,
+}
+
+/// Loads a stack with its proxies and its neighbors.
+fn load(deploy: &StackDeploy, workspace: &Workspace) -> Option<(Stack, Neighbors)> {
+    let Loaded { inputs, mut stack, .. } = Loaded::read(deploy.clone(), workspace).ok()?;
+    stack.surroundings.routing = traefik::read(&stack, &deploy.method.builds, &*inputs.disk.0);
+    stack.surroundings.neighborhood = deploy.neighbors.clone().into();
+    stack.surroundings.stack_name = inputs.name;
+    Some((stack, deploy.neighbors.all()))
+}
+
+impl Base {
+    /// Returns what the change does to the routes. A new finding of `report` takes over those that it takes down.
+    pub(super) fn routes(
+        &self,
+        earlier: &Report,
+        today: &Stacks,
+        report: &mut Report,
+        relations: &[Relation],
+    ) -> Changes {
+        let touched = report.stacks.iter().filter(|it| relations[it.index] == Relation::Touched);
+        let edited = touched.filter_map(|report| {
+            let earlier = match self.pasts[report.index] {
+                Past::Own(index) => Some(earlier.stack(index)?),
+                _ => None,
+            };
+            let is_same = report.routing.is_some()
+                && report.routing == earlier.map_or(Some(0), |it| it.routing);
+            // Docker does not get a file that it refuses, and the mistake can hide the labels.
+            let is_refused = |it: &Finding| it.is_new && it.stops == Stops::Deploy && it.is_certain;
+            let deploy = &today.chosen[report.index];
+            (!is_same && !report.findings.iter().any(is_refused)).then(|| Edited {
+                name: deploy.stack_name(),
+                deploy,
+                report,
+                earlier,
+            })
+        });
+        let mut open: Vec<_> = edited.collect();
+        // A proxy can serve several environments, so the swarms are first seen from the other stacks.
+        open.sort_by_key(|it| it.report.routing.is_some());
+        let mut changes = Changes::new();
+        while let Some(stack) = open.pop() {
+            self.compare_swarm(&stack, &mut open, today, &mut changes);
+        }
+        for stack in &mut report.stacks {
+            let deploy = &today.chosen[stack.index];
+            for finding in stack.findings.iter_mut().filter(|it| it.is_new && it.can_break_route())
+            {
+                let near =
+                    changes.iter_mut().filter(|(at, _)| !today.chosen[**at].is_apart_from(deploy));
+                finding.explain(&deploy.stack_name(), near.flat_map(|(_, routes)| routes));
+            }
+        }
+        changes
+    }
+
+    /// Compares the swarm of `stack`, and takes the stacks that it covers out of those that are still `open`.
+    fn compare_swarm<'a>(
+        &self,
+        stack: &Edited<'a>,
+        open: &mut Vec<Edited<'a>>,
+        today: &Stacks,
+        out: &mut Changes,
+    ) {
+        let Some((files, neighbors)) = load(stack.deploy, &today.workspace) else { return };
+        let earlier =
+            self.version(stack.report.index).and_then(|it| load(it, &self.stacks.workspace));
+        let new = Side::of_files(&files, &stack.name, &neighbors);
+        let old = match &earlier {
+            Some((files, neighbors)) => Side::of_files(files, &stack.name, neighbors),
+            None => new.without_stack(),
+        };
+        let proxies: BTreeSet<String> = new.proxy_ids().into_iter().map(|it| it.stack).collect();
+        let mut names: BTreeMap<&str, usize> = BTreeMap::from([(stack.name.as_str(), 1)]);
+        // A copy with other variables has only the names of its services here.
+        for it in neighbors
+            .0
+            .iter()
+            .filter(|it| it.stack.services.iter().any(|it| it.service.image.is_some()))
+        {
+            *names.entry(&it.stack.name).or_default() += 1;
+        }
+        let has_same_table = |it: &mut Edited| {
+            let others = &it.deploy.neighbors;
+            // A new stack has no neighbors in the base, so its old side says nothing about them.
+            earlier.is_some()
+                && it.name != stack.name
+                && names.get(it.name.as_str()) == Some(&1)
+                && it.deploy.qualifier.is_none()
+                && others.services(Proxy::Traefik).all(|it| proxies.contains(&it.stack.name))
+                && (it.report.routing.is_some() || others.all().0.len() <= neighbors.0.len())
+        };
+        let covered: Vec<_> = open.extract_if(.., has_same_table).collect();
+        let stacks: BTreeMap<&str, &Edited> =
+            covered.iter().chain([stack]).map(|it| (it.name.as_str(), it)).collect();
+        let is_pruned = |name: &str| {
+            stacks
+                .get(name)
+                .is_some_and(|it| it.deploy.flags().prunes() || it.deploy.method.removal.is_some())
+        };
+        for mut change in route_change::between(&old, new, &is_pruned) {
+            let cause = change.cause.as_ref().map_or(&stack.name, |it| &it.stack);
+            let owner = change.route.owner.as_ref().and_then(|it| stacks.get(it.stack.as_str()));
+            // If the cause is in another chosen stack, the comparison of its swarm reports it.
+            let is_elsewhere = || {
+                open.iter().any(|it| it.name == *cause)
+                    || out.values().flatten().any(|it| it.cause == change.cause)
+            };
+            let Some(holder) =
+                stacks.get(cause.as_str()).or_else(|| owner.filter(|_| !is_elsewhere()))
+            else {
+                continue;
+            };
+            if change.is_loss() {
+                owner
+                    .iter()
+                    .chain([&holder])
+                    .filter_map(|it| it.earlier)
+                    .for_each(|it| change.hide(it.hidden()));
+            }
+            out.entry(holder.report.index).or_default().push(change);
+        }
+    }
+}

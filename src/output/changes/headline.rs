@@ -1,0 +1,205 @@
+//! The first line of a report: one sentence about the worst effect of a change.
+
+use std::collections::BTreeMap;
+
+use indexmap::IndexSet;
+use swarm_plan_core::plan::diff::{Change, Object, Outcome, Remark};
+use swarm_plan_core::plural::count;
+
+use crate::output::changes::answer::Content;
+use crate::output::changes::problem::ListedProblem;
+use crate::output::changes::{Reviewed, words};
+use crate::output::counted;
+use crate::output::signs::Sign;
+use crate::output::text::few;
+use crate::rules::framework::diagnostic::Severity;
+
+/// The most kinds of events that the sentence names.
+const MAX_CLAUSES: usize = 3;
+
+/// What a deploy does to one object.
+#[derive(Clone, Debug)]
+pub(super) struct Effect {
+    /// Its key in the stack file.
+    name: String,
+    event: Event,
+    /// The numbers of its tasks before and after, if they differ.
+    tasks: Option<(u64, u64)>,
+    downtime: Downtime,
+}
+
+/// The kinds of effects, from the most to the least drastic.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Event {
+    Removed,
+    Stops,
+    Restarts,
+    Scales,
+    MayRestart,
+    Created,
+    RunsAgain,
+    Updated,
+    /// A network, a secret or a config changes.
+    OfObject,
+}
+
+/// What the callers of a service notice of its restart, from least to most.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Downtime {
+    Unknown,
+    None,
+    /// Some requests fail. Holds words such as `for up to 8s`.
+    Partial(String),
+    Whole(String),
+    /// Like `Whole`, for a proxy.
+    OfProxy(String),
+}
+
+impl Event {
+    /// Returns the verb for one subject, or for several.
+    fn verb(self, is_one: bool) -> &'static str {
+        let (one, several) = match self {
+            Self::Removed => ("is removed", "are removed"),
+            Self::Stops => ("stops", "stop"),
+            Self::Restarts => ("restarts", "restart"),
+            Self::Scales => ("is scaled", "are scaled"),
+            Self::MayRestart => ("might restart", "might restart"),
+            Self::Created => ("is created", "are created"),
+            Self::RunsAgain => ("runs again", "run again"),
+            Self::Updated => ("is updated without a restart", "are updated without a restart"),
+            Self::OfObject => {
+                ("changes, and no service restarts", "change, and no service restarts")
+            }
+        };
+        if is_one { one } else { several }
+    }
+}
+
+impl Reviewed<'_> {
+    /// Returns what the deploy does to each object that it changes.
+    pub(super) fn effects(&self) -> Vec<Effect> {
+        self.diff.changes().filter_map(|it| self.effect_on(it)).collect()
+    }
+
+    fn effect_on(&self, change: &Change) -> Option<Effect> {
+        let short = change.name.strip_prefix(self.diff.name).and_then(|it| it.strip_prefix('_'));
+        let mut name = change.key.as_deref().or(short).unwrap_or(&change.name).to_owned();
+        let tasks = words::scaling(change);
+        let event = match change.outcome {
+            Outcome::None | Outcome::Ignored | Outcome::Fails => return None,
+            _ if change.is_unread() => return None,
+            _ if change.object != Object::Service => {
+                name = format!("{} {name}", change.object.word());
+                Event::OfObject
+            }
+            Outcome::Delete => Event::Removed,
+            Outcome::Create => Event::Created,
+            _ if matches!(tasks, Some((1.., 0))) => Event::Stops,
+            Outcome::Restart if change.remarks.contains(&Remark::RunsAgain) => Event::RunsAgain,
+            Outcome::Restart => Event::Restarts,
+            Outcome::Unknown if words::may_restart(change) => Event::MayRestart,
+            Outcome::Scale => Event::Scales,
+            Outcome::InPlace | Outcome::Unknown => Event::Updated,
+        };
+        let downtime =
+            if event == Event::Restarts { self.downtime(change) } else { Downtime::Unknown };
+        Some(Effect { name, event, tasks, downtime })
+    }
+}
+
+fn names<'a>(effects: impl IntoIterator<Item = &'a &'a Effect>) -> Vec<&'a str> {
+    Vec::from_iter(effects.into_iter().map(|it| it.name.as_str()).collect::<IndexSet<_>>())
+}
+
+/// Describes the objects with one kind of event.
+fn clause(event: Event, effects: &[&Effect]) -> String {
+    let (all, first) = (names(effects), effects[0]);
+    let (subject, verb) = (few(&all), event.verb(all.len() == 1));
+    let is_alike = all.len() == 1 && effects.iter().all(|it| it.tasks == first.tasks);
+    let text = match (event, first.tasks) {
+        (Event::Scales, Some((old, new))) if is_alike => {
+            format!("{subject} goes from {old} to {}", count(new, "task"))
+        }
+        (Event::Restarts, Some((old, new))) if is_alike => {
+            format!("{subject} goes from {old} to {} and restarts", count(new, "task"))
+        }
+        _ => format!("{subject} {verb}"),
+    };
+    let Some(worst) = effects.iter().map(|it| &it.downtime).max() else { return text };
+    let is_hit =
+        |it: &&&Effect| std::mem::discriminant(&it.downtime) == std::mem::discriminant(worst);
+    let hit = names(effects.iter().filter(is_hit));
+    let (is, loses) = if hit.len() == 1 { ("is", "loses") } else { ("are", "lose") };
+    let is_same = effects.iter().filter(is_hit).all(|it| it.downtime == *worst);
+    let lasts = |time: &'_ str| if is_same { time.to_owned() } else { "for a while".to_owned() };
+    let end = match worst {
+        Downtime::None if effects.iter().all(|it| is_hit(&it)) => {
+            return text + " without downtime";
+        }
+        Downtime::Unknown | Downtime::None => return text,
+        Downtime::Partial(time) => format!("{loses} some requests {}", lasts(time)),
+        Downtime::Whole(time) => format!("{is} down {}", lasts(time)),
+        Downtime::OfProxy(time) => format!("{is} down with all routes {}", lasts(time)),
+    };
+    if hit.len() == all.len() {
+        format!("{text}, and {end}")
+    } else {
+        format!("{text}; {} {end}", few(&hit))
+    }
+}
+
+/// Describes a change without a problem.
+fn of_effects(stacks: &[&Content]) -> String {
+    let mut events: BTreeMap<Event, Vec<&Effect>> = BTreeMap::new();
+    for effect in stacks.iter().flat_map(|it| &it.effects) {
+        events.entry(effect.event).or_default().push(effect);
+    }
+    if events.len() > 1 {
+        events.remove(&Event::OfObject);
+    }
+    let stated: IndexSet<_> = stacks.iter().filter_map(|it| it.event).collect();
+    let clauses = events.iter().map(|(event, effects)| clause(*event, effects));
+    let clauses: Vec<_> =
+        stated.into_iter().map(str::to_owned).chain(clauses).take(MAX_CLAUSES).collect();
+    if clauses.is_empty() { "no changes".to_owned() } else { clauses.join("; ") }
+}
+
+/// The first line.
+pub(super) struct Headline {
+    pub sign: Sign,
+    /// The stacks that the sentence is about; `None` if it names them itself.
+    pub label: Option<String>,
+    pub text: String,
+}
+
+impl Headline {
+    /// Takes some stacks, and the list of their `problems`.
+    pub(super) fn of(stacks: &[&Content], problems: &[ListedProblem]) -> Self {
+        let gate = stacks
+            .iter()
+            .find_map(|it| it.fails_on)
+            .map(|it| format!("; fails with --fail-on {it}"));
+        let Some((worst, others)) = problems.split_first() else {
+            let label = few(&stacks.iter().map(|it| &it.label).collect::<Vec<_>>());
+            return Self {
+                sign: Sign::Works,
+                label: Some(label),
+                text: of_effects(stacks) + &gate.unwrap_or_default(),
+            };
+        };
+        let levels = others.iter().map(|it| it.rule.map_or(Severity::Error, |(level, _)| level));
+        let more =
+            if others.is_empty() { String::new() } else { format!(" (and {})", counted(levels)) };
+        let gate = if worst.sign == Sign::Fails { None } else { gate };
+        Self {
+            sign: worst.sign,
+            label: worst.label(),
+            text: format!("{}{more}{}", worst.text, gate.unwrap_or_default()),
+        }
+    }
+
+    /// Returns the line without its sign.
+    pub(super) fn sentence(&self) -> String {
+        self.label.as_ref().map_or_else(|| self.text.clone(), |it| format!("{it}: {}", self.text))
+    }
+}

@@ -1,0 +1,243 @@
+//! The findings of a change as its report lists them, each with what it leads to. The worst is the first line.
+
+use std::cmp::Reverse;
+
+use indexmap::{IndexMap, IndexSet};
+use rustc_hash::{FxHashMap, FxHashSet};
+use swarm_plan_core::plan::Cause;
+use swarm_plan_core::plan::diff::Outcome;
+use swarm_plan_core::plural::count;
+
+use crate::analysis::outcome::{DeploySign, failures};
+use crate::output::changes::answer::Content;
+use crate::output::changes::place::Places;
+use crate::output::changes::value::SecretFilter;
+use crate::output::changes::{Reviewed, words};
+use crate::output::concern::ShownConcern;
+use crate::output::plan::causes;
+use crate::output::signs::Sign;
+use crate::output::text::{few, listed};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Harm, Stops};
+use crate::rules::framework::suppression::acceptance;
+
+/// Something that keeps a stack from getting a tick.
+#[derive(Clone, Debug)]
+pub(super) struct Problem {
+    pub sign: Sign,
+    /// One sentence with its subject and its effect.
+    pub text: String,
+    /// `None` if the deploy fails although no finding says so, because its rule is turned off.
+    pub finding: Option<ShownConcern>,
+}
+
+impl Problem {
+    /// Takes a finding whose secrets are masked. `effect` is what it does to the deploy.
+    pub(super) fn of(finding: ShownConcern, effect: Option<String>) -> Self {
+        let outage = || {
+            let verb = if finding.outages.len() == 1 { "goes" } else { "go" };
+            let verb = if finding.breaks { verb } else { "may go" };
+            (!finding.outages.is_empty()).then(|| format!("{} {verb} down", few(&finding.outages)))
+        };
+        let effect = effect.or_else(outage).map(|it| it + ": ").unwrap_or_default();
+        let text = format!("{effect}{}", finding.message);
+        Self { sign: finding.sign().into(), text, finding: Some(finding) }
+    }
+
+    /// Returns a failure for which there is no finding.
+    pub(super) fn failure(text: String) -> Self {
+        Self { sign: Sign::Fails, text, finding: None }
+    }
+
+    /// Orders problems from the mildest to the worst.
+    fn rank(&self) -> (Sign, bool, Severity, Harm) {
+        match &self.finding {
+            Some(it) => (self.sign, it.is_new, it.severity, it.harm),
+            None => (self.sign, true, Severity::Error, Harm::Refusal),
+        }
+    }
+}
+
+impl Reviewed<'_> {
+    /// Returns the problems of the deploy.
+    pub(super) fn problems(&self, veil: &SecretFilter) -> Vec<Problem> {
+        let mut stop = self
+            .diff
+            .halt
+            .map(|it| format!("the deploy stops at {}", words::refused(self.diff, it)));
+        let mut problems = Vec::new();
+        for finding in &self.review.concerns {
+            let effect = match finding.stops {
+                Stops::Deploy if finding.breaks => {
+                    stop.take().map(|_| "the deploy stops".to_owned())
+                }
+                Stops::Deploy if self.diff.may_stop().next().is_some() => {
+                    Some("the deploy might stop".to_owned())
+                }
+                Stops::Tasks if finding.breaks && finding.is_of_placement => {
+                    self.pending(finding.service.as_deref())
+                }
+                _ => None,
+            };
+            problems.push(Problem::of(veil.concern(finding), effect));
+        }
+        let is_explained =
+            self.sign() < DeploySign::Fails || problems.iter().any(|it| it.sign == Sign::Fails);
+        let failure = stop.or_else(|| if is_explained { None } else { self.failure_of_plan() });
+        problems.extend(failure.map(|it| Problem::failure(veil.text(&it))));
+        problems
+    }
+
+    /// Says how many tasks of the service with this key stay pending, if any do.
+    fn pending(&self, key: Option<&str>) -> Option<String> {
+        let service = self.plan?.services.iter().find(|it| it.key.is_some() && it.key == key)?;
+        (service.missing() > 0).then(|| format!("{} cannot run", count(service.missing(), "task")))
+    }
+
+    fn failure_of_plan(&self) -> Option<String> {
+        let plan = self.plan?;
+        let first = *failures(plan).first()?;
+        match first.cause {
+            Cause::Refused => {
+                Some(format!("the deploy stops at service {}", plan.services[first.at].name))
+            }
+            Cause::Pending => {
+                let service = &plan.services[first.at];
+                Some(format!("{} of {} cannot run", count(service.missing(), "task"), service.name))
+            }
+            _ => causes(plan).into_iter().next().map(|(.., text)| text),
+        }
+    }
+
+    /// Whether the row of an object or the plan has better advice for a finding. `has_fix` says whether a row has any.
+    pub(super) fn has_better_help(&self, finding: &ShownConcern, has_fix: bool) -> bool {
+        let stops = self.diff.changes().any(|it| it.outcome == Outcome::Fails || it.may_fail());
+        finding.is_in_diff && finding.stops == Stops::Deploy && stops && has_fix
+            || self.plan.is_some_and(|it| finding.is_in_plan(it) && !it.pending.is_empty())
+    }
+}
+
+/// Problems that differ only in their places, services and stacks.
+pub(super) struct ListedProblem {
+    pub sign: Sign,
+    /// The labels of the stacks that have it.
+    pub labels: Vec<String>,
+    pub text: String,
+    pub places: Vec<String>,
+    /// The level and the rule.
+    pub rule: Option<(Severity, &'static str)>,
+    pub help: Option<String>,
+    /// Further sentences.
+    pub notes: Vec<String>,
+}
+
+impl ListedProblem {
+    /// Names its stacks. Returns `None` for a file that belongs to no stack, whose path starts the text.
+    pub(super) fn label(&self) -> Option<String> {
+        let is_file =
+            self.places.first().is_some_and(|it| it.starts_with(&format!("{}:", self.labels[0])));
+        (!is_file).then(|| few(&self.labels))
+    }
+
+    /// Returns its sentence, after its stacks if the report `has_several`.
+    pub(super) fn sentence(&self, has_several: bool) -> String {
+        match self.label() {
+            Some(label) if has_several => format!("{label}: {}", self.text),
+            _ => self.text.clone(),
+        }
+    }
+
+    /// Returns its level and its rule, such as `error[image-major-jump]`.
+    pub(super) fn code(&self) -> Option<String> {
+        self.rule.map(|(level, rule)| format!("{level}[{rule}]"))
+    }
+}
+
+/// The parts of a [`ListedProblem`] while they are collected.
+struct Alike<'a> {
+    first: &'a Problem,
+    places: Places<'a>,
+    services: IndexSet<&'a String>,
+    labels: IndexSet<&'a String>,
+}
+
+/// Returns the problems of some stacks, the worst first. Each help and each note is given once.
+pub(super) fn list(stacks: &[&Content]) -> Vec<ListedProblem> {
+    let (mut groups, mut conflicts) = (IndexMap::<_, Alike>::new(), FxHashMap::default());
+    for (label, first) in
+        stacks.iter().flat_map(|stack| stack.problems.iter().map(|it| (&stack.label, it)))
+    {
+        let finding = first.finding.as_ref();
+        let service = finding.and_then(|it| it.service.as_ref());
+        // What has the name of its stack in it is still the same finding in each stack that shares the file.
+        let is_of_line = finding.is_some_and(|it| it.copies.conflict.is_none() && stacks.len() > 1);
+        let mut text = service
+            .map_or_else(|| first.text.clone(), |it| first.text.replace(&format!("`{it}`"), ""));
+        if is_of_line {
+            text = text.replace(&format!("`{}_", label.split(' ').next().unwrap_or_default()), "`");
+        }
+        let mut key = (first.rank(), finding.map(|it| it.rule), text);
+        if let Some(conflict) = finding.and_then(|it| it.copies.conflict.as_ref()) {
+            key = conflicts.entry(conflict).or_insert(key).clone();
+        }
+        let (rank, rule, text) = key;
+        let group =
+            groups.entry((rank.0.sign(), rank.1, rank.2, rule, text)).or_insert_with(|| Alike {
+                first,
+                places: Places::default(),
+                services: IndexSet::new(),
+                labels: IndexSet::new(),
+            });
+        group.labels.insert(label);
+        group.services.extend(service);
+        if let Some(finding) = finding {
+            group.places.add(&finding.path, finding.line);
+        }
+    }
+    groups.sort_by_key(|_, it| Reverse(it.first.rank()));
+    let mut said = FxHashSet::default();
+    groups.into_values().map(|it| it.listed(&mut said)).collect()
+}
+
+impl Alike<'_> {
+    /// Leaves out the sentences that have been `said`.
+    fn listed(self, said: &mut FxHashSet<String>) -> ListedProblem {
+        let Problem { sign, text, finding } = self.first;
+        let is_named = |name: &&&String| {
+            text.contains(&format!("`{name}`")) || text.contains(&format!("_{name}`"))
+        };
+        let others: Vec<_> =
+            self.services.iter().filter(|it| !is_named(it)).map(|it| format!("`{it}`")).collect();
+        let text = match others.len() {
+            0 => text.clone(),
+            all if all == self.services.len() => format!("{text}, in {}", few(&others)),
+            _ => format!("{text}; the same goes for {}", listed(&others)),
+        };
+        let mut notes = Vec::new();
+        if let Some(it) = finding {
+            notes.extend(it.effects.iter().map(|it| format!("Also, {it}.")));
+            if !it.is_new {
+                notes.push("This is not new, but this deploy runs into it.".to_owned());
+            } else if it.severity == Severity::Error && !it.breaks {
+                notes.extend(once(
+                    "The deploy still works, so this fails only with `--fail-on error`.".to_owned(),
+                    said,
+                ));
+            }
+            notes.extend(it.can_be_planned.then(|| once(acceptance(it.rule), said)).flatten());
+        }
+        ListedProblem {
+            sign: *sign,
+            labels: self.labels.into_iter().cloned().collect(),
+            text,
+            places: self.places.all(),
+            rule: finding.as_ref().map(|it| (it.severity, it.rule)),
+            help: finding.as_ref().and_then(|it| once(it.help.clone()?, said)),
+            notes,
+        }
+    }
+}
+
+fn once(sentence: String, said: &mut FxHashSet<String>) -> Option<String> {
+    said.insert(sentence.clone()).then_some(sentence)
+}

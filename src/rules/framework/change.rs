@@ -1,0 +1,50 @@
+//! What a change does to a deploy beyond its specs. The rules that compare two states report it.
+
+use crate::rules::traefik::route_change::RouteChange;
+
+/// The facts about the change of one stack that its [`Diff`](swarm_plan_core::plan::diff::Diff) cannot show.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct ChangeFacts {
+    /// Whether the user asks about the change. Otherwise the files are only checked against a running swarm.
+    pub is_asked: bool,
+    /// What the stack does to the addresses of its swarm, the losses first.
+    pub routes: Vec<RouteChange>,
+    pub lost: Vec<LostInput>,
+    /// The paths of the changed files that may reach the stack in a way that is not known.
+    pub unfollowed: Vec<String>,
+    pub destination: Option<NewDestination>,
+    /// Whether the deploy has only now begun to remove the stack first.
+    pub adds_removal: bool,
+    /// Whether the inventory has a part that was not understood.
+    pub is_inventory_half_read: bool,
+}
+
+/// Something that a deploy needs, and lacks after a change. Paths are as the user sees them.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum LostInput {
+    File(String),
+    /// A file that Git neither tracks nor ignores, so that no clone has it.
+    Untracked(String),
+    Variable(String),
+    /// The deploy command itself. Holds the path of the script that had it.
+    Command(String),
+}
+
+/// The swarms that a stack is deployed to before and after a change.
+#[derive(Clone, Debug)]
+pub(crate) struct NewDestination {
+    /// The names of the hosts, contexts or environments. `None` is wherever the Docker client points.
+    pub old: Option<String>,
+    pub new: Option<String>,
+    /// False if both names can stand for one swarm.
+    pub is_certain: bool,
+    /// The path of the script that deploys.
+    pub script: String,
+}
+
+impl ChangeFacts {
+    /// Whether they give a rule something to report, even if the specs stay the same.
+    pub(crate) fn has_harm(&self) -> bool {
+        !self.lost.is_empty() || self.destination.is_some()
+    }
+}

@@ -1,0 +1,121 @@
+//! Address that Traefik serves goes away.
+//!
+//! ## Why
+//!
+//! Links, bookmarks and other programs still use the old address, and get a 404 or no connection. An address goes away with
+//! its router, with the last task of its service, or with the port that the proxy publishes for it.
+//!
+//! If a mistake takes the address down, the rule for that mistake reports it instead.
+//!
+//! ## Example
+//!
+//! ```yaml old.yml
+//! services:
+//!   web:
+//!     image: example/shop:4.2
+//!     deploy:
+//!       labels:
+//!         traefik.enable: "true"
+//!         traefik.http.routers.shop.rule: Host(`shop.example.org`)
+//!         traefik.http.services.shop.loadbalancer.server.port: "8000"
+//! ```
+//!
+//! ```yaml bad
+//! services:
+//!   web:
+//!     image: example/shop:4.2
+//!     deploy:
+//!       labels:
+//!         traefik.enable: "true"
+//!         traefik.http.routers.shop.rule: Host(`store.example.org`)
+//!         traefik.http.services.shop.loadbalancer.server.port: "8000"
+//! ```
+//!
+//! ## Fix
+//!
+//! Serve both addresses until nobody uses the old one:
+//!
+//! ```yaml good
+//! services:
+//!   web:
+//!     image: example/shop:4.2
+//!     deploy:
+//!       labels:
+//!         traefik.enable: "true"
+//!         traefik.http.routers.shop.rule: Host(`store.example.org`) || Host(`shop.example.org`)
+//!         traefik.http.services.shop.loadbalancer.server.port: "8000"
+//! ```
+//!
+//! ## Source
+//!
+//! The routing tables of the swarm before and after the change.
+
+use swarm_plan_core::plan::diff::Diff;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::subject::Subject;
+use crate::rules::traefik::outage::unexplained;
+use crate::rules::traefik::route_change::RouteEvent;
+use crate::rules::words::together;
+
+pub(crate) const RULE: Rule = Rule {
+    id: "route-removed",
+    summary: "address that Traefik serves goes away",
+    group: Group::Network,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Change(check),
+    ..Rule::USUAL
+};
+
+pub(crate) const TRAITS: Traits = Traits { can_be_planned: true, ..Traits::BREAKS };
+
+fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
+    let (change, stack) = (found.change(), deployment.stack);
+    for routes in unexplained(&change.routes, |it| it == RouteEvent::Goes) {
+        let first = routes[0];
+        let Some(span) = first.span(diff, stack) else { continue };
+        let is_certain = routes.iter().any(|it| it.certain);
+        let verb = match (is_certain, routes.len()) {
+            (false, _) => "may go",
+            (true, 1) => "goes",
+            (true, _) => "go",
+        };
+        let key = first.key_in(diff.name);
+        let removed =
+            key.filter(|it| stack.service(it).is_none()).map(|it| format!("{}_{it}", diff.name));
+        let (how, help) = match (first.closed_port, &removed) {
+            (Some(port), _) => (
+                format!(" on port {port}, which Traefik no longer publishes"),
+                "publish the port again",
+            ),
+            _ if !is_certain => (
+                String::new(),
+                "make sure that Traefik reads the labels, as with `traefik.enable=true`",
+            ),
+            _ if !first.new_services.is_empty() => (
+                format!(
+                    "; requests reach {} instead",
+                    together(first.new_services.iter().map(String::as_str))
+                ),
+                "keep a router for the old address",
+            ),
+            (None, Some(name)) => (
+                format!(" with {}", together([name.as_str()])),
+                "keep the service, or route the address to another",
+            ),
+            (None, None) => (String::new(), "keep serving the old address, or redirect it"),
+        };
+        let message =
+            format!("{} {verb} away{how}", together(routes.iter().map(|it| it.name.as_str())));
+        let draft = found.draft().about(Subject::named(&first.name)).of_removed(removed.as_deref());
+        let finding = if is_certain {
+            draft.report_known_part(span, message)
+        } else {
+            draft.report(span, message)
+        };
+        finding.service = key.map(str::to_owned);
+        finding.help(help);
+    }
+}

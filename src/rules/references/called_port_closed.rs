@@ -1,0 +1,147 @@
+//! Change closes a published port that is still called.
+//!
+//! ## Why
+//!
+//! A service that calls the address of a node goes through the published port. So does the Engine when it sends logs or
+//! pulls from a registry in the swarm, because it is on no overlay network. Callers outside the files are not known.
+//!
+//! ## Example
+//!
+//! ```yaml old.yml
+//! services:
+//!   collector:
+//!     image: example/collector:1.7
+//!     ports: ["24224:24224"]
+//!   web:
+//!     image: example/shop:4.2
+//!     logging:
+//!       driver: fluentd
+//!       options: {fluentd-address: "localhost:24224", fluentd-async: "true"}
+//! ```
+//!
+//! ```yaml bad
+//! services:
+//!   collector:
+//!     image: example/collector:1.7
+//!   web:
+//!     image: example/shop:4.2
+//!     logging:
+//!       driver: fluentd
+//!       options: {fluentd-address: "localhost:24224", fluentd-async: "true"}
+//! ```
+//!
+//! ## Fix
+//!
+//! Keep the port for the Engine. A service can call the name of the other on a common network instead.
+//!
+//! ```yaml good
+//! services:
+//!   collector:
+//!     image: example/collector:1.7
+//!     ports: ["24224:24224"]
+//!   web:
+//!     image: example/shop:4.2
+//!     logging:
+//!       driver: fluentd
+//!       options: {fluentd-address: "localhost:24224", fluentd-async: "true"}
+//! ```
+//!
+//! ## Source
+//!
+//! Docker manual, "Use Swarm mode routing mesh" and "Fluentd logging driver".
+
+use swarm_plan_core::plan::diff::Diff;
+use swarm_plan_core::stack::Service;
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::swarm::spec::PortConfig;
+
+use crate::rules::calls::published::{PublishedPort, Purpose};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::subject::Subject;
+use crate::rules::services::{networks, services_key};
+use crate::rules::words::{code, together};
+
+pub(crate) const RULE: Rule = Rule {
+    id: "called-port-closed",
+    summary: "change closes a published port that is still called",
+    group: Group::References,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Change(check),
+    ..Rule::USUAL
+};
+
+pub(crate) const TRAITS: Traits =
+    Traits { can_be_planned: true, needs_all_files: true, ..Traits::BREAKS };
+
+fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
+    let stack = deployment.stack;
+    for (name, old) in diff.running.services_of(diff.name) {
+        let service = name.get(diff.name.len() + 1..).and_then(|it| stack.service(it));
+        // A service that has only left the file keeps its ports.
+        if diff.left.iter().any(|it| it.name == name)
+            || service.is_some_and(|it| networks(it).contains(&"host"))
+        {
+            continue;
+        }
+        for port in old
+            .spec
+            .endpoint_spec
+            .iter()
+            .flat_map(|it| &it.ports)
+            .filter(|it| it.published_port > 0)
+        {
+            if service.into_iter().chain(&stack.services).any(|it| may_publish(it, port)) {
+                continue;
+            }
+            let (published, nodes) = (port.published_port, &deployment.cluster.nodes);
+            let users = PublishedPort { published, target: port.target_port, nodes }
+                .users(stack, found.calls());
+            let Some(purpose) = users.first().map(|it| it.purpose) else { continue };
+            let has_moved =
+                stack.neighborhood().all().services().any(|it| may_publish(&it.service, port));
+            let own = service.map(|it| it.key("ports").unwrap_or(it.name.place).span);
+            let Some(span) = own.or_else(|| services_key(stack)).filter(|_| !has_moved) else {
+                continue;
+            };
+            let names: Vec<_> = users
+                .iter()
+                .filter(|it| it.purpose == purpose)
+                .map(|it| it.service.full_name())
+                .collect();
+            let (callers, s) = (
+                together(names.iter().map(String::as_str)),
+                if names.len() == 1 { "s" } else { "" },
+            );
+            let (usage, help) = match purpose {
+                Purpose::Logs => (
+                    format!("the logs of {callers} go there"),
+                    "keep the port; the Engine is on no overlay network",
+                ),
+                Purpose::Image => (
+                    format!("the image of {callers} comes from there"),
+                    "keep the port; the Engine is on no overlay network",
+                ),
+                Purpose::Call => (
+                    format!("{callers} still call{s} it"),
+                    "keep the port, or call the service by its name on a common network",
+                ),
+            };
+            let draft = found.draft().about(Subject::named(&published.to_string()));
+            let finding = draft
+                .of_removed(service.is_none().then_some(name))
+                .report(span, format!("port {published} of {} closes, but {usage}", code(name)));
+            finding.service = service.map(|it| it.name.value.clone());
+            finding.help(help);
+        }
+    }
+}
+
+fn may_publish(service: &Service, port: &PortConfig) -> bool {
+    service.ports.iter().any(|it| {
+        it.place.is_unset()
+            || it.transport() == port.transport()
+                && Field::of(&it.published).may_be(|it| *it == port.published_port)
+    })
+}

@@ -1,0 +1,112 @@
+//! Deploy needs something that the change removes.
+//!
+//! ## Why
+//!
+//! A script that names a deleted or renamed file fails, and so does a clone that lacks a file which was never added to Git.
+//! A variable that is no longer set gets its default, or becomes empty. Files that Git ignores are not reported.
+//!
+//! ## Example
+//!
+//! This rule needs Git: `check --new`, the hook, or `diff` with a revision. `HEAD/` marks the files of the last commit.
+//!
+//! ```yaml stack.yml
+//! services:
+//!   web:
+//!     image: example/shop:4.2
+//! ```
+//!
+//! ```yaml HEAD/production.yml
+//! services:
+//!   web:
+//!     deploy: {replicas: 2}
+//! ```
+//!
+//! ```sh HEAD/deploy.sh
+//! docker stack deploy -c stack.yml -c production.yml shop
+//! ```
+//!
+//! ```sh deploy.sh bad
+//! docker stack deploy -c stack.yml -c production.yml shop
+//! ```
+//!
+//! ## Fix
+//!
+//! Restore the file, or change the command in the same commit:
+//!
+//! ```sh deploy.sh good
+//! docker stack deploy -c stack.yml shop
+//! ```
+//!
+//! ## Source
+//!
+//! docker/cli, `cli/command/stack`: the client stops if it cannot open a file.
+
+use swarm_plan_core::plan::diff::Diff;
+use swarm_plan_core::source::Span;
+
+use crate::rules::files::mention;
+use crate::rules::framework::change::LostInput;
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::subject::Subject;
+use crate::rules::services::services_key;
+use crate::rules::words::{code, path, together};
+
+pub(crate) const RULE: Rule = Rule {
+    id: "deploy-input-missing",
+    summary: "deploy needs something that the change removes",
+    group: Group::References,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Change(check),
+    ..Rule::USUAL
+};
+
+pub(crate) const TRAITS: Traits = Traits { is_of_repository: true, ..Traits::BREAKS };
+
+fn check(_: &Diff, deployment: &Deployment, found: &mut Findings) {
+    let (change, stack, mut variables) = (found.change(), deployment.stack, Vec::new());
+    for input in &change.lost {
+        let (file, message, help) = match input {
+            LostInput::Variable(name) => {
+                variables.push(name.as_str());
+                continue;
+            }
+            LostInput::File(file) => (
+                file,
+                format!("the deploy needs {}, which is missing", path(file)),
+                "restore the file, or change what names it",
+            ),
+            LostInput::Untracked(file) => (
+                file,
+                format!("the deploy needs the untracked file {}", path(file)),
+                "add it with `git add`, or ignore it if it is secret",
+            ),
+            LostInput::Command(script) => (
+                script,
+                format!("{} no longer deploys {}", path(script), code(deployment.name)),
+                "restore the command, or list the stack under `[[stacks]]`",
+            ),
+        };
+        if let Some(span) = mention(file, stack).or_else(|| services_key(stack)) {
+            found.draft().about(Subject::named(file)).report_known_part(span, message).help(help);
+        }
+    }
+    if let Some(first) = stack.variables.iter().find(|it| variables.contains(&it.name.as_str())) {
+        found
+            .report_known_part(
+                first.place,
+                format!("the deploy no longer sets {}", together(variables)),
+            )
+            .help("set it again, or list it under `given` in the settings");
+    }
+}
+
+/// Returns the finding for a command in `script` that deploys a missing `file`. It may have a `new_name`.
+pub(crate) fn of_command(script: &str, file: &str, new_name: Option<&str>) -> Diagnostic {
+    let fate = new_name.map_or_else(|| "missing".to_owned(), |it| format!("now {}", path(it)));
+    let message = format!("{} deploys {}, which is {fate}", path(script), path(file));
+    let mut finding = Diagnostic::new(RULE.id, RULE.severity, Span::default(), message);
+    finding.help("change or remove the command, or restore the file");
+    finding
+}

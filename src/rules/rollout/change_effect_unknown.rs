@@ -1,0 +1,147 @@
+//! Change may reach a stack, but its effect is not known.
+//!
+//! ## Why
+//!
+//! swarm-plan compares what Docker gets. It cannot do that if a program that it does not know makes a value or a stack file, or
+//! if a container reads the changed file through a mount. Such a change is not checked, so it gets no tick.
+//!
+//! ## Example
+//!
+//! This rule needs Git: `check --new`, the hook, or `diff` with a revision. `HEAD/` marks the files of the last commit.
+//!
+//! ```text HEAD/versions.json
+//! {"web": "4.2"}
+//! ```
+//!
+//! ```text versions.json
+//! {"web": "5.0"}
+//! ```
+//!
+//! ```sh deploy.sh
+//! export TAG=$(pick-version versions.json web)
+//! docker stack deploy -c stack.yml shop
+//! ```
+//!
+//! ```yaml bad
+//! services:
+//!   web:
+//!     image: example/shop:${TAG}
+//! ```
+//!
+//! ## Fix
+//!
+//! Review the change by hand. To have it checked, write the value in the script, an env file or the stack file:
+//!
+//! ```sh HEAD/deploy.sh
+//! export TAG=4.2
+//! docker stack deploy -c stack.yml shop
+//! ```
+//!
+//! ```sh deploy.sh good
+//! export TAG=5.0
+//! docker stack deploy -c stack.yml shop
+//! ```
+//!
+//! ## Source
+//!
+//! The commands on the way to the deploy, and the mounts of the stack.
+
+use std::collections::BTreeSet;
+
+use swarm_plan_core::plan::diff::{Change, Diff, Outcome, Remark};
+use swarm_plan_core::source::Span;
+
+use crate::rules::files::mention;
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::subject::Subject;
+use crate::rules::services::services_key;
+use crate::rules::words::{code, path, together};
+
+pub(crate) const RULE: Rule = Rule {
+    id: "change-effect-unknown",
+    summary: "change may reach a stack, but its effect is not known",
+    group: Group::Rollout,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Change(check),
+    ..Rule::USUAL
+};
+
+pub(crate) const TRAITS: Traits = Traits { is_of_repository: true, ..Traits::STOPS_NOTHING };
+
+const BY_HAND: &str = "check by hand which services need it";
+
+fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
+    let (change, stack) = (found.change(), deployment.stack);
+    let top = services_key(stack).or_else(|| diff.changes().find_map(|it| it.span));
+    let (Some(top), true) = (top, change.is_asked) else { return };
+    if let [first, ..] = &change.unfollowed[..] {
+        let draft = found.draft().about(Subject::named(first));
+        draft
+            .report_known_part(
+                mention(first, stack).unwrap_or(top),
+                has_changed(&change.unfollowed),
+            )
+            .help(BY_HAND);
+    }
+    if change.is_inventory_half_read && !diff.is_empty() {
+        found
+            .draft()
+            .of_every_restart_if(true)
+            .report(top, "whether the tasks can run is not known: a part of the inventory was not understood")
+            .help("correct the inventory; `swarm-plan check` shows where");
+    }
+    // A lost input or a changed file is the cause of the values that are now unknown.
+    let open: Vec<_> = diff
+        .changes()
+        .filter(|it| !it.depends_on.is_empty() && it.outcome == Outcome::Unknown)
+        .collect();
+    if let [first, ..] = open[..]
+        && change.lost.is_empty()
+        && change.unfollowed.is_empty()
+    {
+        let names = together(open.iter().map(|it| it.name.as_str()));
+        let variables: BTreeSet<_> =
+            open.iter().flat_map(|it| &it.depends_on).map(String::as_str).collect();
+        let message = format!("what changes in {names} depends on {}", together(variables));
+        let draft = found.draft().of_every_restart_if(diff.running.is_whole);
+        draft
+            .report(first.span.unwrap_or(top), message)
+            .help("set the values, or use `--env-file`");
+    }
+    if let Some((first, reason)) = diff.changes().find_map(|it| Some((it, unseen(it)?))) {
+        let message = format!("the effect on {} is not known: {reason}", code(&first.name));
+        let draft = found.draft().of_every_restart_if(true);
+        draft
+            .report(first.span.unwrap_or(top), message)
+            .help("compare with a manager that shows all objects and tasks");
+    }
+}
+
+/// Returns what the swarm has not shown about an object.
+fn unseen(change: &Change) -> Option<&'static str> {
+    change.remarks.iter().find_map(|it| match it {
+        Remark::Unseen | Remark::UnseenNetwork => Some("the swarm did not show whether it exists"),
+        Remark::MayResume => Some("its last update did not finish"),
+        _ => None,
+    })
+}
+
+fn has_changed(files: &[String]) -> String {
+    match files {
+        [only] => format!("{} has changed, and its effect is not known", path(only)),
+        _ => format!(
+            "{} have changed, and their effect is not known",
+            together(files.iter().map(String::as_str))
+        ),
+    }
+}
+
+/// Returns the finding for a changed file that may reach a deploy whose stack is not known.
+pub(crate) fn of_file(file: String) -> Diagnostic {
+    let mut finding =
+        Diagnostic::new(RULE.id, RULE.severity, Span::default(), has_changed(&[file]));
+    finding.help("check the file that Docker gets: `swarm-plan check -c FILE`");
+    finding
+}

@@ -1,0 +1,72 @@
+//! Deploy goes to another swarm.
+//!
+//! ## Why
+//!
+//! The stack files are the same, but all services start anew in the other swarm, without their volumes, and replace those of
+//! a stack with the same name there. In the old swarm they keep running.
+//!
+//! ## Example
+//!
+//! This rule needs Git: `check --new`, the hook, or `diff` with a revision. `HEAD/` marks the files of the last commit.
+//!
+//! ```sh HEAD/deploy.sh
+//! docker --context staging stack deploy -c stack.yml shop
+//! ```
+//!
+//! ```sh deploy.sh
+//! docker --context production stack deploy -c stack.yml shop
+//! ```
+//!
+//! ```yaml bad
+//! services:
+//!   web:
+//!     image: example/shop:4.2
+//! ```
+//!
+//! ## Fix
+//!
+//! If the stack is to move, copy its data first. Otherwise keep the destination:
+//!
+//! ```sh deploy.sh good
+//! docker --context staging stack deploy -c stack.yml shop
+//! ```
+//!
+//! ## Source
+//!
+//! Docker manual, "Docker contexts".
+
+use swarm_plan_core::plan::diff::Diff;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::services::services_key;
+use crate::rules::words::{code, path};
+
+pub(crate) const RULE: Rule = Rule {
+    id: "deploy-destination-changed",
+    summary: "deploy goes to another swarm",
+    group: Group::Rollout,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Change(check),
+    ..Rule::USUAL
+};
+
+pub(crate) const TRAITS: Traits = Traits { can_be_planned: true, ..Traits::BREAKS };
+
+fn check(_: &Diff, deployment: &Deployment, found: &mut Findings) {
+    let change = found.change();
+    let (Some(moved), Some(span)) = (&change.destination, services_key(deployment.stack)) else {
+        return;
+    };
+    let [old, new] = [&moved.old, &moved.new]
+        .map(|it| it.as_deref().map_or_else(|| "the default swarm".to_owned(), code));
+    let doubt = if moved.is_certain { "" } else { ", which may be another swarm" };
+    found
+        .report(
+            span,
+            format!("{} now deploys to {new} instead of {old}{doubt}", path(&moved.script)),
+        )
+        .note("The services keep running in the old swarm, and their data stays there.")
+        .help("copy the data to the new swarm first, or keep the destination");
+}

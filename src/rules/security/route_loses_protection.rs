@@ -1,0 +1,103 @@
+//! Address loses its login, its filter or TLS.
+//!
+//! ## Why
+//!
+//! The site keeps working, so nobody notices that it is now open. The cause can be in another stack, such as the one that
+//! defines the middleware. If a middleware is defined out of sight, its name decides whether it may be a login.
+//!
+//! ## Example
+//!
+//! ```yaml old.yml
+//! services:
+//!   web:
+//!     image: example/shop:4.2
+//!     deploy:
+//!       labels:
+//!         traefik.enable: "true"
+//!         traefik.http.routers.shop.rule: Host(`shop.example.org`)
+//!         traefik.http.services.shop.loadbalancer.server.port: "8000"
+//!         traefik.http.routers.shop.middlewares: staff
+//!         traefik.http.middlewares.staff.forwardauth.address: https://id.example.org/check
+//! ```
+//!
+//! ```yaml bad
+//! services:
+//!   web:
+//!     image: example/shop:4.2
+//!     deploy:
+//!       labels:
+//!         traefik.enable: "true"
+//!         traefik.http.routers.shop.rule: Host(`shop.example.org`)
+//!         traefik.http.services.shop.loadbalancer.server.port: "8000"
+//! ```
+//!
+//! ## Fix
+//!
+//! Keep the middleware, or replace it in the same deploy:
+//!
+//! ```yaml good
+//! services:
+//!   web:
+//!     image: example/shop:4.2
+//!     deploy:
+//!       labels:
+//!         traefik.enable: "true"
+//!         traefik.http.routers.shop.rule: Host(`shop.example.org`)
+//!         traefik.http.services.shop.loadbalancer.server.port: "8000"
+//!         traefik.http.routers.shop.middlewares: team
+//!         traefik.http.middlewares.team.forwardauth.address: https://id.example.org/check
+//! ```
+//!
+//! ## Source
+//!
+//! The routing tables of the swarm before and after the change.
+
+use indexmap::IndexSet;
+use swarm_plan_core::plan::diff::Diff;
+use swarm_plan_core::plural::joined;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::subject::Subject;
+use crate::rules::traefik::outage::unexplained;
+use crate::rules::traefik::route_change::RouteEvent;
+use crate::rules::words::together;
+
+pub(crate) const RULE: Rule = Rule {
+    id: "route-loses-protection",
+    summary: "address loses its login, its filter or TLS",
+    group: Group::Security,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Change(check),
+    ..Rule::USUAL
+};
+
+pub(crate) const TRAITS: Traits = Traits { can_be_planned: true, ..Traits::EXPOSES };
+
+fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
+    let change = found.change();
+    for routes in unexplained(&change.routes, |it| it != RouteEvent::Goes) {
+        let first = routes[0];
+        let Some(span) = first.span(diff, deployment.stack) else { continue };
+        let names: IndexSet<&str> = routes.iter().map(|it| it.name.as_str()).collect();
+        let (verb, its) = if names.len() == 1 { ("loses", "its") } else { ("lose", "their") };
+        let lost = routes.iter().map(|it| match it.change {
+            RouteEvent::LosesLogin => format!("{its} login"),
+            RouteEvent::LosesAddressFilter => format!("{its} filter for client addresses"),
+            _ => "TLS".to_owned(),
+        });
+        let lost = joined(&Vec::from_iter(lost.collect::<IndexSet<_>>()), "and");
+        let draft = found.draft().about(Subject::named(&first.name));
+        let finding = if first.certain {
+            draft.report_known_part(span, format!("{} {verb} {lost}", together(names)))
+        } else {
+            draft.report(span, format!("{} may lose {lost}", together(names)))
+        };
+        finding.service = first.key_in(diff.name).map(str::to_owned);
+        finding.help(match first.change {
+            RouteEvent::LosesTls => "keep `tls` on the router or on its entry point",
+            _ => "keep the middleware on the router, or replace it in the same deploy",
+        });
+    }
+}

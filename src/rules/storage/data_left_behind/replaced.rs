@@ -1,0 +1,124 @@
+//! Finds data that a service no longer looks for where it is.
+
+use swarm_plan_core::image::repository;
+use swarm_plan_core::source::{Named, Span};
+use swarm_plan_core::stack::Service;
+use swarm_plan_core::stack::field::has_unknown;
+use swarm_plan_core::stack::model::text;
+use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
+use swarm_plan_core::swarm::spec::{Mount, ServiceSpec};
+
+use crate::rules::data::{DataDirectory, data_mounts, storage};
+use crate::rules::framework::rule::Findings;
+use crate::rules::words::{code, path};
+
+/// Data that stays behind.
+struct Loss<'a> {
+    /// The mount in which the service now looks.
+    after: Option<&'a Mount>,
+    /// The end of the message.
+    reason: String,
+    help: String,
+}
+
+/// Reports the data of the `old` spec that the `new` one does not find.
+pub(super) fn check(
+    old: &ServiceSpec,
+    new: &ServiceSpec,
+    service: &Named<Service>,
+    found: &mut Findings,
+) {
+    let is_open = service.volumes.iter().any(|it| has_unknown(it.source.iter().chain(&it.target)));
+    let mut losses = replaced_mounts(old, new);
+    losses.retain(|it| it.after.map_or(!is_open, |it| !it.source.contains('$')));
+    if losses.is_empty() && !is_open {
+        losses.extend(moved_directory(old, new));
+    }
+    // The same key and image in another stack only suggest a move.
+    let subject = if old.labels.get(NAMESPACE_LABEL) == new.labels.get(NAMESPACE_LABEL) {
+        code(&service.name.value)
+    } else {
+        format!("if {} has moved here, it", code(&old.name))
+    };
+    for Loss { after, reason, help } in losses {
+        let finding = found
+            .report(span(after, service), format!("{subject} starts without its data{reason}"));
+        finding.service = Some(service.name.value.clone());
+        finding.help(help);
+    }
+}
+
+/// Returns the line of a mount, or else the key above it.
+fn span(mount: Option<&Mount>, service: &Named<Service>) -> Span {
+    let written = mount.and_then(|mount| {
+        service.volumes.iter().find(|it| text(it.target.as_ref()) == mount.target)
+    });
+    written.map_or(service.name.span(), |it| it.place.span)
+}
+
+/// Finds each volume or directory that is replaced by another one, or by none.
+fn replaced_mounts<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Vec<Loss<'a>> {
+    let (mounts, was, is) =
+        (&new.task_template.container_spec.mounts, DataDirectory::of(old), DataDirectory::of(new));
+    let stays =
+        was.as_ref().zip(is.as_ref()).is_some_and(|(was, is)| was.location() == is.location());
+    let loss = |before: &Mount| {
+        let is_main = was.as_ref().is_some_and(|it| it.mount == Some(before));
+        // An existing volume keeps its directory, even if the options name another one.
+        let is_kept =
+            mounts.iter().any(|it| it.source == before.source || storage(it) == storage(before));
+        if is_kept || is_main && stays || before.source.contains('$') {
+            return None;
+        }
+        let successor = if is_main { is.as_ref().and_then(|it| it.mount) } else { None };
+        let (after, source) = (
+            mounts.iter().find(|it| it.target == before.target).or(successor),
+            path(&before.source),
+        );
+        let reason = match after.filter(|it| !it.source.is_empty()) {
+            Some(after) => {
+                format!(", unless you have copied it from {source} to {}", path(&after.source))
+            }
+            None => format!(": it no longer mounts {source}"),
+        };
+        Some(Loss {
+            after,
+            reason,
+            help: format!("copy the data before the deploy, or keep {source}"),
+        })
+    };
+    data_mounts(old).filter_map(loss).collect()
+}
+
+/// Finds data that is in the task, or in a part of a mount where the program no longer looks.
+fn moved_directory<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Option<Loss<'a>> {
+    let (was, is) = (DataDirectory::of(old)?, DataDirectory::of(new)?);
+    let [before, after] = [old, new].map(|it| &it.task_template.container_spec);
+    // Other rules report what a new version alone does to the data.
+    let is_only_image = before.mounts == after.mounts && before.image != after.image;
+    if is_only_image || repository(&before.image) != repository(&after.image) {
+        return None;
+    }
+    let is_same_mount = was
+        .mount
+        .zip(is.mount)
+        .is_some_and(|(a, b)| (&a.source, &a.target) == (&b.source, &b.target));
+    let (reason, help) = match (was.location(), is.location()) {
+        (old, new) if old == new || is_same_mount && was.path == is.path => return None,
+        (Some(old), _) if old.contains('$') => return None,
+        (None, _) => (
+            ": the data is in the old task, and the new mount is empty".to_owned(),
+            format!("copy {} out of the running task before the deploy", path(was.path)),
+        ),
+        (Some(old), new) => (
+            format!(
+                ": the data is in {}, but it now looks in {}",
+                path(&old),
+                path(new.as_deref().unwrap_or(is.path))
+            ),
+            "copy the data before the deploy, or keep its directory and the target of its mount"
+                .to_owned(),
+        ),
+    };
+    Some(Loss { after: is.mount, reason, help })
+}

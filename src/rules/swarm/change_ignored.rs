@@ -1,0 +1,90 @@
+//! Docker ignores the change of an existing object.
+//!
+//! ## Why
+//!
+//! Docker updates only the labels of a config or a secret. The deploy succeeds, but the object keeps its old driver.
+//!
+//! ## Example
+//!
+//! ```text site.conf
+//! listen 8000
+//! ```
+//!
+//! ```yaml old.yml
+//! services:
+//!   web:
+//!     image: example/shop:4.2
+//!     configs: [site]
+//! configs:
+//!   site:
+//!     file: site.conf
+//! ```
+//!
+//! ```yaml bad
+//! services:
+//!   web:
+//!     image: example/shop:4.2
+//!     configs: [site]
+//! configs:
+//!   site:
+//!     file: site.conf
+//!     template_driver: golang
+//! ```
+//!
+//! ## Fix
+//!
+//! Give the object a new name:
+//!
+//! ```yaml good
+//! services:
+//!   web:
+//!     image: example/shop:4.2
+//!     configs: [site]
+//! configs:
+//!   site:
+//!     file: site.conf
+//!     template_driver: golang
+//!     name: site_v2
+//! ```
+//!
+//! ## Source
+//!
+//! SwarmKit, `manager/controlapi/config.go` and `secret.go`.
+
+use swarm_plan_core::plan::diff::{Diff, Object, Outcome};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::words::{code, together};
+
+pub(crate) const RULE: Rule = Rule {
+    id: "change-ignored",
+    summary: "Docker ignores the change of an existing object",
+    group: Group::Swarm,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Change(check),
+    ..Rule::USUAL
+};
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
+
+fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
+    // `network-change-ignored` reports networks.
+    for change in diff.changes().filter(|it| it.object != Object::Network) {
+        let fields: Vec<_> =
+            change.fields.iter().filter(|it| it.outcome == Outcome::Ignored).collect();
+        let Some(span) = fields.first().and_then(|it| it.span.or(change.span)) else { continue };
+        let (kind, keys) =
+            (change.object.word(), together(fields.iter().map(|it| it.name.as_str())));
+        let finding = found.report(
+            span,
+            format!("Docker ignores the change of {keys} in the {kind} {}", code(&change.name)),
+        );
+        if change.object == Object::Service {
+            finding.help("undo the edit, because it has no effect").service.clone_from(&change.key);
+        } else {
+            finding.help(format!("give the {kind} a new name"));
+        }
+    }
+}

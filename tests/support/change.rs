@@ -1,0 +1,57 @@
+//! Checks a case that is a change in Git, which only the program can do.
+
+use std::fs;
+use std::path::Path;
+
+use swarm_plan::analysis::Analysis;
+use swarm_plan::diagnostic::{Diagnostic, Severity};
+use swarm_plan::rules;
+use swarm_plan::source::{Sources, Span};
+
+use crate::support::{Case, FOLDER, Findings, repository};
+
+/// The directory of a case that has the committed versions of its files.
+const HEAD: &str = "HEAD/";
+
+impl Case {
+    /// Whether some of its files have a committed version.
+    pub fn is_change(&self) -> bool {
+        self.beside.keys().any(|it| it.starts_with(Path::new(FOLDER).join(HEAD)))
+    }
+
+    /// Returns the findings of `check --new`.
+    pub(super) fn check_change(&self) -> Findings {
+        let others = self.beside.iter().map(|(path, bytes)| {
+            (path.strip_prefix(FOLDER).unwrap().to_str().unwrap(), str::from_utf8(bytes).unwrap())
+        });
+        let all =
+            self.files.iter().map(|(name, text)| (name.as_str(), text.as_str())).chain(others);
+        let (old, today): (Vec<_>, Vec<_>) = all.partition(|(name, _)| name.starts_with(HEAD));
+        let old: Vec<_> = old.into_iter().map(|(name, text)| (&name[HEAD.len()..], text)).collect();
+        let folder = repository(&[&today[..], &old].concat());
+        for (name, _) in old {
+            fs::remove_file(folder.file(name)).unwrap();
+        }
+        let mut sources = Sources::default();
+        for (name, text) in today {
+            folder.write(name, text);
+            sources.add(name, text);
+        }
+        let mut analysis = Analysis::default();
+        for found in folder.list("check --new", "findings") {
+            let text = |key: &str| found[key].as_str().unwrap();
+            let (id, source) = sources.all().find(|(_, it)| it.name == text("path")).unwrap();
+            let line =
+                source.line_range(found["range"]["start"]["line"].as_u64().unwrap() as usize - 1);
+            let (rule, level) = (
+                rules::find(text("rule")).unwrap().rule.id,
+                Severity::parse(text("severity")).unwrap(),
+            );
+            let mut finding =
+                Diagnostic::new(rule, level, Span::new(id, line.start, line.end), text("message"));
+            finding.help(text("help"));
+            analysis.diagnostics.push(finding);
+        }
+        Findings { sources, analysis }
+    }
+}
