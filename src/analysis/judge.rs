@@ -295,7 +295,7 @@ pub(super) fn decide_all(findings: &mut Vec<Finding>, levels: &Levels) {
 
 /// Gives each finding the subject that follows from its span, unless its rule has named one, and its identity.
 fn identify(findings: &mut [Finding], stack: &Stack, sources: &Sources, environment: &Environment) {
-    let mut paths = Paths::new(stack, sources);
+    let mut paths = Paths::new(stack, sources, findings.iter().map(|it| it.span));
     let mut values: BTreeMap<Span, u64> = BTreeMap::new();
     for it in stack.variables.iter().filter(|_| !findings.is_empty()) {
         let hash = values.entry(it.place.span).or_default();

@@ -147,12 +147,17 @@ fn depends_on_name(stack: &Stack, sources: &Sources) -> bool {
     let keys =
         stack.services.iter().map(|it| &it.name).chain(stack.networks.iter().map(|it| &it.name));
     let keys: FxHashSet<&str> = keys.map(|it| it.as_str()).chain(["default"]).collect();
-    let texts = stack.files.iter().map(|it| &sources.get(it.source).text);
-    let mut words =
-        texts.flat_map(|it| it.split(|it: char| !it.is_ascii_alphanumeric() && !"-_".contains(it)));
+    let ends_in_key = |rest: &str| {
+        let word = rest
+            .bytes()
+            .take(SHORT_KEY + 1)
+            .take_while(|it| it.is_ascii_alphanumeric() || b"-_".contains(it));
+        keys.contains(&rest[..word.count()])
+    };
+    let mut texts = stack.files.iter().map(|it| &sources.get(it.source).text);
     keys.iter().any(|it| it.len() > SHORT_KEY)
-        || words.any(|word| {
-            word.rmatch_indices('_').take(SHORT_KEY).any(|(at, _)| keys.contains(&word[at + 1..]))
+        || texts.any(|text| {
+            memchr::memchr_iter(b'_', text.as_bytes()).any(|at| ends_in_key(&text[at + 1..]))
         })
 }
 

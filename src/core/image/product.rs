@@ -1,5 +1,9 @@
 //! Looks up facts about a well-known image.
 
+use std::cell::RefCell;
+
+use rustc_hash::FxHashMap;
+
 use crate::image::mirror::{is_release, possible_originals};
 use crate::image::program::{Program, Role, is_before};
 use crate::image::table::{self, Row, Rows};
@@ -75,6 +79,28 @@ pub struct Known<'a> {
 /// Looks up an image, which may include a registry, tag and digest. Returns `None` if it is not in
 /// the table. The image can also be in a cache, or be a copy in a private registry.
 pub fn known(image: &str) -> Option<Known<'_>> {
+    thread_local! {
+        /// The latest answers, without their tags. Most rules ask about each service.
+        static ANSWERS: RefCell<FxHashMap<String, Option<Known<'static>>>> = RefCell::default();
+    }
+    let known = ANSWERS.with_borrow(|it| it.get(image).copied()).unwrap_or_else(|| {
+        let known = look_up(image);
+        ANSWERS.with_borrow_mut(|answers| {
+            if answers.len() == MAX_ANSWERS {
+                answers.clear();
+            }
+            answers.insert(image.to_owned(), known);
+        });
+        known
+    })?;
+    Some(Known { tag: name_and_tag(image).1, ..known })
+}
+
+/// The number of answers of [`known`] that a thread keeps.
+const MAX_ANSWERS: usize = 1024;
+
+/// Like [`known`], but leaves out the tag.
+fn look_up(image: &str) -> Option<Known<'static>> {
     let (written, tag) = (upstream(image), name_and_tag(image).1);
     let public = table::named(written);
     let (name, rows) = public.or_else(|| possible_originals(written).find_map(table::named))?;
@@ -92,7 +118,7 @@ pub fn known(image: &str) -> Option<Known<'_>> {
     });
     let is_open = tag.map_or_else(|| image.contains('@'), |it| it.contains('$'));
     let (newest, open_variants) = (newest.map(|it| it.major), is_open.then_some(rows));
-    Some(Known { product, program, tag, newest, name, is_copy, open_variants })
+    Some(Known { product, program, tag: None, newest, name, is_copy, open_variants })
 }
 
 /// Returns the newest major version of an image if its tag follows that version. Returns `None` if

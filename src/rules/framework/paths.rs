@@ -14,6 +14,8 @@ use crate::rules::framework::subject::step;
 pub(crate) struct Paths<'a> {
     files: &'a [File],
     texts: Texts<'a>,
+    /// The sorted starts of the spans that will be asked for, if they are known.
+    wanted: Option<Vec<usize>>,
     /// The services of each file that has been searched for one.
     services: FxHashMap<SourceId, FxHashMap<&'a str, (Span, &'a Node)>>,
     /// The outline of a whole file, or of one service in it.
@@ -48,12 +50,19 @@ impl<'a> Texts<'a> {
 }
 
 impl<'a> Paths<'a> {
-    /// Takes a stack that was loaded from these sources.
-    pub(crate) fn new(stack: &'a Stack, sources: &'a Sources) -> Self {
+    /// Takes a stack that was loaded from these sources, and all spans that will be located.
+    pub(crate) fn new(
+        stack: &'a Stack,
+        sources: &'a Sources,
+        spans: impl Iterator<Item = Span>,
+    ) -> Self {
+        let mut wanted: Vec<_> = spans.map(Span::start).collect();
+        wanted.sort_unstable();
         let mut secrets: Vec<_> = stack.exposures.iter().map(|it| it.span).collect();
         secrets.sort_unstable();
         Self {
             texts: Texts { sources: Some(sources), secrets },
+            wanted: Some(wanted),
             ..Self::without_texts(&stack.files)
         }
     }
@@ -61,7 +70,13 @@ impl<'a> Paths<'a> {
     /// Takes files of which only [`Self::of`] is asked.
     pub(crate) fn without_texts(files: &'a [File]) -> Self {
         let texts = Texts { sources: None, secrets: Vec::new() };
-        Self { files, texts, services: FxHashMap::default(), outlines: FxHashMap::default() }
+        Self {
+            files,
+            texts,
+            wanted: None,
+            services: FxHashMap::default(),
+            outlines: FxHashMap::default(),
+        }
     }
 
     /// Returns the hash of the path of a span, or `None` if it is in no stack file.
@@ -98,7 +113,7 @@ impl<'a> Paths<'a> {
     /// Returns the part of a stack file around a span. Within `service`, its path starts at the service and leads
     /// through aliases, so that it stays the same if a value moves to an anchor.
     fn part(&mut self, file: &'a File, span: Span, service: Option<&str>) -> Option<Part<'a>> {
-        let (root, texts) = (&file.document.root, &self.texts);
+        let (root, texts, wanted) = (&file.document.root, &self.texts, self.wanted.as_deref());
         let services = self.services.entry(span.source).or_insert_with(|| {
             let entries = file.tree().get("services").and_then(Node::as_map).into_iter();
             let entries = entries.flat_map(|it| &it.entries);
@@ -106,13 +121,14 @@ impl<'a> Paths<'a> {
         });
         if let Some((name, (key, node))) = service.and_then(|it| services.get_key_value(it)) {
             let outline = self.outlines.entry((span.source, Some(name)));
-            let part = outline.or_insert_with(|| Outline::of(node, Some(*key), texts)).part(span);
+            let part =
+                outline.or_insert_with(|| Outline::of(node, Some(*key), texts, wanted)).part(span);
             if part.is_some() {
                 return part;
             }
         }
         let outline = self.outlines.entry((span.source, None));
-        outline.or_insert_with(|| Outline::of(root, None, texts)).part(span)
+        outline.or_insert_with(|| Outline::of(root, None, texts, wanted)).part(span)
     }
 }
 
@@ -158,39 +174,85 @@ impl Kind {
     }
 }
 
+/// The last step of the way to a key or a value.
+#[derive(Clone, Copy)]
+enum Step<'a> {
+    Key(&'a str, Span),
+    Item(&'a Node, Kind),
+}
+
+/// The ways to the parts of an outline. Few of them are needed, so each is hashed on first use.
+struct Ways<'a>(Vec<Way<'a>>);
+
+struct Way<'a> {
+    /// The index of the way that it continues; `None` at the root.
+    before: Option<usize>,
+    step: Step<'a>,
+    path: Option<u64>,
+}
+
+impl<'a> Ways<'a> {
+    fn add(&mut self, before: Option<usize>, step: Step<'a>) -> usize {
+        self.0.push(Way { before, step, path: None });
+        self.0.len() - 1
+    }
+
+    /// Returns the hash of the path of the way with this index.
+    fn path(&mut self, mut way: Option<usize>, texts: &Texts<'a>) -> u64 {
+        let mut open = Vec::new();
+        while let Some(at) = way.filter(|it| self.0[*it].path.is_none()) {
+            open.push(at);
+            way = self.0[at].before;
+        }
+        let known = way.and_then(|it| self.0[it].path).unwrap_or(0);
+        open.into_iter().rev().fold(known, |path, at| {
+            let path = match self.0[at].step {
+                Step::Key(name, span) => texts.step(path, name, span),
+                Step::Item(item, kind) => item_name(item, kind, texts)
+                    .map_or(path, |it| texts.step(path, &it, item.span())),
+            };
+            *self.0[at].path.insert(path)
+        })
+    }
+}
+
 impl<'a> Outline<'a> {
-    /// Takes a service with its `key`, or the root of a file.
-    fn of(root: &'a Node, key: Option<Span>, texts: &Texts) -> Self {
-        let of_key = |span, path| Part { span, path, node: None, kind: Kind::Other, outer: None };
-        let mut parts: Vec<Part> = key.map(|it| of_key(it, 0)).into_iter().collect();
-        let mut open = vec![(root, Kind::Other, 0)];
-        let of_value = |(node, kind, path): (&'a Node, Kind, u64)| Part {
-            node: Some(node),
-            kind,
-            ..of_key(node.span(), path)
+    /// Takes a service with its `key`, or the root of a file. Only a part in which a span starts can contain it, so
+    /// the others are left out if the `wanted` starts are known.
+    fn of(root: &'a Node, key: Option<Span>, texts: &Texts<'a>, wanted: Option<&[usize]>) -> Self {
+        let (mut parts, mut ways) = (Vec::new(), Ways(Vec::new()));
+        let mut add = |ways: &mut Ways<'a>, way, span: Span, node, kind| {
+            let next =
+                |all: &[usize]| all.get(all.partition_point(|it| *it < span.start())).copied();
+            if wanted.is_none_or(|all| next(all).is_some_and(|it| it <= span.end())) {
+                parts.push(Part { span, path: ways.path(way, texts), node, kind, outer: None });
+            }
         };
-        while let Some((node, kind, path)) = open.pop() {
-            parts.push(of_value((node, kind, path)));
+        if let Some(span) = key {
+            add(&mut ways, None, span, None, Kind::Other);
+        }
+        let mut open = vec![(root, Kind::Other, None)];
+        while let Some((node, kind, way)) = open.pop() {
+            add(&mut ways, way, node.span(), Some(node), kind);
             match &node.value {
                 // The outline of the file has each anchor once, where it is written.
                 _ if key.is_none() && node.place.via.is_some() => {}
                 Value::Map(map) => {
                     for entry in &map.entries {
-                        let path = texts.step(path, &entry.key.text, entry.key.span);
-                        parts.push(of_key(entry.key.span, path));
-                        open.push((&entry.node, Kind::of(&entry.key.text), path));
+                        let way = Some(ways.add(way, Step::Key(&entry.key.text, entry.key.span)));
+                        add(&mut ways, way, entry.key.span, None, Kind::Other);
+                        open.push((&entry.node, Kind::of(&entry.key.text), way));
                     }
                 }
                 Value::List(items) => {
-                    let items = items.iter().map(|item| {
-                        let name = item_name(item, kind, texts);
-                        (item, kind, name.map_or(path, |it| texts.step(path, &it, item.span())))
-                    });
-                    // The long form of such an item has the subject of the short one.
-                    if matches!(kind, Kind::Mount | Kind::Port | Kind::Reference) {
-                        parts.extend(items.map(of_value));
-                    } else {
-                        open.extend(items);
+                    for item in items {
+                        let way = Some(ways.add(way, Step::Item(item, kind)));
+                        // The long form of such an item has the subject of the short one.
+                        if matches!(kind, Kind::Mount | Kind::Port | Kind::Reference) {
+                            add(&mut ways, way, item.span(), Some(item), kind);
+                        } else {
+                            open.push((item, kind, way));
+                        }
                     }
                 }
                 _ => {}
