@@ -3,7 +3,7 @@
 #
 # Part 1 follows the README in a clone, like a new user, without any swarm-plan package. Part 2 builds the
 # release packages, and runs the commands in docs/install.md against them instead of published packages.
-# Everything compiles without optimizations, to save time.
+# The program is compiled once, and without optimizations. `.ci/run all` also builds it from the packaged crates.
 set -euo pipefail
 project=$(cd "$(dirname "$0")/.." && pwd)
 work=$(mktemp -d)
@@ -21,9 +21,14 @@ mkdir "$work/bin"
 cat > "$work/bin/cargo" << SHELL
 #!/bin/sh
 [ "\$1" != install ] || set -- "\$@" --debug
-exec "$(command -v cargo)" "\$@"
+RUSTC_WORKSPACE_WRAPPER="$work/bin/count-builds" exec "$(command -v cargo)" "\$@"
 SHELL
-chmod +x "$work/bin/cargo"
+cat > "$work/bin/count-builds" << SHELL
+#!/bin/sh
+case "\$*" in *"--crate-name swarm_plan "*"--crate-type lib "*"metadata,link "*) pwd >> "$work/builds" ;; esac
+exec "\$@"
+SHELL
+chmod +x "$work/bin/cargo" "$work/bin/count-builds"
 PATH="$work/bin:$PATH"
 
 mkdir "$work/stacks"
@@ -112,16 +117,29 @@ while IFS= read -r line; do
     esac
 done < "$work/commands"
 
-# Part 2: the release packages. The program is the one that `cargo package` builds from the crates.
-cd "$project"
-# Cargo verifies the program against the packaged core, and caches that like a published crate. A copy
-# from an earlier run has the same version, so Cargo would use it instead of the current code.
-rm -rf "${CARGO_HOME:-$HOME/.cargo}"/registry/{cache,src}/-*/swarm-plan-core-* \
-    "$CARGO_TARGET_DIR"/debug/.fingerprint/swarm-plan-core-*
-timed "cargo package" cargo package --workspace --locked --allow-dirty
+# The GitHub action, which installs from the clone.
+cd "$work"
+mkdir -p workspace/deploy temporary && cp stacks/wrong.yml workspace/deploy/stack.yml
+action() { attempt env PIP_NO_INDEX=1 "$work/tools/bin/python" "$work/clone/.ci/action.py" "$work/workspace" "$work/temporary" "$@"; }
+action working-directory=deploy sarif-file=out.sarif args=stack.yml
+[ "$code" = 1 ] && grep -q '^::error file=.*unknown key `imaeg`' log || fail "the action: no annotation"
+grep -q unknown-key workspace/deploy/out.sarif || fail "the action: no SARIF report"
+rm -r temporary/swarm-plan workspace/deploy/out.sarif
+
+# Part 2: the release packages, with the program from part 1.
 program="$work/swarm-plan"
-strip -o "$program" "$CARGO_TARGET_DIR/debug/swarm-plan"
-main_job "the package for crates.io" "$program"
+strip -o "$program" "$work/cargo/bin/swarm-plan"
+cd "$project"
+rm -rf "$CARGO_TARGET_DIR/package"
+timed "cargo package" cargo package --workspace --locked --allow-dirty --no-verify
+mkdir "$work/crates" && cd "$work/crates"
+for crate in "$CARGO_TARGET_DIR"/package/*.crate; do tar xzf "$crate"; done
+core=$(echo "$PWD"/swarm-plan-core-*)
+cd swarm-plan-[0-9]*
+# This finds a file that a crate lacks. The step `lints` has checked the dependencies in its directory.
+timed "cargo check of the crates" cargo check --offline --target-dir "$project/target/lints" \
+    --config "patch.crates-io.swarm-plan-core.path='$core'"
+cd "$work"
 
 python3 "$project/.ci/package.py" "$program" --out "$packages"
 python3 - "$project/Cargo.toml" "$packages" << 'PYTHON'
@@ -194,16 +212,10 @@ echo "does not compile" > src/main.rs
 git commit --quiet --all --message "Publish"
 hook "the hook, from the published wheel" "$work/published"
 
-# The GitHub action and the GitLab job.
-mkdir -p workspace/deploy temporary && cp stacks/wrong.yml workspace/deploy/stack.yml
-action() { attempt env PIP_NO_INDEX=1 "$work/tools/bin/python" "$work/clone/.ci/action.py" "$work/workspace" "$work/temporary" "$@"; }
+# The GitHub action and the GitLab job, with the published wheel.
 action install=pypi working-directory=deploy sarif-file=out.sarif "args=stack.yml; touch a \$(touch b)"
 [ "$code" = 2 ] && [ "$(ls workspace/deploy)" = stack.yml ] || fail "the action: the text of an input is run"
 [ -x temporary/swarm-plan/bin/swarm-plan ] || fail "the action: the wheel is not installed"
-rm -r temporary/swarm-plan
-action working-directory=deploy sarif-file=out.sarif args=stack.yml
-[ "$code" = 1 ] && grep -q '^::error file=.*unknown key `imaeg`' log || fail "the action: no annotation"
-grep -q unknown-key workspace/deploy/out.sarif || fail "the action: no SARIF report"
 cd workspace
 "$work/tools/bin/python" - "$project/.gitlab/swarm-plan.yml" > ../job.sh << 'PYTHON'
 import shlex, sys, yaml
@@ -216,3 +228,16 @@ python3 -m venv "$work/job"
 attempt env PATH="$work/job/bin:$bare" PIP_NO_INDEX=1 sh ../job.sh
 [ "$code" = 1 ] && grep -q unknown-key gl-code-quality-report.json || fail "the GitLab job: no report"
 echo "the GitHub action and the GitLab job install the program and report its findings"
+
+[ "$(wc -l < "$work/builds")" = 1 ] || { cat "$work/builds"; echo "the library was not compiled exactly once" >&2; exit 1; }
+echo "the library was compiled once"
+
+if [ -n "${GATE_ALL:-}" ]; then
+    cd "$project"
+    # Cargo verifies the program against the packaged core, and caches that like a published crate. A copy
+    # from an earlier run has the same version, so Cargo would use it instead of the current code.
+    rm -rf "${CARGO_HOME:-$HOME/.cargo}"/registry/{cache,src}/-*/swarm-plan-core-* \
+        "$CARGO_TARGET_DIR"/debug/.fingerprint/swarm-plan-core-*
+    timed "cargo package, verified" cargo package --workspace --locked --allow-dirty
+    main_job "the package for crates.io" "$CARGO_TARGET_DIR/debug/swarm-plan"
+fi

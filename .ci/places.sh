@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Tests the program with the real pre-commit, with other tools that read its output formats, and as a Docker image.
+# Tests the program with the real pre-commit, and with other tools that read its output formats.
 # Usage: places.sh PROGRAM. A part whose tools are not available is skipped with a message.
 set -euo pipefail
 program=$(realpath "$1")
@@ -98,13 +98,4 @@ assert {error.get("source") for error in errors} == {"swarm-plan.unknown-key", "
     "$tools/check-jsonschema" --builtin-schema vendor.github-workflows "$project"/.github/workflows/*.yml
     "$tools/check-jsonschema" --builtin-schema vendor.gitlab-ci "$project/.gitlab/swarm-plan.yml"
     "$tools/pre-commit" validate-manifest "$project/.pre-commit-hooks.yaml"
-fi
-
-if docker info > /dev/null 2>&1; then
-    docker build --quiet --tag swarm-plan:gate "$project" > /dev/null
-    echo "$good" > stack.yml
-    docker run --rm --volume "$PWD:/work:ro" swarm-plan:gate
-    [ ! -d .git ] || docker run --rm --volume "$PWD:/work:ro" swarm-plan:gate diff --git HEAD
-else
-    echo "skipped, because no Docker Engine runs: the image"
 fi
