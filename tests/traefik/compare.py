@@ -13,7 +13,7 @@ import sys
 import tempfile
 from pathlib import Path
 
-from record import BASES, record, repository
+from record import BASES, encoded, record, repository
 
 
 def findings(program: str, base: str, edit: str) -> set[tuple[str, str]]:
@@ -22,7 +22,7 @@ def findings(program: str, base: str, edit: str) -> set[tuple[str, str]]:
         root = Path(home, "shop")
         for name, text in repository(base, edit).items():
             (root / name).parent.mkdir(parents=True, exist_ok=True)
-            (root / name).write_text(text)
+            (root / name).write_bytes(encoded(text))
         environment = {"PATH": os.environ["PATH"], "HOME": home, "DOCKER_HOST": f"unix://{home}/none.sock"}
         subprocess.run(["git", "init", "-q", "--template="], cwd=root, env=environment, check=True)
         result = subprocess.run([program, "check", "--format", "json"], cwd=root, env=environment, capture_output=True, check=False)

@@ -48,8 +48,10 @@ impl Edited {
     fn check(&self) -> Vec<Value> {
         let folder = Repository::with(&[]);
         for (name, lines) in &self.files {
+            let text: String = lines.iter().flat_map(|it| [it.0.as_str(), "\n"]).collect();
+            // The mark stands for a byte of Latin-1.
             folder
-                .write(name, lines.iter().flat_map(|it| [it.0.as_str(), "\n"]).collect::<String>());
+                .write(name, text.split("<FC>").map(str::as_bytes).collect::<Vec<_>>().join(&0xfc));
         }
         let mut findings = folder.list("check", "findings");
         findings.retain(|it| it["severity"] == "error" || it["severity"] == "warning");
@@ -77,7 +79,10 @@ impl Edited {
         // The first flag makes Traefik ignore all variables.
         let is_of_source =
             text.contains("its command has options") && self.changed.contains("command:");
+        // Traefik has no word for a provider that is missing.
+        let is_of_lack = text.contains("no provider") && evidence.contains("providers");
         is_at_edit
+            || is_of_lack
             || is_of_source
             || quoted.any(|it| it.split("name.").all(|it| evidence.contains(it)))
     }

@@ -151,6 +151,11 @@ def render(base: str, site: Site) -> dict[str, str]:
     return {**files, "edge.yml": dump(edge), "shop.yml": dump({"services": services, "networks": edge["networks"]})}
 
 
+def encoded(text: str) -> bytes:
+    """JSON cannot hold a byte of Latin-1, so the files have a mark for it."""
+    return text.encode().replace(b"<FC>", b"\xfc")
+
+
 def slip(key: str, chance: random.Random) -> str:
     words = key.split(".")
     at = chance.choice([at for at, it in enumerate(words) if len(it) > 3])
@@ -257,7 +262,7 @@ def record(three: str, two: str, plan: list[tuple[str, str, str]]) -> Iterator[J
                 shutil.rmtree(root / "config", ignore_errors=True)
                 for name, text in render(base, build(base, edit)).items():
                     (root / name).parent.mkdir(parents=True, exist_ok=True)
-                    (root / name).write_text(text)
+                    (root / name).write_bytes(encoded(text))
                 seen = oracle.judge({it: load(root / f"{it}.yml") for it in ("edge", "shop")}, root)
                 usual = usual or behavior(seen)
                 yield recording(kind, base, edit, *outcome(seen, usual))

@@ -71,9 +71,10 @@ impl Change {
         let mut difference = Difference::default();
         for (number, base) in self.bases.iter_mut().enumerate() {
             let (earlier, whole) = base.report(today, report, relations);
-            let gone = base.subtract((&earlier, &whole), report, relations);
+            let mut gone = base.subtract((&earlier, &whole), report, relations);
             if number == 0 {
                 super::excuses::confirm_refusals(base, today, &earlier, report);
+                base.drop_unread(&earlier, report, &mut gone);
                 difference.repaired = repaired(&gone, report);
                 base.add_departed(&earlier, report, &mut today.chosen);
                 for (index, routes) in base.routes(&earlier, today, report, relations) {
@@ -238,6 +239,14 @@ impl Base {
     ) -> impl Iterator<Item = (&'a StackReport, &'a StackReport)> {
         let stacks = report.stacks.iter();
         stacks.filter_map(|new| Some((earlier.stack(self.pasts[new.index].index()?)?, new)))
+    }
+
+    /// Removes the findings that may be `gone` only because less of a proxy can be read today.
+    fn drop_unread(&self, earlier: &Report, report: &Report, gone: &mut Vec<Entry>) {
+        let pairs = self.pairs(earlier, report);
+        let obscured = pairs.filter(|(old, new)| new.unread_routing > old.unread_routing);
+        let obscured: BTreeSet<_> = obscured.map(|(_, new)| new.index as u64).collect();
+        gone.retain(|it| !obscured.contains(&it.home));
     }
 
     /// Tells each of today's deploys which services have left the other stacks of its swarm.

@@ -14,6 +14,7 @@ use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::finding::{Finding, Listing, Origin};
 use crate::rules::framework::found::place;
 use crate::rules::framework::suppression::Silenced;
+use crate::rules::traefik;
 use crate::rules::traefik::side;
 
 /// The findings of a stack, and the files that they refer to.
@@ -28,6 +29,8 @@ pub(crate) struct StackReport {
     /// The findings that comments in the files suppress.
     pub silenced: Vec<Silenced>,
     pub not_checked: NotChecked,
+    /// How many options and files of its proxies were not read.
+    pub unread_routing: usize,
     /// The keys of its services; `None` if a mistake may hide some.
     pub services: Option<BTreeSet<String>>,
     /// The absolute paths of the files without which it cannot be deployed.
@@ -100,6 +103,7 @@ impl StackReport {
             findings,
             silenced: std::mem::take(&mut analysis.report.silenced),
             not_checked,
+            unread_routing: traefik::unread_parts(stack),
             services: (!stack.is_broken())
                 .then(|| stack.services.iter().map(|it| it.name.value.clone()).collect()),
             files: inputs.needed_files(stack),

@@ -59,6 +59,13 @@ impl Written {
         };
         let words: Vec<(&str, Location)> =
             words.into_iter().take(MAX_SETTINGS).map(located).collect();
+        if let Some((_, at)) = words.first().filter(|(word, _)| !word.starts_with('-')) {
+            let message = "Traefik takes this option for a command, because it has no dashes";
+            let fault = Fault::new(Topic::Option, Effect::DoesNotStart, at, message);
+            own.faults.push(fault.help("start it with `--`").in_known_part());
+            own.is_open = true;
+            return own;
+        }
         let mut rest = &words[..];
         while let [(word, at), after @ ..] = rest {
             rest = &after[own.read_flag(word, at, after)..];

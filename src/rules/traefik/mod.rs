@@ -1,6 +1,6 @@
 //! What Traefik makes of a swarm: its options, and its routing table.
 //!
-//! A [`Proxy`] is one Traefik with its options and files. A [`View`] is its routing table, which is built in
+//! A [`Proxy`] is one Traefik with its options and files, which [`content`] reads. A [`View`] is its routing table, which is built in
 //! Traefik's own steps:
 //!
 //! | step | module | what it decides |
@@ -50,6 +50,6 @@ pub(super) use flags::arguments;
 pub(crate) use form::Form;
 pub(crate) use labels::{Labels, Object, Protocol, Section, is_label};
 pub(crate) use proxy::{Proxy, is_traefik};
-pub(crate) use tables::{files, labels_of, options, proxy_of, read, table};
+pub(crate) use tables::{files, labels_of, options, proxy_of, read, table, unread_parts};
 pub(crate) use version::Version;
 pub(crate) use view::{Definition, View};

@@ -156,6 +156,7 @@ impl Proxy {
             "move the options into the file, or remove the file",
         );
         self.faults.extend(startup::removed_flags(&flags.tree, self.version));
+        self.faults.extend(flags.faults.into_iter().filter(|it| it.topic == Topic::Option));
         let Some(mut tree) = tree else { return Written { is_open: true, ..Written::default() } };
         self.drop_other_releases(&mut tree);
         self.drop_other_sections(&mut tree, &Key::options().names);

@@ -84,6 +84,14 @@ pub(crate) fn table(stack: &Stack) -> &Table {
     })
 }
 
+/// Counts what was not read of the proxies of a stack and of its neighbors. If a change raises this, findings can
+/// vanish without a repair.
+pub(crate) fn unread_parts(stack: &Stack) -> usize {
+    let count =
+        |it: &Proxy| it.unread.len() + usize::from(it.is_open) + usize::from(!it.is_complete());
+    proxies(&stack.surroundings.routing, stack).iter().map(|it| count(&it.proxy)).sum()
+}
+
 /// Returns all faults in the labels, options and files of a stack.
 pub(super) fn faults(stack: &Stack) -> &[Fault] {
     let kept = Kept::of(stack);

@@ -16,7 +16,7 @@ use crate::rules::traefik::fault::{Certainty, Effect, Fault, Topic, report_among
 use crate::rules::traefik::labels::{Labels, Protocol, Section};
 use crate::rules::traefik::tables::{faults, table};
 use crate::rules::traefik::version::Version;
-use crate::rules::traefik::view::{Entry, View};
+use crate::rules::traefik::view::{Entry, Seen, View};
 use crate::rules::words::{code, is_misspelling, nearest};
 
 /// The names that most people choose. A change from a similar name to one of these is a repair.
@@ -62,7 +62,7 @@ impl Name {
     }
 
     /// Whether the table knows if Traefik has it.
-    fn is_decided(&self, view: &View) -> bool {
+    fn is_decided(&self, view: &View, stack: &Stack) -> bool {
         let section = match self.kind {
             Kind::EntryPoint => "entrypoints",
             Kind::Resolver => "certificatesresolvers",
@@ -71,10 +71,14 @@ impl Name {
                 return Protocol::ALL.into_iter().flat_map(find).next().is_some();
             }
         };
-        view.proxy().is_some_and(|proxy| {
+        view.seen.as_ref().is_some_and(|Seen { proxy, stack: holder, .. }| {
+            // If the deploy commands leave one of the stacks out, another proxy may serve this one.
+            let may_be_other = stack.neighborhood().needs_left_out_stack(holder.iter());
             let defined = proxy.options.below(section);
             defined.iter().any(|it| it.name == self.text)
-                || !proxy.is_open && !defined.iter().any(|it| has_unknown_part(&it.name))
+                || !proxy.is_open
+                    && !may_be_other
+                    && !defined.iter().any(|it| has_unknown_part(&it.name))
         })
     }
 }
@@ -104,7 +108,7 @@ pub(crate) fn report(diff: &Diff, stack: &Stack, found: &mut Findings) {
             }
         }
     }
-    new.retain(|name, _| !views().any(|it| name.is_decided(it)));
+    new.retain(|name, _| !views().any(|it| name.is_decided(it, stack)));
     if new.is_empty() {
         return;
     }

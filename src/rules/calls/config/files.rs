@@ -41,7 +41,7 @@ pub(super) struct Mounted {
     pub place: Place,
 }
 
-/// Returns the configuration files that a service gets as configs, or mounts from the stack's directory.
+/// Returns the configuration files that a service gets as configs, or mounts from the repository.
 /// `list` returns the names of the files in a directory.
 fn find(service: &Service, stack: &Stack, list: &dyn Fn(&str) -> Vec<String>) -> Vec<Mounted> {
     let (mounts, mut found) = (Mounts::of(service, stack), Vec::<Mounted>::new());

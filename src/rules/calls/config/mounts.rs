@@ -56,11 +56,15 @@ impl<'a> Mounts<'a> {
             is_template: false,
             place: it.place,
         });
+        let is_in_repository = |path: &Path| {
+            path.starts_with(&stack.working_dir)
+                || stack.unknown.files.repository.as_ref().is_some_and(|it| path.starts_with(it))
+        };
         let volumes = service.volumes.iter().map(|it| {
             let is_bind = text(it.kind.as_ref()) == "bind";
             let source = known_items(&it.source)
                 .map(|it| it.as_str())
-                .find(|it| is_bind && Path::new(it).starts_with(&stack.working_dir));
+                .find(|it| is_bind && is_in_repository(Path::new(it)));
             let target = text(it.target.as_ref()).trim_end_matches('/').to_owned();
             Mount { target, source, is_file: false, is_template: false, place: it.place }
         });
