@@ -92,7 +92,10 @@ const EXAMPLES: &[(&str, &[Example])] = &[
     ("snapshot", &[("Save the swarm for `diff --snapshot`", "snapshot -o swarm.json")]),
     (
         "config",
-        &[("Print the stack with its variables", "config -c stack.yml --env-file prod.env")],
+        &[
+            ("Print the stack with its variables", "config -c stack.yml --env-file prod.env"),
+            ("Print two services, ready to deploy", "config -c stack.yml --only api,web"),
+        ],
     ),
     ("specs", &[("Print what Docker sends to the manager", "specs -c stack.yml -s shop")]),
     (

@@ -4,6 +4,7 @@
 mod case;
 mod client;
 mod corpus;
+mod deployable;
 mod engine;
 pub mod mutants;
 mod placement;

@@ -55,6 +55,8 @@ pub use model::{FileObject, Network, Service, Volume};
 pub use problem::Kind;
 pub use problem::{Object, Problem, Refusal, Step};
 pub use search::Search;
+#[doc(hidden)]
+pub use show::deployable::show_deployable;
 pub use show::show;
 pub use verdict::{Verdict, config_verdict, verdict};
 

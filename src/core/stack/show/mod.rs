@@ -2,6 +2,7 @@
 //! order, empty ones left out, mappings sorted.
 
 mod deploy;
+pub(super) mod deployable;
 mod service;
 
 use crate::source::Named;
@@ -17,7 +18,7 @@ use crate::yaml::{Node, Value};
 pub fn show(stack: &Stack) -> String {
     let mut out = Fields::default();
     out.text("version", &stack.version);
-    let services = stack.services.iter().map(|it| (name(it), service::item(it))).collect();
+    let services = stack.services.iter().map(|it| (name(it), service::fields(it).item())).collect();
     out.always("services", sorted(services));
     out.section("networks", &stack.networks, network);
     out.section("volumes", &stack.volumes, volume);

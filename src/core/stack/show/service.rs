@@ -8,7 +8,7 @@ use crate::stack::model::{
 use crate::stack::show::{Fields, deploy, name, sorted};
 use crate::yaml::emit::Item;
 
-pub(super) fn item(it: &Named<Service>) -> Item {
+pub(super) fn fields(it: &Named<Service>) -> Fields {
     let mut out = Fields::default();
     if let Some(it) = &it.build {
         out.some("build", build(it));
@@ -81,7 +81,7 @@ pub(super) fn item(it: &Named<Service>) -> Item {
     out.some("volumes", Item::List(it.volumes.iter().map(mount).collect()));
     out.word("working_dir", it.working_dir.as_ref());
     out.extras(&it.extras);
-    out.item()
+    out
 }
 
 fn build(it: &Build) -> Item {

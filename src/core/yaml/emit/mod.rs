@@ -28,6 +28,13 @@ impl Item {
     pub fn text(text: &str) -> Self {
         Self::Text(text.to_owned())
     }
+
+    /// Creates a string that is written in double quotes.
+    pub(crate) fn quoted(text: &str) -> Self {
+        let mut out = String::new();
+        scalar::double(text, &mut out);
+        Self::Raw(out)
+    }
 }
 
 /// Formats `item` as a YAML document.

@@ -150,7 +150,7 @@ fn is_plain(value: &str) -> bool {
         && !value.contains(" #")
 }
 
-fn double(value: &str, out: &mut String) {
+pub(super) fn double(value: &str, out: &mut String) {
     // go-yaml escapes every character of a string that starts with a byte order mark.
     let marked = value.starts_with('\u{feff}');
     out.push('"');

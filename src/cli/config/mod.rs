@@ -1,5 +1,7 @@
 //! `swarm-plan config`: the merged, interpolated stack, as `docker stack config` prints it.
 
+mod only;
+
 use std::path::PathBuf;
 
 use clap::Args;
@@ -26,6 +28,10 @@ pub(super) struct Arguments {
     /// Do not replace variables with their values
     #[arg(long)]
     pub skip_interpolation: bool,
+    /// Print only these services, as a stack for `docker stack deploy -c -`
+    #[arg(long, value_name = "SERVICES", value_delimiter = ',')]
+    #[arg(conflicts_with = "skip_interpolation")]
+    pub only: Vec<String>,
 }
 
 pub(super) fn run(
@@ -34,6 +40,9 @@ pub(super) fn run(
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
     let deploy = choose::one(args.word.as_slice(), &args.stack, &mut Projects::new(global)?)?;
+    if !args.only.is_empty() {
+        return only::run(&deploy.read()?, args, terminal);
+    }
     // Docker treats a variable that is not in the environment as unset, so none is unknown here.
     let mut inputs =
         StackDeploy { given: Given::default(), ..deploy.with_known_inputs() }.read()?;

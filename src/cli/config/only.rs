@@ -1,0 +1,118 @@
+//! `config --only`: some services as a stack that is ready to deploy.
+
+use std::collections::BTreeSet;
+use std::io::{self, IsTerminal};
+
+use swarm_plan_core::source::Sources;
+use swarm_plan_core::stack::environment::Environment;
+use swarm_plan_core::stack::neighborhood::Neighborhood;
+use swarm_plan_core::stack::{self, Stack, Step};
+use swarm_plan_core::swarm::convert::Existing;
+
+use crate::analysis::{Contents, Context, Depth, Prepared, Request, prepare};
+use crate::cli::config::Arguments;
+use crate::cli::error::Error;
+use crate::cli::outcome::Outcome;
+use crate::cli::refusal;
+use crate::cli::terminal::{self, Terminal};
+use crate::deploy::Inputs;
+use crate::deploy::compare::Refused;
+use crate::output::few;
+use crate::rules;
+use crate::secrecy::redact;
+
+/// Prints the stack, or nothing at all, so that a deploy that reads it fails too.
+pub(super) fn run(
+    inputs: &Inputs,
+    args: &Arguments,
+    terminal: &mut Terminal,
+) -> Result<Outcome, Error> {
+    let request = Request { existing: &Existing::default(), cluster: None, ..inputs.request() };
+    let mut sources = inputs.sources.clone();
+    let whole =
+        prepare(&mut sources, Context { request, contents: Contents::Read, ..inputs.context() });
+    if let Some(verdict) = whole.verdict.clone().filter(|it| it.step < Step::Manager) {
+        refusal::report(inputs, Refused { sources, stack: whole.stack, verdict }, &args.stack);
+        return Ok(Outcome::Findings);
+    }
+    let keys = args.only.iter().map(|it| key(it, &whole.stack, &inputs.name));
+    let keys = keys.collect::<Result<Vec<_>, _>>()?;
+    let text = stack::show_deployable(&whole.stack, &keys);
+    if let Some(reason) = unknown(&whole.stack, &keys).or_else(|| altered(&whole, &text, &keys)) {
+        terminal::complain(&format!("the stack is not ready to deploy: {reason}"));
+        return Ok(Outcome::Findings);
+    }
+    if io::stdout().is_terminal() && !args.stack.show_secrets {
+        let hidden = inputs.secrets(&sources, &whole.stack);
+        if !hidden.spans.is_empty()
+            || redact::would_hide(&text.replace("$$", "$"))
+            || hidden.values.iter().any(|it| text.contains(&it.replace('$', "$$")))
+        {
+            return Err(Error::usage(
+                "the stack may contain secrets; pipe it into the deploy, or add `--show-secrets`",
+            ));
+        }
+    }
+    write!(terminal.out(), "{text}")?;
+    Ok(Outcome::Clean)
+}
+
+/// Returns the key of a service, given that key or its name in the swarm.
+fn key<'a>(name: &str, stack: &'a Stack, stack_name: &str) -> Result<&'a str, Error> {
+    let by_full_name = || stack.service(name.strip_prefix(stack_name)?.strip_prefix('_')?);
+    if let Some(service) = stack.service(name).or_else(by_full_name) {
+        return Ok(&service.name.value);
+    }
+    let near = rules::near(name, stack.services.iter().map(|it| it.name.value.as_str()));
+    let help = near.map(|it| format!("; did you mean `{it}`?")).unwrap_or_default();
+    Err(Error::usage(format!("the stack has no service `{name}`{help}")))
+}
+
+/// Names an input of these services that only the real deploy has. Docker would take an unset
+/// variable for an empty one.
+fn unknown(stack: &Stack, keys: &[&str]) -> Option<String> {
+    if let Some(partial) = &stack.unknown.partial {
+        return Some(partial.reason());
+    }
+    if let Some(path) = stack.files_elsewhere.first() {
+        return Some(format!("{path} does not exist here"));
+    }
+    if !stack.unknown.marks.is_empty() {
+        return Some(format!("its deploy replaces {}", few(&stack.unknown.marks)));
+    }
+    let unset = stack.variables.iter().filter(|it| !it.is_set && !it.has_default);
+    let printed = unset.chain(stack.unknown_uses()).filter(|it| match &it.path[..] {
+        [section, key, field, ..] if section == "services" => {
+            keys.contains(&key.as_str()) && field != "build"
+        }
+        path => !path.first().is_some_and(|it| it.starts_with("x-")),
+    });
+    let of_env_files = (keys.iter().filter_map(|it| stack.service(it)))
+        .flat_map(|it| &it.environment)
+        .filter(|it| it.env_file.is_some() && it.value.iter().any(|it| it.place.is_unset()));
+    let names: BTreeSet<&String> =
+        printed.map(|it| &it.name).chain(of_env_files.map(|it| &it.name.value)).collect();
+    (!names.is_empty()).then(|| {
+        let names = few(&Vec::from_iter(names));
+        format!("no value is known for {names}; export it, even if empty, or pass `--env-file`")
+    })
+}
+
+/// Reads the printed `text` as Docker does, and names what it would deploy differently.
+fn altered(whole: &Prepared, text: &str, keys: &[&str]) -> Option<String> {
+    let mut sources = Sources::default();
+    let files = &[sources.add("<stdin>", text)];
+    let environment = &Environment::new().with_release(whole.stack.release);
+    let request = Request { files, environment, ..whole.context.request };
+    let neighbors = Neighborhood::default();
+    let plain = Context::plain(request, &neighbors);
+    let part =
+        prepare(&mut sources, Context { contents: Contents::Read, depth: Depth::Specs, ..plain });
+    let (own, all) = (&part.specs, &whole.specs);
+    let has_same_objects = (&own.secrets, &own.configs) == (&all.secrets, &all.configs)
+        && own.networks.iter().all(|(name, it)| all.networks.get(name) == Some(it));
+    let is_sound = has_same_objects && part.verdict.iter().all(|it| it.step >= Step::Manager);
+    let key =
+        keys.iter().find(|it| !is_sound || own.services.get(**it) != all.services.get(**it))?;
+    Some(format!("one file cannot give `{key}` the same spec; deploy the whole stack"))
+}

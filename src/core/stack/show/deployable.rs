@@ -1,0 +1,146 @@
+//! A part of a stack as a file that Docker reads back to the same specs. The output of
+//! `docker stack config` is no such file.
+
+use std::collections::BTreeSet;
+
+use crate::source::Named;
+use crate::stack::model::text;
+use crate::stack::show::{Fields, file_object, name, network, service, sorted, volume};
+use crate::stack::{Service, Stack, Volume};
+use crate::yaml::emit::{self, Item};
+
+/// Returns a stack file with the services that have these keys, and all networks, volumes, secrets
+/// and configs. It needs no variables, and can be deployed from any directory.
+///
+/// It has no `version`, because an old one does not allow the long syntax of ports and mounts.
+pub fn show_deployable(stack: &Stack, keys: &[&str]) -> String {
+    let mut out = Fields::default();
+    let chosen = stack.services.iter().filter(|it| keys.contains(&it.name.value.as_str()));
+    out.always("services", sorted(chosen.map(|it| (name(it), deployable(it))).collect()));
+    out.section("networks", &stack.networks, network);
+    out.section("volumes", &stack.volumes, deployable_volume);
+    out.section("secrets", &stack.secrets, file_object);
+    out.section("configs", &stack.configs, file_object);
+    let mut document = out.item();
+    escape(&mut document);
+    emit::document(&document)
+}
+
+/// The keys that are left out. `environment` has the content of the env files. A deploy ignores the others,
+/// but refuses the duplicates that merged files can have in them.
+const LEFT_OUT: [&str; 9] = [
+    "build",
+    "depends_on",
+    "devices",
+    "env_file",
+    "expose",
+    "external_links",
+    "links",
+    "security_opt",
+    "tmpfs",
+];
+
+/// Returns a service with the fields corrected that Docker would refuse, or read back as something else.
+fn deployable(written: &Named<Service>) -> Item {
+    let mut plain = written.clone();
+    let own = &mut plain.value;
+    own.extras.clear();
+    for capabilities in [&mut own.cap_add, &mut own.cap_drop] {
+        let mut seen = BTreeSet::new();
+        capabilities.retain(|it| seen.insert(it.value.clone()));
+    }
+    let mut seen = BTreeSet::new();
+    for host in &mut own.extra_hosts {
+        // Docker looks for `=` first, and allows the same host in both spellings.
+        if !seen.insert(host.value.clone()) || host.contains('=') {
+            host.value = host.replacen(':', "=", 1);
+        }
+    }
+    let resources = own.deploy.iter_mut().map(|it| &mut it.resources);
+    for resource in resources.flat_map(|it| it.limits.iter_mut().chain(&mut it.reservations)) {
+        // A negative size is one that has overflowed.
+        resource.memory.iter_mut().filter(|it| it.value < 0).for_each(|it| it.value = i64::MAX);
+    }
+    let mut out = service::fields(&plain);
+    out.0.retain(|(key, _)| !LEFT_OUT.contains(&key.as_str()));
+    for (key, item) in &mut out.0 {
+        correct(key, item, written);
+    }
+    for (key, list) in [("dns", &written.dns), ("dns_search", &written.dns_search)] {
+        if list.as_ref().is_some_and(|it| it.is_empty()) {
+            out.always(key, Item::List(Vec::new()));
+        }
+    }
+    out.item()
+}
+
+/// Rewrites a field in a form that Docker's schema accepts.
+fn correct(key: &str, item: &mut Item, written: &Service) {
+    match (key, &mut *item) {
+        // Only the lists allow any name.
+        ("environment", _) if written.environment.iter().any(|it| it.name.is_empty()) => {
+            let lines = written.environment.iter().map(|it| match &it.value {
+                Some(value) => Item::Text(format!("{}={}", it.name.value, value.value)),
+                None => Item::text(&it.name),
+            });
+            *item = Item::List(lines.collect());
+        }
+        ("networks", Item::Map(all)) if all.iter().all(|(_, options)| *options == Item::Null) => {
+            *item = Item::List(all.iter().map(|(name, _)| Item::text(name)).collect());
+        }
+        // A port can be repeated only in the other syntax.
+        ("ports", Item::List(items)) => {
+            let mut seen = BTreeSet::new();
+            for (item, port) in items.iter_mut().zip(&written.ports) {
+                let [published, target] =
+                    [&port.published, &port.target].map(|it| it.as_ref().map_or(0, |it| it.value));
+                let short = format!("{published}:{target}/{}", text(port.protocol.as_ref()));
+                if text(port.mode.as_ref()) == "ingress" && !seen.insert(short.clone()) {
+                    *item = Item::Text(short);
+                }
+            }
+        }
+        ("ulimits", Item::Map(limits)) => {
+            for (_, limit) in limits {
+                require(limit, "soft", Item::Int(0));
+                require(limit, "hard", Item::Int(0));
+            }
+        }
+        ("volumes", Item::List(mounts)) => {
+            mounts.iter_mut().for_each(|it| require(it, "type", Item::text("")))
+        }
+        _ => {}
+    }
+}
+
+fn deployable_volume(written: &Volume) -> Item {
+    let mut item = volume(written);
+    if written.driver_opts.is_some() {
+        require(&mut item, "driver_opts", Item::Map(Vec::new()));
+    }
+    item
+}
+
+/// Adds a key to a mapping that has left it out for being `empty`.
+fn require(item: &mut Item, key: &str, empty: Item) {
+    if let Item::Map(fields) = item
+        && fields.iter().all(|(name, _)| name != key)
+    {
+        fields.push((key.to_owned(), empty));
+    }
+}
+
+/// Doubles each `$` in the values; Docker does not interpolate keys. Also quotes text that a block would alter.
+fn escape(item: &mut Item) {
+    match item {
+        Item::Text(text) => {
+            *text = text.replace('$', "$$");
+            if text.starts_with(char::is_whitespace) {
+                *item = Item::quoted(text);
+            }
+        }
+        Item::List(items) => items.iter_mut().for_each(escape),
+        Item::Map(fields) => fields.iter_mut().for_each(|(_, value)| escape(value)),
+        _ => {}
+    }
+}
