@@ -46,7 +46,7 @@ pub(super) struct Arguments {
     pub prune: Option<bool>,
     #[command(flatten)]
     pub live: Live,
-    /// Show what happens if this node fails; with `--live` now, otherwise after the deploy
+    /// Show what happens if this node fails, or all with a zone or label such as `zone=b`; with `--live` now, otherwise after the deploy
     #[arg(long, value_name = "NODE", value_delimiter = ',')]
     pub down: Vec<String>,
     /// Show what happens if this node is drained; with `--live` now, otherwise after the deploy
@@ -165,8 +165,9 @@ fn with_named_nodes(
     let is_choice = swarms.len() > 1 && names().next().is_some() && args.add.is_empty();
     let clusters: Vec<_> =
         swarms.iter().map(|it| is_choice.then(|| swarm::peek_at_nodes(it))?).collect();
-    let has =
-        |at: usize, name: &str| clusters[at].as_ref().is_none_or(|it| it.node(name).is_some());
+    let has = |at: usize, name: &str| {
+        clusters[at].as_ref().is_none_or(|it| !WhatIf::select(it, name).is_empty())
+    };
     if let Some(name) = names().find(|name| is_choice && !(0..swarms.len()).any(|at| has(at, name)))
     {
         let known = clusters.iter().flatten().flat_map(|it| &it.nodes);
@@ -255,7 +256,7 @@ fn of_swarm(
     let basis = PlanBasis {
         stacks: planned.accepted.iter().map(|it| it.sign).max().unwrap_or_default(),
         has_refused: !refused.is_empty(),
-        has_unknown: !unknown.is_empty() || recovery_varies,
+        has_unknown: !unknown.is_empty() || recovery_varies || plan.without_node().next().is_some(),
         is_certain: is_certain
             && source.assumed().is_none()
             && half_read.is_none()
@@ -366,9 +367,10 @@ fn prepare(
 
 /// Returns the indexes of the named nodes, without duplicates. Fails for an unknown name.
 fn nodes(cluster: &Cluster, source: &NodeSource, names: &[String]) -> Result<Vec<u32>, Error> {
-    let mut found = Vec::new();
+    let mut found = indexmap::IndexSet::new();
     for name in names {
-        let Some(index) = cluster.node(name) else {
+        let selected = WhatIf::select(cluster, name);
+        if selected.is_empty() {
             let known = cluster.nodes.iter().map(|it| it.name.value.as_str());
             if source.assumed().is_some() {
                 let known = crate::output::few(&known.collect::<Vec<_>>());
@@ -376,15 +378,16 @@ fn nodes(cluster: &Cluster, source: &NodeSource, names: &[String]) -> Result<Vec
                     "there is no inventory, and `{name}` is not among the assumed nodes: {known}"
                 )));
             }
+            if name.contains('=') {
+                return Err(Error::usage(format!("no node has the zone or label `{name}`")));
+            }
             let near = rules::near(name, known);
             let help = near.map(|it| format!("; did you mean `{it}`?")).unwrap_or_default();
             return Err(Error::usage(format!("the inventory has no node `{name}`{help}")));
-        };
-        if !found.contains(&(index as u32)) {
-            found.push(index as u32);
         }
+        found.extend(selected);
     }
-    Ok(found)
+    Ok(found.into_iter().collect())
 }
 
 /// Parses the values of `--assume`, such as `pull=45s`.

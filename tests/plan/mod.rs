@@ -809,7 +809,7 @@ services:
 ";
     let nodes = "nodes: {m1: {role: manager}, w1: {}, w2: {}}\n";
     let folder = Repository::with(&[("nodes.yml", nodes), ("stack.yml", stack)]);
-    let output = squeezed(&folder.run("plan -s shop -c stack.yml --down w1").out);
+    let output = squeezed(&folder.run("plan -s shop -c stack.yml --down w1 -v").out);
     let table = "SERVICE BEFORE AFTER NODES AFTER shop_db 1/1 0/1 ✗ - shop_agent 3/3 2/2 m1, w2 \
                  shop_web 2/2 2/2 w2 ×2";
     assert!(output.contains(table), "{output}");

@@ -84,6 +84,7 @@ pub use what_if::{WhatIf, add_nodes};
 pub use why::{Spread, Why};
 
 use crate::cluster::Cluster;
+use crate::cluster::running::shortfall::matching_nodes;
 use crate::plan::assumptions::Conditions;
 use crate::plan::deploy::DeployInput;
 use crate::plan::failure::FailureSimulator;
@@ -92,7 +93,7 @@ use crate::plan::place::Placed;
 use crate::rollout::Settled;
 use crate::scheduler::{self, EmptyCluster, OrderMatters};
 use crate::swarm::facts::SpecFacts;
-use crate::swarm::spec::Specs;
+use crate::swarm::spec::{Mode, Specs};
 
 /// The input of [`plan`].
 #[derive(Clone, Copy, Debug)]
@@ -279,6 +280,15 @@ pub fn after_deploys(stacks: &Stacks, specs: &Specs, cluster: Cluster) -> Cluste
 }
 
 impl Plan<'_> {
+    /// Returns the deployed global services that match no node, and so have no task.
+    #[doc(hidden)]
+    pub fn without_node(&self) -> impl Iterator<Item = &Service<'_>> {
+        let global = self.services.iter().filter(|it| matches!(it.spec.mode, Mode::Global(_)));
+        global.filter(|it| {
+            it.key.is_some() && it.wanted() == 0 && matching_nodes(it.spec, self.cluster) == 0
+        })
+    }
+
     /// Returns the name of the node at `index`, or an empty string if there is no such node.
     pub fn node(&self, index: u32) -> &str {
         self.cluster.nodes.get(index as usize).map_or("", |it| it.name.value.as_str())

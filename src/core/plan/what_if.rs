@@ -17,6 +17,32 @@ pub struct WhatIf {
 }
 
 impl WhatIf {
+    /// Returns the indices of the nodes that a word selects: the name of a node, or `KEY=VALUE` for a zone,
+    /// a host or a label.
+    #[doc(hidden)]
+    pub fn select(cluster: &Cluster, word: &str) -> Vec<u32> {
+        if let Some(index) = cluster.node(word) {
+            return vec![index as u32];
+        }
+        let Some((key, value)) = word.split_once('=') else { return Vec::new() };
+        let label = key.strip_prefix("node.labels.").unwrap_or(key);
+        let matches = |node: &Node| {
+            let own = match key {
+                "zone" => node.zone.as_deref(),
+                "host" => node.host.as_deref(),
+                _ => None,
+            };
+            let mut values =
+                own.into_iter().chain(node.labels.get(label)).chain(node.engine_labels.get(key));
+            values.any(|it| it == value)
+        };
+        (0..)
+            .zip(&cluster.nodes)
+            .filter(|(_, node)| matches(node))
+            .map(|(index, _)| index)
+            .collect()
+    }
+
     pub(super) fn lost(&self) -> Option<Lost> {
         let is_requested = !self.down.is_empty() || !self.drain.is_empty();
         is_requested.then(|| Lost::Asked { down: self.down.clone(), drain: self.drain.clone() })

@@ -15,6 +15,7 @@ use crate::output::mask::veil;
 use crate::output::text::few;
 use crate::output::{Checked, place};
 use crate::rules::calls::incoming;
+use crate::rules::calls::order::Dependencies;
 use crate::rules::calls::{Balancing, Call, Calls, Resolution, ServiceId};
 use crate::rules::reach::Proxy;
 use crate::rules::traefik::route;
@@ -34,6 +35,9 @@ pub(crate) struct Connections {
     /// How requests reach each service.
     #[serde(skip)]
     pub entrances: Entrances,
+    /// What decides a safe order of updates.
+    #[serde(skip)]
+    pub dependencies: Dependencies,
 }
 
 /// An address that a service connects to.
@@ -121,7 +125,8 @@ impl Connections {
         let callers = incoming.iter().map(|it| &it.caller).collect();
         let routes =
             PROXIES.iter().flat_map(|it| it.routes(&own, &callers, &has_own_table)).collect();
-        let mut connections = Self::default();
+        let dependencies = Dependencies::of(own.stack, own.calls.all());
+        let mut connections = Self { dependencies, ..Self::default() };
         connections.extend(Self { calls, routes, ..Self::default() }.masked(own.hidden));
         connections
     }
@@ -146,6 +151,7 @@ impl Connections {
         self.routes.sort();
         self.routes.dedup();
         self.entrances.extend(other.entrances);
+        self.dependencies.extend(other.dependencies);
     }
 
     /// Indexes the connections by the service that they lead to.

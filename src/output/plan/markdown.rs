@@ -50,15 +50,20 @@ pub(super) fn write(
             writeln!(out, "\n{}", plain(&text))?;
         }
     }
-    if !plan.services.is_empty() {
+    if plan.what_if.is_some() {
+        details(out, "Services", |out| services(plan, extras, out))?;
+    } else if !plan.services.is_empty() {
         writeln!(out)?;
         services(plan, extras, out)?;
     }
-    if let Some(advice) = extras.and_then(|it| it.advice) {
-        writeln!(out, "\n{}", rich(advice))?;
+    for advice in PlanExtras::about_updates(extras, plan) {
+        writeln!(out, "\n{}", rich(&advice))?;
     }
-    if verdict.sign != Sign::Fails && !PlanExtras::has_assumed_nodes(extras) {
-        for (at, it) in words::unrecovered(plan).iter().enumerate() {
+    if verdict.sign != Sign::Fails
+        && !PlanExtras::has_assumed_nodes(extras)
+        && plan.what_if.is_none()
+    {
+        for (at, it) in words::unrecovered(plan, false).iter().enumerate() {
             writeln!(
                 out,
                 "{}- {} {}",

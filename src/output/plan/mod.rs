@@ -215,6 +215,15 @@ impl<'a> PlanExtras<'a> {
         if self.labels == self.stacks || self.labels == [plan.stack] { &[] } else { self.labels }
     }
 
+    /// Returns the advice on the order of updates and on their requests, unless the user has asked about a node.
+    fn about_updates(extras: Option<Self>, plan: &Plan) -> Vec<String> {
+        if plan.what_if.is_some() {
+            return Vec::new();
+        }
+        let requests = extras.and_then(|it| it.advice).map(str::to_owned);
+        words::no_waiting(plan, extras).into_iter().chain(requests).collect()
+    }
+
     /// Returns the calls and routes that lead to each service.
     fn dependents(extras: Option<Self>) -> Dependents<'a> {
         extras.map(|it| it.connections.dependents()).unwrap_or_default()

@@ -129,7 +129,7 @@ fn may_be_cluster(service: &Service, speaks: &str) -> bool {
 }
 
 /// Returns whether an option or a variable configures clustering or replication.
-pub(super) fn has_links(service: &Service, speaks: &str) -> bool {
+pub(in crate::rules) fn has_links(service: &Service, speaks: &str) -> bool {
     let links = LINKS.iter().find(|it| it.0 == speaks).map_or(&[][..], |it| it.1);
     let words = service.command.iter().chain(&service.entrypoint).flatten();
     let names = service.environment.iter().map(|it| &it.name);

@@ -9,4 +9,5 @@ volumes: {db: {}, files: {}}
 YAML
 echo 'nodes: {oak: {role: manager}, elm: {}}' | put nodes.yml
 run plan; says 'stays at 1/2 \(oak: no quorum\)'; says 'stays down \(elm\)'
-says 'shop_db and shop_files do not recover if elm fails: their data is on elm'
+says 'Without a quorum, tasks keep running'; lacks 'not recover'
+run plan --show failures; says 'shop_db and shop_files do not recover if elm fails: their data is on elm'

@@ -131,7 +131,8 @@ fn answer(plan: &Plan, swarm: &SwarmSelection, extras: Option<PlanExtras>) -> Va
     let services = human::services(plan, extras);
     let cell = |it: &Cell| json!({ "text": it.text, "verdict": it.sign.map(verdict_word) });
     let row = |it: &Vec<Cell>| it.iter().map(cell).collect::<Value>();
-    let has_risks = plan.succeeds() && !PlanExtras::has_assumed_nodes(extras);
+    let has_risks =
+        plan.succeeds() && plan.what_if.is_none() && !PlanExtras::has_assumed_nodes(extras);
     json!({
         "fault": verdict_word(PlanExtras::fault(extras)),
         "problems": described.map(problem).collect::<Value>(),
@@ -140,7 +141,8 @@ fn answer(plan: &Plan, swarm: &SwarmSelection, extras: Option<PlanExtras>) -> Va
         "heads": services.heads,
         "rows": services.rows.iter().map(row).collect::<Value>(),
         "advice": extras.and_then(|it| it.advice),
-        "risks": if has_risks { words::unrecovered(plan) } else { Vec::new() },
+        "order": words::no_waiting(plan, extras),
+        "risks": if has_risks { words::unrecovered(plan, true) } else { Vec::new() },
         "after_deploy": words::after_deploy(plan),
         "about_nodes": words::about_nodes(plan, extras),
     })

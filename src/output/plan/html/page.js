@@ -8,12 +8,16 @@ function buildSections(view, choose, select) {
   const map = view.answer.map && buildMap(view, choose);
   const nodes = view.plan.nodes.length ? buildNodes(view, choose) : null;
   const updates = buildUpdates(view);
-  const first = view.isOverview ? [problemsSection(view), stacksSection(view, select), tiles(view), nodes?.element, map?.element, servicesSection(view)]
-    : [map?.element, problemsSection(view), servicesSection(view), tiles(view), nodes?.element];
+  const [figures, services] = [tiles(view, null), servicesSection(view, null)];
+  const first = view.isOverview ? [figures, problemsSection(view), stacksSection(view, select), nodes?.element, map?.element, services]
+    : [figures, map?.element, problemsSection(view), services, nodes?.element];
   return {
     elements: [...first, pendingSection(view), failuresSection(view, (it) => { choose(it); reveal(nodes.element); }),
       updates.element, placementSection(view), addressesSection(view), capacitySection(view), quorumSection(view)].filter(Boolean),
     show(lost) {
+      figures?.replaceChildren(...tiles(view, lost).children);
+      // The table of `--down` and `--drain` has such a column already.
+      services?.lastChild.replaceWith(servicesSection(view, lost === view.plan.what_if ? null : lost).lastChild);
       map?.show(lost);
       nodes?.show(lost);
     },
@@ -41,6 +45,7 @@ function showPlan(main, plan, answer, state, signal) {
   function choose(failure) {
     lost = failure;
     remember(currentState(), "replaceState");
+    main.querySelector(".verdict").replaceWith(headline(whole, lost));
     sections.show(lost);
   }
   function select(name) {
@@ -51,7 +56,7 @@ function showPlan(main, plan, answer, state, signal) {
     document.getElementById("stack").focus();
   }
   main.classList.toggle("uncertain", answer.fault !== "bad");
-  main.append(headline(whole), menu?.element ?? "", footer);
+  main.append(headline(whole, lost), menu?.element ?? "", footer);
   document.addEventListener("keydown", (event) => { if (event.key === "Escape" && lost) choose(null); }, { signal });
   matchMedia("print").addEventListener("change", () => sections.show(lost), { signal });
   draw();

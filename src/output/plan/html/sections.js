@@ -1,7 +1,19 @@
-// The parts of the page that are the same in every scenario. A section is `null` if it has nothing to show.
+// The parts of the page that need no state of their own. A section is `null` if it has nothing to show.
 
-function headline({ plan, answer }) {
-  const { summary } = plan;
+/** The verdict of the plan, or that of the failure which the reader has chosen. */
+function headline(view, lost) {
+  const { plan, answer } = view;
+  let { summary } = plan;
+  if (lost && lost !== plan.what_if) {
+    const own = resultOf(view, lost).survived ? "good" : answer.fault;
+    const text = !lost.quorum && !plan.assumed_nodes ? "the managers lose their quorum" : own === "good" ? "all tasks recover" : "not all tasks recover";
+    // A problem of the deploy itself remains in every scenario.
+    const remains = !plan.what_if && summary.verdict !== "good";
+    summary = {
+      verdict: ["bad", "doubtful", "good"].find((it) => it === own || (remains && it === summary.verdict)),
+      text: `${text} without ${lost.lost}${remains ? `. With all nodes, ${summary.text}` : ""}`,
+    };
+  }
   const count = answer.problems.length + answer.findings.length;
   const toProblems = make("button", { class: "link", type: "button", onclick: () => reveal(document.getElementById("problems")) },
     count === 1 ? "Go to the problem" : `Go to the ${count} problems`);
@@ -71,32 +83,43 @@ function problemsSection({ answer, stack }) {
 }
 
 /** The table of the terminal. Its notes are about the whole swarm, so a single stack does not get them. */
-function servicesSection({ answer, stack, isLarge, includes, named }) {
+function servicesSection({ answer, stack, isLarge, includes, named }, lost) {
   const rows = answer.rows.filter(([name]) => includes(name.text));
   if (!rows.length) return null;
   const cell = (it) => make("span", { class: it.verdict && `certain ${it.verdict}` }, breakable(it.text));
-  const notes = [answer.advice ? make("p", null, withCode(answer.advice)) : null, answer.risks.map((it) => make("p", null, make("b", { class: "doubtful" }, "!"), " ", withCode(it)))];
+  const notes = [[answer.order, answer.advice].map((it) => it && make("p", null, withCode(it))), answer.risks.map((it) => make("p", null, make("b", { class: "doubtful" }, "!"), " ", withCode(it)))];
+  const hits = new Map(lost?.services.map((it) => [it.service, it]));
+  const after = (name) => {
+    const hit = hits.get(name);
+    return lost && (hit ? make("b", { class: hit.after < hit.before && "bad" }, `${hit.after} of ${hit.before} run`) : "unchanged");
+  };
+  const [first, ...heads] = answer.heads.map((it) => it.toLowerCase());
   const risks = stack === null && answer.risks.length ? [", and ", make("b", { class: "doubtful" }, `${plural(answer.risks.length, "risk")} if a node fails`)] : null;
   return section({ id: "services", title: "Services", hint: isLarge && [`all ${rows.length} in one table`, risks], isOpen: !isLarge },
-    card(table(answer.heads.map((it) => it.toLowerCase()), rows.map(([name, ...cells]) => [named(name.text), ...cells.map(cell)])), stack === null ? notes : null));
+    card(table([first, `without ${lost?.lost}`, ...heads], rows.map(([name, ...cells]) => [named(name.text), after(name.text), ...cells.map(cell)])), stack === null ? notes : null));
 }
 
-/** The main figures of the whole swarm. */
-function tiles({ plan, answer, stack, judgesFailures }) {
+/** The main figures of the whole swarm, after the failure `lost` if there is one. */
+function tiles({ plan, answer, stack, judgesFailures }, lost) {
   if (stack !== null) return null;
   const singles = plan.failures.filter((it) => judgesFailures && it.kind === "node");
   const critical = singles.filter((it) => !it.survived).length;
   const finishing = plan.update.filter((it) => it.duration_ms !== null).length;
-  const { quorum, summary } = plan;
+  const { summary } = plan;
+  const gone = lost ? plan.quorum.reachable - lost.managers : 0;
+  const quorum = lost ? { ...plan.quorum, kept: lost.quorum, reachable: lost.managers, spare: Math.max(0, plan.quorum.spare - gone) } : plan.quorum;
+  const own = new Set(plan.services.filter((it) => it.key !== null).map((it) => it.name));
+  const stopped = (lost?.moves || []).filter((it) => own.has(it.service) && it.outcome !== "moved");
+  const missing = summary.pending + stopped.length;
   /** `color` is `bad` for a problem that fails the plan, and `doubtful` for a risk. */
   const tile = (value, label, color) => make("div", { class: "card tile" }, make("b", { class: color }, value), make("span", { class: "soft" }, label));
   return make("div", { class: "tiles" },
-    tile(`${summary.tasks - summary.pending} of ${summary.tasks}`, "tasks have a node", summary.pending > 0 && "bad"),
+    tile(`${summary.tasks - missing} of ${summary.tasks}`, "tasks have a node", (summary.pending > 0 || stopped.some((it) => it.outcome !== "gone")) && "bad"),
     singles.length ? tile(critical ? `${critical} of ${plural(singles.length, "node")}` : "No node",
       critical > 1 ? "are single points of failure" : "is a single point of failure", critical > 0 && "doubtful") : null,
-    judgesFailures && quorum.managers.length && quorum.kept ? tile(plural(quorum.managers.length, "manager"),
+    judgesFailures && quorum.managers.length && quorum.kept ? tile(plural(quorum.managers.length - gone, "manager"),
       `the quorum tolerates ${quorum.spare ? plural(quorum.spare, "failure") : "no failure"}`, quorum.spare === 0 && "doubtful") : null,
-    quorum.managers.length && !quorum.kept ? tile("No quorum", `${quorum.reachable} of ${plural(quorum.managers.length, "manager")} reachable`, "bad") : null,
+    !plan.assumed_nodes && quorum.managers.length && !quorum.kept ? tile("No quorum", `${quorum.reachable} of ${plural(quorum.managers.length, "manager")} reachable`, "bad") : null,
     plan.update.length && !answer.findings.some((it) => it.breaks) ? tile(`${finishing} of ${plan.update.length}`, "updates can finish", finishing < plan.update.length && "bad") : null);
 }
 

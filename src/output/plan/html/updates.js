@@ -114,8 +114,29 @@ function course(update, nodeOf) {
     key("background:var(--new)", "new runs"), update.duration_ms === null ? key(stripes("--bad"), "waits forever") : null)] };
 }
 
+/** Draws the updates of one deploy on a common time axis. Returns `null` for fewer than two. */
+function together(all, order) {
+  const isDeploy = all.some((it) => it.deploy);
+  const updates = all.filter((it) => it.deploy === isDeploy);
+  if (updates.length < 2) return null;
+  const end = Math.max(1, ...updates.map((it) => it.duration_ms ?? it.steps.at(-1)?.at_ms ?? 0));
+  const percent = (at) => `${(at / end) * 100}%`;
+  const lane = (update) => {
+    const done = update.duration_ms === null ? Infinity : update.steps.findLast((it) => it.what === "runs")?.at_ms;
+    const phases = [{ at_ms: 0, running: update.running }, ...update.steps]
+      .map((it) => ({ from: it.at_ms, color: it.running === 0 ? "bad" : it.at_ms >= done ? "new" : "old" }))
+      .filter((it, at, them) => it.color !== them[at - 1]?.color);
+    return make("div", { class: "area lane" }, phases.map(({ from, color }) => make("i", { style: `left:${percent(from)};right:0;height:100%;background:var(--${color})` })));
+  };
+  const key = (color, text) => make("span", null, make("i", { style: `background:var(--${color})` }), text);
+  return make("div", { class: "card", id: "together" }, make("h3", null, "Swarm updates all changed services at the same time"),
+    make("div", { class: "course" }, updates.map((it) => [make("span", null, breakable(it.service)), lane(it)]), make("span"),
+      make("div", { class: "axis", "aria-hidden": "true" }, [...ticks(end), end].map((at) => make("span", { style: `left:${percent(at)}` }, time(at))))),
+    make("p", { class: "legend" }, key("old", "updating"), key("bad", "down"), key("new", "updated")), order && make("p", null, withCode(order)));
+}
+
 /** Builds the section of the updates. Returns its `element`, which can be `null`, and `show`, which opens a service's timeline at a time in milliseconds. */
-function buildUpdates({ plan, own, named, FAULT }) {
+function buildUpdates({ plan, answer, stack, own, named, FAULT }) {
   const MOST = 300;
   const updates = own(plan.update);
   const stuck = updates.filter((it) => it.duration_ms === null).length;
@@ -145,7 +166,8 @@ function buildUpdates({ plan, own, named, FAULT }) {
   const { pull_ms, start_ms, stop_ms } = plan.assumptions;
   const hint = stuck ? make("b", { class: "bad" }, `${stuck} cannot finish`) : "when each task is replaced";
   return {
-    element: updates.length ? section({ id: "updates", title: "Updates", hint }, [...cards.values()].map((it) => it.details), andMore(updates.length - MOST),
+    element: updates.length ? section({ id: "updates", title: "Updates", hint }, together(updates.slice(0, MOST), stack === null ? answer.order : null),
+      [...cards.values()].map((it) => it.details), andMore(updates.length - MOST),
       make("p", { class: "legend" }, `Times assume ${time(pull_ms)} to pull an image, ${time(start_ms)} to start and ${time(stop_ms)} to stop a container (--assume). The order of the tasks is random.`)) : null,
     show(service, at) {
       if (!cards.has(service)) return;

@@ -2,8 +2,9 @@
 
 use std::collections::BTreeSet;
 use std::io;
+use std::mem::discriminant;
 
-use swarm_plan_core::plan::{Failure, Hit, Lost, Outcome, Plan};
+use swarm_plan_core::plan::{Failure, Lost, Outcome, Plan};
 use swarm_plan_core::plural::count;
 
 use crate::deployers::command::{Command, SwarmSelection};
@@ -24,24 +25,19 @@ pub(super) fn write_asked(
     dependents: &Dependents,
     page: &mut Page,
 ) -> io::Result<()> {
-    let is_affected = |it: &&Failure| !it.has_quorum || !it.hits.is_empty();
+    let is_affected = |it: &&Failure| !it.hits.is_empty();
     let Some(failure) = plan.what_if.as_ref().filter(is_affected) else { return Ok(()) };
     page.blank()?;
     let lost = words::lost(plan, &failure.lost);
-    let all = plan.quorum.managers.len();
-    let end = if failure.hits.is_empty() { "." } else { ":" };
-    let what = if failure.has_quorum {
-        end.to_owned()
-    } else {
-        format!(", the managers have no quorum ({} of {all}){end}", failure.managers)
-    };
-    page.title(&format!("If {lost}{what}"))?;
+    page.title(&format!("If {lost}:"))?;
     let mut rows = Vec::new();
     for hit in failure.hits.iter().take(MOST) {
         rows.push((plan.services[hit.service].name.to_owned(), words::hit(plan, failure, hit)));
         let address = words::dead_address(plan, failure.moves_of(hit.service));
         rows.extend(address.map(|it| (String::new(), it)));
         rows.extend(words::affected(plan, hit, dependents).map(|it| (String::new(), it)));
+        let nodes = words::new_nodes(plan, failure.moves_of(hit.service));
+        rows.extend(nodes.map(|it| (String::new(), it)));
     }
     page.items(2, &rows, 30)?;
     if failure.hits.len() > MOST {
@@ -132,17 +128,16 @@ fn zone_hint(plan: &Plan) -> Option<String> {
         let last = label.rsplit(['.', '/', '_', '-']).next().unwrap_or_default();
         ["zone", "az", "datacenter", "dc"].iter().any(|it| last.eq_ignore_ascii_case(it))
     };
-    let (label, _) = nodes.iter().flat_map(|it| it.labels.iter()).find(|it| is_zone(it.0))?;
+    let (label, value) = nodes.iter().flat_map(|it| it.labels.iter()).find(|it| is_zone(it.0))?;
     Some(format!(
-        "To simulate the failure of a zone, set the key `zone` on each node in the inventory. The \
-         label `{label}` is not used for that."
+        "To simulate the failure of a zone, add `--down {label}={value}`, or set the key `zone` on \
+         each node in the inventory."
     ))
 }
 
 /// Returns the failures that deserve a row in the table.
 fn listed_failures<'p>(plan: &'p Plan) -> Vec<&'p Failure> {
-    let listed_failures = plan.failures.iter().filter(|it| words::is_worth_listing(plan, it));
-    listed_failures.filter(|it| is_worse(plan, it)).collect()
+    plan.failures.iter().filter(|it| words::is_worth_listing(plan, it)).collect()
 }
 
 /// Returns the failures as one table of unlimited width, or `None` if it would have no rows.
@@ -173,38 +168,21 @@ fn explain(listed_failures: &[&Failure], page: &mut Page) -> io::Result<()> {
     page.line(0, &text)
 }
 
-/// Returns `false` for a zone or host whose failure is no worse than that of one of its nodes.
-fn is_worse(plan: &Plan, failure: &Failure) -> bool {
-    if !matches!(failure.lost, Lost::Zone(_) | Lost::Host(_)) {
-        return true;
-    }
-    let singles = plan.failures.iter().filter(|one| matches!(one.lost, Lost::Node(_)));
-    let own: Vec<&Failure> = singles.filter(|one| failure.nodes.contains(&one.nodes[0])).collect();
-    let left = |it: &Failure, service: usize| it.hit_of(service).map(|it| (it.at_once, it.after));
-    let is_worse = |hit: &Hit| {
-        let of_nodes = own.iter().filter_map(|it| left(it, hit.service));
-        let (at_once, after): (Vec<_>, Vec<_>) = of_nodes.unzip();
-        at_once.iter().min().is_none_or(|least| hit.at_once < *least)
-            || after.iter().min().is_none_or(|least| hit.after < *least)
-    };
-    (!failure.has_quorum && own.iter().all(|it| it.has_quorum)) || failure.hits.iter().any(is_worse)
-}
-
 /// Merges failures with the same result into one row, and returns the label and the cells of each
 /// row.
 fn rows<'l>(plan: &Plan, failures: &[&Failure], lines: &'l [Line]) -> Vec<(String, &'l Line)> {
     let pairs = failures.iter().filter(|it| matches!(it.lost, Lost::Managers(..))).count();
-    let mut rows: Vec<(bool, Vec<String>, &Line)> = Vec::new();
+    let mut rows: Vec<(&Lost, Vec<String>, &Line)> = Vec::new();
     for (it, line) in failures.iter().zip(lines) {
-        let is_pair = matches!(it.lost, Lost::Managers(..));
+        let is_same_kind = |other: &Lost| discriminant(other) == discriminant(&it.lost);
         let name = words::lost_short(plan, &it.lost);
-        match rows.iter_mut().find(|row| row.0 == is_pair && row.2 == line) {
+        match rows.iter_mut().find(|row| is_same_kind(row.0) && row.2 == line) {
             Some(same) => same.1.push(name),
-            None => rows.push((is_pair, vec![name], line)),
+            None => rows.push((&it.lost, vec![name], line)),
         }
     }
-    let named = |(is_pair, names, line): (bool, Vec<String>, &'l Line)| {
-        let is_any = is_pair && names.len() > 1 && names.len() == pairs;
+    let named = |(lost, names, line): (&Lost, Vec<String>, &'l Line)| {
+        let is_any = matches!(lost, Lost::Managers(..)) && names.len() > 1 && names.len() == pairs;
         (if is_any { "any 2 managers".to_owned() } else { either(&names) }, line)
     };
     rows.into_iter().map(named).collect()

@@ -1,6 +1,7 @@
 //! The plan for a terminal: the verdict, the problems with their fixes, and a row for each service.
 //! Other sections are optional. Colors only repeat what the text says.
 
+mod axis;
 mod failure;
 mod limits;
 mod node;
@@ -52,13 +53,14 @@ pub(super) fn write(
     }
     failure::write_asked(plan, swarm, &PlanExtras::dependents(extras), page)?;
     let has_failures = !PlanExtras::has_assumed_nodes(extras) || view.shows(PlanSection::Failures);
-    service::write(plan, extras, view.is_whole(), has_failures, page)?;
-    if let Some(advice) = extras.and_then(|it| it.advice) {
+    let has_all_rows = service::write(plan, extras, view.is_whole(), has_failures, page)?;
+    for advice in PlanExtras::about_updates(extras, plan) {
         page.blank()?;
-        page.line(0, advice)?;
+        page.line(0, &advice)?;
     }
-    if verdict.sign != Sign::Fails && has_failures {
-        risks(plan, view, page)?;
+    let has_risks = plan.what_if.is_none() || view.shows(PlanSection::Failures);
+    if verdict.sign != Sign::Fails && has_failures && has_risks {
+        risks(plan, view, has_all_rows, page)?;
     }
     let fault = PlanExtras::fault(extras);
     for section in PlanSection::ALL.into_iter().filter(|it| view.shows(*it)) {
@@ -86,6 +88,7 @@ pub(in crate::output) fn placement(
         true,
         &mut Page { out, width: WIDTH },
     )
+    .map(drop)
 }
 
 /// Writes the problems of a plan with their reasons and fixes.
@@ -100,10 +103,12 @@ pub(in crate::output) fn problems(
 /// The maximum number of risks that are listed without `--show failures`.
 const RISKS: usize = 3;
 
-/// Writes the single failures from which a service or the quorum does not recover.
-fn risks(plan: &Plan, view: &PlanView, page: &mut Page) -> io::Result<()> {
+/// Writes the single failures from which a service or the quorum does not recover. If the table
+/// `has_all_rows`, it has named the services that are pinned to a node.
+fn risks(plan: &Plan, view: &PlanView, has_all_rows: bool, page: &mut Page) -> io::Result<()> {
     let shared = words::shared(plan).into_iter().filter(|it| it.0).map(|it| it.1);
-    let mut risks: Vec<String> = words::unrecovered(plan);
+    let mut risks: Vec<String> =
+        words::unrecovered(plan, !has_all_rows || view.shows(PlanSection::Failures));
     risks.extend(shared.map(|it| format!("{}.", capitalized(&it))));
     let most = if view.shows(PlanSection::Failures) { risks.len() } else { RISKS };
     if !risks.is_empty() {
@@ -142,6 +147,7 @@ fn footer(
         .into_iter()
         .chain(words::resumed(plan))
         .chain(words::partly_known(plan).filter(|_| works))
+        .chain((works && is_last).then(|| words::one_possibility(plan)).flatten())
         .collect();
     if quorum.is_some() || left_out.is_some() || !remarks.is_empty() || !more.is_empty() {
         page.blank()?;

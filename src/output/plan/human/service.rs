@@ -38,21 +38,27 @@ impl Columns {
 }
 
 /// Writes the table of services. With `whole`, no service is left out. `has_failures` adds the effect of a lost node.
+/// Returns whether each service has got a row.
 pub(super) fn write(
     plan: &Plan,
     extras: Option<PlanExtras>,
     whole: bool,
     has_failures: bool,
     page: &mut Page,
-) -> io::Result<()> {
+) -> io::Result<bool> {
     let columns = Columns::of(plan, has_failures);
     if let Some(failure) = &plan.what_if {
-        return write_after(words::rows_after(plan, extras, failure), columns, whole, page);
+        // The list of the affected services has the answer.
+        if whole {
+            page.blank()?;
+            page.table(&table_after(&words::rows_after(plan, extras, failure), columns))?;
+        }
+        return Ok(whole);
     }
     let mut rows = words::rows(plan, extras);
     let all = rows.len();
     if all == 0 {
-        return Ok(());
+        return Ok(true);
     }
     if all > MANY && !whole {
         rows.retain(|it| it.is_bad);
@@ -78,28 +84,8 @@ pub(super) fn write(
             blocks(&rows, columns, page)?;
         }
     }
-    write_rest(rows.len(), all, page)
-}
-
-/// Writes the table for `--down` and `--drain`.
-fn write_after(
-    mut rows: Vec<RowAfter>,
-    columns: Columns,
-    whole: bool,
-    page: &mut Page,
-) -> io::Result<()> {
-    let all = rows.len();
-    if all == 0 {
-        return Ok(());
-    }
-    if all > MANY && !whole {
-        rows.retain(|it| it.after.sign.is_some());
-    }
-    page.blank()?;
-    if !rows.is_empty() {
-        page.table(&table_after(&rows, columns))?;
-    }
-    write_rest(rows.len(), all, page)
+    write_rest(rows.len(), all, page)?;
+    Ok(rows.len() == all)
 }
 
 /// Counts the services that have no row.

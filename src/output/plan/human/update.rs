@@ -23,6 +23,7 @@ const MOST: usize = 6;
 const TRACKS: usize = 6;
 
 pub(super) fn write(plan: &Plan, extras: Option<PlanExtras>, page: &mut Page) -> io::Result<()> {
+    super::axis::write(plan, page)?;
     for job in &plan.jobs {
         page.blank()?;
         page.title(&format!("{}: job, {}", plan.services[job.service].name, words::job(job)))?;

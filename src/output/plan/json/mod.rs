@@ -52,6 +52,11 @@ struct Document<'a> {
     findings: &'a [ShownConcern],
     #[serde(flatten)]
     connections: &'a Connections,
+    /// The steps of a safe order for the update, each with the names of its services. Swarm itself updates all
+    /// at the same time. Absent if none of them needs another.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(test, schemars(default))]
+    safe_order: Vec<Vec<&'a str>>,
     /// Whether there is no inventory, so that the nodes are the fewest that can run the stacks.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     assumed_nodes: bool,
@@ -195,6 +200,7 @@ pub(super) fn write(
         connections: extras.map_or(&none, |it| it.connections),
         plan: plan_fields(plan, swarm, PlanExtras::entrances(extras), &verdict),
         assumed_nodes: extras.is_some_and(|it| it.assumed_nodes.is_some()),
+        safe_order: words::safe_order(plan, extras),
         other_swarms: &[],
         stacks: extras.map(|it| it.stacks).unwrap_or_default(),
         labels: extras.map(|it| it.telling_labels(plan)).unwrap_or_default(),

@@ -13,6 +13,7 @@ mod problem;
 mod quorum;
 mod requests;
 mod row;
+mod steps;
 mod update;
 mod verdict;
 mod why;
@@ -31,13 +32,14 @@ pub(super) use order::{example, near, order};
 pub(super) use problem::{ProblemText, problems, waiting};
 pub(super) use quorum::{about_nodes, lost_nodes, quorum, shared};
 pub(super) use row::{
-    Row, RowAfter, SEE_ERROR, replaces, rows, rows_after, task_count, unrecovered,
+    Row, RowAfter, SEE_ERROR, new_nodes, replaces, rows, rows_after, task_count, unrecovered,
 };
+pub(super) use steps::{no_waiting, safe_order};
 pub(super) use update::{
     assumed, availability, change, crash, dead_end, dead_ends, delay, health, job, pace, place,
 };
 pub(super) use verdict::{
-    Conclusion, changed, partly_known, resumed, tasks, verdict, verdict_with,
+    Conclusion, changed, one_possibility, partly_known, resumed, tasks, verdict, verdict_with,
 };
 pub(in crate::output) use verdict::{left_out, resumes};
 pub(super) use why::{RULE, why};

@@ -1,7 +1,7 @@
 //! The wording of the managers' quorum.
 
 use swarm_plan_core::cluster::NodeStatus;
-use swarm_plan_core::plan::{Plan, Quorum};
+use swarm_plan_core::plan::{Failure, Plan, Quorum};
 use swarm_plan_core::plural::{count, plural};
 
 use crate::output::plan::PlanExtras;
@@ -36,9 +36,31 @@ pub(in crate::output::plan) fn about_nodes(
         Some(format!("For your real nodes, add --live, or {advice}."))
     } else if plan.cluster.nodes.len() == 1 && plan.quorum.is_kept() {
         Some(format!("{} is the only node: if it fails, every service is down.", plan.node(0)))
+    } else if let Some(failure) = plan.what_if.as_ref().filter(|_| plan.quorum.is_kept()) {
+        quorum_after(&plan.quorum, failure)
+    } else if plan.quorum.is_kept() && plan.quorum.spare() == 0 {
+        quorum(&plan.quorum).map(|it| format!("{it}. {NO_QUORUM}"))
     } else {
         quorum(&plan.quorum)
     }
+}
+
+const NO_QUORUM: &str =
+    "Without a quorum, tasks keep running, but Swarm replaces none and refuses every deploy.";
+
+/// Says what is left of the quorum after a failure. Returns `None` if no manager is lost.
+fn quorum_after(quorum: &Quorum, failure: &Failure) -> Option<String> {
+    let (left, needed) = (failure.managers, quorum.needed());
+    let result = match left.checked_sub(needed) {
+        _ if left == quorum.reachable.len() => return None,
+        None => format!(". {NO_QUORUM}"),
+        Some(0) => ": tolerates no further failure".to_owned(),
+        Some(spare) => format!(": tolerates {}", count(spare, "more failure")),
+    };
+    Some(format!(
+        "{left} of {} left, quorum {needed}{result}",
+        count(quorum.managers.len(), "manager")
+    ))
 }
 
 /// Names the nodes that are not ready, such as `the manager m2 and the worker w1 are down`.

@@ -149,6 +149,16 @@ pub(in crate::output::plan) fn rows_after(
     rows
 }
 
+/// Says where the lost tasks of a service start again, if any does.
+pub(in crate::output::plan) fn new_nodes(plan: &Plan, moves: &[Move]) -> Option<String> {
+    let targets = moves.iter().filter_map(|it| match it.outcome {
+        Outcome::To(node) => Some(node),
+        _ => None,
+    });
+    let nodes = places(plan, targets);
+    (!nodes.is_empty()).then(|| format!("Moves to {}.", few(&nodes)))
+}
+
 /// Returns the node of each running task.
 fn nodes_of(service: &Service) -> impl Iterator<Item = u32> {
     let running = service.tasks.iter().filter(|it| is_running(it) && !service.is_rejected());
@@ -263,8 +273,9 @@ fn outcome(plan: &Plan, failure: &Failure, hit: &Hit) -> String {
 }
 
 /// Returns warnings for services that stay down or lose their data if one node fails. Equal
-/// warnings are merged. Failures that break the quorum are reported separately.
-pub(in crate::output::plan) fn unrecovered(plan: &Plan) -> Vec<String> {
+/// warnings are merged. Failures that break the quorum are reported separately. Services that only one
+/// node may run are left out, unless `with_pinned` is set.
+pub(in crate::output::plan) fn unrecovered(plan: &Plan, with_pinned: bool) -> Vec<String> {
     let mut found: Vec<(_, &Move, Vec<&str>)> = Vec::new();
     let worst = worst(plan);
     for (at, service) in plan.services.iter().enumerate().filter(|it| it.1.key.is_some()) {
@@ -277,6 +288,9 @@ pub(in crate::output::plan) fn unrecovered(plan: &Plan) -> Vec<String> {
         let Some((task, why)) = own.find_map(|it| Some((it, reason(plan, it, 1)?))) else {
             continue;
         };
+        if !with_pinned && matches!(task.outcome, Outcome::Pending(.., false)) {
+            continue;
+        }
         let key = (is_lost, name(plan, failure), why);
         match found.iter_mut().find(|it| it.0 == key) {
             Some(same) => same.2.push(service.name),

@@ -57,6 +57,10 @@ pub(in crate::output::plan) fn verdict_with(
     }
     causes.splice(..0, chance);
     causes.extend(dead_address_clause(plan).map(|it| (Cause::NotRunning, it)));
+    let nowhere: Vec<&str> = plan.without_node().map(|it| it.name).collect();
+    if !nowhere.is_empty() {
+        causes.push((Cause::NotRunning, format!("no node matches {}", few(&nowhere))));
+    }
     causes.sort_by_key(|it| !it.0.is_fatal());
     let fatal = causes.iter().filter(|it| it.0.is_fatal()).count();
     let sign = extras.map_or_else(|| outcome::sign_of_problems(plan), |it| it.sign);
@@ -75,6 +79,7 @@ pub(in crate::output::plan) fn verdict_with(
         (_, outcome::DeploySign::Fails) => {
             format!("the deploy stops; `{}` shows where", diff_command(swarm))
         }
+        (Some((_, text)), _) if tasks(plan) == 0 && !nowhere.is_empty() => text.clone(),
         (Some((_, text)), _) => format!("{all}, but {text}"),
         (None, _) if plan.cluster.down_nodes().next().is_some() => all,
         (None, outcome::DeploySign::Risk) => {
@@ -132,6 +137,13 @@ pub(in crate::output::plan) fn changed(plan: &Plan) -> Option<String> {
 
 fn diff_command(swarm: &SwarmSelection) -> Command {
     Command::swarm_plan(swarm, "diff").with_same_stack()
+}
+
+/// Says which parts of the plan are only one possible result.
+pub(in crate::output::plan) fn one_possibility(plan: &Plan) -> Option<String> {
+    let varies = plan.services.iter().any(|it| it.key.is_some() && it.varies);
+    let nodes = if varies { ", and Swarm may choose other nodes" } else { "" };
+    (!plan.updates.is_empty()).then(|| format!("The times are estimates (--assume){nodes}."))
 }
 
 /// Names the simulations that were skipped because the swarm is large.

@@ -1,0 +1,51 @@
+//! The wording of the order of updates across services.
+
+use swarm_plan_core::plan::{Plan, Service};
+
+use crate::output::plan::PlanExtras;
+use crate::output::plan::words::replaces;
+use crate::output::text::in_column;
+
+/// The most steps in a sentence, and the most services in each.
+const MAX_STEPS: usize = 12;
+const MAX_NAMES: usize = 4;
+
+/// Returns a safe order for the update that the plan shows, or nothing if no order is needed.
+pub(in crate::output::plan) fn safe_order<'a>(
+    plan: &Plan<'a>,
+    extras: Option<PlanExtras>,
+) -> Vec<Vec<&'a str>> {
+    let Some(extras) = extras else { return Vec::new() };
+    let is_next = !replaces(plan);
+    let is_updated = |it: &&Service| {
+        let starts = it.spec.mode.is_job() || it.change.as_ref().is_none_or(|it| it.replaced > 0);
+        it.key.is_some() && it.wanted() > 0 && (is_next || starts)
+    };
+    let updated = plan.services.iter().filter(is_updated).map(|it| it.name).collect();
+    let steps = extras.connections.dependencies.steps(&updated);
+    if steps.len() > 1 { steps } else { Vec::new() }
+}
+
+/// Says that Swarm does not wait, if the updated services depend on each other.
+pub(in crate::output::plan) fn no_waiting(
+    plan: &Plan,
+    extras: Option<PlanExtras>,
+) -> Option<String> {
+    order_sentence(&safe_order(plan, extras), plan.stack)
+}
+
+/// Gives an order such as `db → api, worker → web`, without the name of the `stack`. Returns `None` for a
+/// single step.
+pub(in crate::output) fn order_sentence(steps: &[Vec<&str>], stack: &str) -> Option<String> {
+    let prefix = format!("{stack}_");
+    let step = |names: &Vec<&str>| {
+        let keys: Vec<&str> =
+            names.iter().map(|it| it.strip_prefix(&prefix).unwrap_or(it)).collect();
+        in_column(&keys, MAX_NAMES)
+    };
+    let mut shown: Vec<String> = steps.iter().take(MAX_STEPS).map(step).collect();
+    shown.extend((steps.len() > MAX_STEPS).then(|| "… (--format json)".to_owned()));
+    (steps.len() > 1).then(|| {
+        format!("Swarm does not wait between services. A safe order: {}", shown.join(" → "))
+    })
+}

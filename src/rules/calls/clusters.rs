@@ -1,0 +1,178 @@
+//! Finds the services that are members of one cluster, such as `etcd1`, `etcd2` and `etcd3`.
+//!
+//! Members share an image and have names that differ by a number or a letter. So do plain workers, so a
+//! cluster needs one more sign. Data stores that name each other can have any names.
+
+use std::collections::BTreeMap;
+
+use rustc_hash::{FxHashMap, FxHashSet};
+use swarm_plan_core::image::{self, Kind, Product};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::services::{command_line, may_be_job, replicas};
+use crate::rules::storage::replicas_unconnected::has_links;
+
+/// The members of a cluster, in the order of the stack.
+pub(crate) type Members<'a> = Vec<&'a Named<Service>>;
+
+/// Returns the clusters of a stack. No service is in two of them.
+pub(crate) fn clusters(stack: &Stack) -> Vec<Members<'_>> {
+    let mut by_image: BTreeMap<&str, Members> = BTreeMap::new();
+    for service in stack.services.iter().filter(|it| !may_be_job(it) && replicas(it) != Some(0)) {
+        if let Some(written) = &service.image {
+            by_image.entry(image::repository(&written.value)).or_default().push(service);
+        }
+    }
+    by_image.retain(|_, alike| alike.len() > 1);
+    if by_image.is_empty() {
+        return Vec::new();
+    }
+    let mentions = Mentions::of(stack);
+    let mut found = Vec::new();
+    for alike in by_image.into_values() {
+        let mut groups: BTreeMap<Family, Members> = BTreeMap::new();
+        for service in alike {
+            groups.entry(Family::of(service)).or_default().push(service);
+        }
+        for (family, mut members) in groups {
+            let is_cluster = match family {
+                Family::ReplicaSet(_) => true,
+                Family::Numbered { .. } => {
+                    members.iter().any(|it| is_clustered_program(it))
+                        || mentions.lists_several(&members)
+                        || !mentions.mutual(&members).is_empty()
+                }
+                Family::Other => {
+                    members.retain(|it| store(it).is_some());
+                    members = mentions.mutual(&members);
+                    true
+                }
+            };
+            if is_cluster && members.len() > 1 {
+                found.push(members);
+            }
+        }
+    }
+    found
+}
+
+/// What the members of a cluster have in common besides their image.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum Family<'a> {
+    /// The name of a replica set of MongoDB.
+    ReplicaSet(&'a str),
+    /// The name around its last number, or before a single last letter.
+    Numbered {
+        before: &'a str,
+        after: &'a str,
+    },
+    Other,
+}
+
+impl<'a> Family<'a> {
+    fn of(service: &'a Named<Service>) -> Self {
+        let options = command_line(service).flat_map(|it| words(it));
+        if let Some(set) = options.skip_while(|it| *it != "--replSet").nth(1) {
+            return Self::ReplicaSet(set);
+        }
+        let name = service.name.value.as_str();
+        if let Some((before, letter)) = name.rsplit_once(['-', '_'])
+            && letter.len() == 1
+        {
+            return Self::Numbered { before, after: "" };
+        }
+        let is_digit = |it: char| it.is_ascii_digit();
+        name.rsplit_once(is_digit).map_or(Self::Other, |(before, after)| Self::Numbered {
+            before: before.trim_end_matches(is_digit).trim_end_matches(['-', '_']),
+            after,
+        })
+    }
+}
+
+/// Returns the data store that a service runs.
+pub(crate) fn store(service: &Service) -> Option<&'static Product> {
+    let product = image::known(&service.image.as_ref()?.value)?.product;
+    matches!(product.kind, Kind::Database | Kind::Quorum | Kind::Queue | Kind::Cache)
+        .then_some(product)
+}
+
+/// Whether a service runs a program that needs a majority, or is set up to have peers.
+fn is_clustered_program(service: &Service) -> bool {
+    // As in `http://minio{1...4}/data`.
+    let has_range_of_hosts = |text: &str| {
+        let host = text.split_once("://").and_then(|(_, rest)| rest.split('/').next());
+        host.is_some_and(|it| it.contains("..."))
+    };
+    let has_peers = |product: &Product| {
+        product.kind == Kind::Quorum
+            || has_links(service, product.speaks)
+                && !settings(service).any(|it| it == "single-node")
+            || service.environment.iter().any(|it| it.name.contains("ERLANG_COOKIE"))
+    };
+    store(service).is_some_and(has_peers) || settings(service).any(has_range_of_hosts)
+}
+
+/// Returns the values of the variables and the words of the command.
+fn settings(service: &Service) -> impl Iterator<Item = &str> {
+    let values = service.environment.iter().filter_map(|it| it.value.as_ref());
+    values.chain(command_line(service)).map(|it| it.value.as_str())
+}
+
+fn words(text: &str) -> impl Iterator<Item = &str> {
+    text.split(|it: char| !it.is_alphanumeric() && !"-_".contains(it)).filter(|it| !it.is_empty())
+}
+
+/// The services that settings name, by their keys. Lists of peers have too many formats for the table of calls.
+#[derive(Default)]
+struct Mentions<'a> {
+    /// The other services that each one names.
+    named_by: FxHashMap<&'a str, FxHashSet<&'a str>>,
+    /// The numbers of the lists that contain each service.
+    lists: FxHashMap<&'a str, FxHashSet<usize>>,
+}
+
+impl<'a> Mentions<'a> {
+    fn of(stack: &'a Stack) -> Self {
+        let mut keys: FxHashMap<&str, &str> = FxHashMap::default();
+        for service in &stack.services {
+            let names = service.hostname.iter().chain([&service.name]);
+            keys.extend(names.map(|it| (it.value.as_str(), service.name.value.as_str())));
+        }
+        let prefix = format!("{}_", stack.surroundings.stack_name);
+        let key =
+            |word: &str| keys.get(word).or_else(|| keys.get(word.strip_prefix(&prefix)?)).copied();
+        let all = stack.services.iter().flat_map(|it| settings(it).map(move |text| (it, text)));
+        let mut found = Self::default();
+        for (number, (service, text)) in all.enumerate() {
+            let is_list = text.contains(',');
+            for named in words(text).filter_map(key) {
+                if named != service.name.value {
+                    found.named_by.entry(&service.name.value).or_default().insert(named);
+                }
+                if is_list {
+                    found.lists.entry(named).or_default().insert(number);
+                }
+            }
+        }
+        found
+    }
+
+    /// Whether one list has two or more of the services.
+    fn lists_several(&self, services: &[&Named<Service>]) -> bool {
+        let lists = services.iter().filter_map(|it| self.lists.get(it.name.value.as_str()));
+        let mut seen = FxHashSet::default();
+        lists.flatten().any(|it| !seen.insert(it))
+    }
+
+    /// Returns those of the services that name another of them, and are named by it.
+    fn mutual(&self, services: &[&'a Named<Service>]) -> Members<'a> {
+        let keys: FxHashSet<&str> = services.iter().map(|it| it.name.value.as_str()).collect();
+        let has_peer = |own: &str| {
+            self.named_by.get(own).into_iter().flatten().any(|other| {
+                keys.contains(other) && self.named_by.get(other).is_some_and(|it| it.contains(own))
+            })
+        };
+        services.iter().copied().filter(|it| has_peer(&it.name.value)).collect()
+    }
+}
