@@ -1,7 +1,9 @@
 //! Finds the problems that comparing specs cannot show: services that are down, updates that have not
 //! finished, and services outside any stack.
 
-use swarm_plan_core::cluster::running::{Running, RunningService, Shortfall, lost_managers};
+use swarm_plan_core::cluster::running::{
+    Running, RunningService, RunningTask, Shortfall, lost_managers, lost_workers,
+};
 use swarm_plan_core::cluster::snapshot::Snapshot;
 use swarm_plan_core::plural::count;
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
@@ -18,6 +20,10 @@ pub(super) fn troubles(swarm: &SwarmSelection, running: &Running) -> Vec<(String
         }
         let shortfall = service.shortfall_among(None, Some(running));
         found.extend(shortfall.map(|it| (name.clone(), missing(swarm, name, &it))));
+        if service.tasks.iter().flat_map(|it| &it.all).any(RunningTask::may_be_forgotten) {
+            let restart = Command::restart_service(swarm, name);
+            found.push((name.clone(), format!("once a node can take its task, run `{restart}`")));
+        }
         found.extend(unfinished_update(service).map(|it| (name.clone(), it)));
     }
     found
@@ -27,6 +33,11 @@ pub(super) fn troubles(swarm: &SwarmSelection, running: &Running) -> Vec<(String
 pub(super) fn of_managers(snapshot: &Snapshot) -> impl Iterator<Item = (String, String)> {
     let lost = lost_managers(snapshot.nodes.as_deref().unwrap_or_default());
     lost.into_iter().map(|it| (it, "this manager is down".to_owned()))
+}
+
+/// Returns the host names of the workers that are down.
+pub(super) fn of_workers(snapshot: &Snapshot) -> Vec<String> {
+    lost_workers(snapshot.nodes.as_deref().unwrap_or_default())
 }
 
 /// Says how many tasks of a service run, and why the others do not.
@@ -46,10 +57,11 @@ fn unfinished_update(service: &RunningService) -> Option<String> {
         "paused" => "its update is paused",
         "rollback_started" => "its rollback has not finished",
         "rollback_paused" => "its rollback is paused",
+        _ if service.is_half_updated() => "its update has not finished",
         _ => return None,
     };
     let tasks = || service.tasks.iter().flat_map(|it| &it.all);
-    let old = tasks().filter(|it| it.is_up() && it.template.is_some()).count();
+    let old = service.outdated_tasks().filter(|it| it.is_up()).count();
     let versions = (old > 0).then(|| format!(", with {} of another version", count(old, "task")));
     let waiting = tasks().find(|it| it.is_wanted() && !it.error.is_empty());
     let reason = waiting.map(|it| format!(": {}", masked_task_error(&it.error)));

@@ -74,6 +74,8 @@ pub(crate) struct DriftExtras {
     pub sign: outcome::DeploySign,
     /// The services and stacks that need attention although they match their files, each with the reason.
     pub troubles: Vec<(String, String)>,
+    /// The host names of the workers that are down. They do not decide the exit code.
+    pub lost_workers: Vec<String>,
     /// The secrets and configs whose content the swarm does not show.
     pub unread: Vec<String>,
     pub not_checked: NotChecked,
@@ -99,7 +101,9 @@ impl Drift {
     }
 
     fn differences(&self, extras: &DriftExtras, page: &mut Page) -> io::Result<()> {
-        let troubles = &extras.troubles;
+        let workers =
+            extras.lost_workers.iter().map(|it| (it.clone(), "this worker is down".to_owned()));
+        let troubles: Vec<_> = extras.troubles.iter().cloned().chain(workers).collect();
         let differs = self.stacks.iter().filter(|it| it.state != Drifted::No);
         let differs: Vec<&StackDrift> = differs.collect();
         let all = count(self.stacks.len(), "stack");
@@ -119,11 +123,8 @@ impl Drift {
         page.verdict(extras.sign.max(outcome::DeploySign::Risk).into(), &(verdict + &clause))?;
         self.limits(extras, page)?;
         page.blank()?;
-        let lines: Vec<(String, String)> = differs
-            .iter()
-            .flat_map(|it| lines(&extras.swarm, it))
-            .chain(troubles.iter().cloned())
-            .collect();
+        let lines: Vec<(String, String)> =
+            differs.iter().flat_map(|it| lines(&extras.swarm, it)).chain(troubles).collect();
         page.items(0, &lines, usize::MAX)?;
         let is_compared = |it: &&&StackDrift| matches!(it.state, Drifted::Services(_));
         let Some(first) = differs.iter().find(is_compared) else { return Ok(()) };

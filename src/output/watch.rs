@@ -215,6 +215,11 @@ impl WatchView {
     pub(crate) fn describe(&self, progress: &Progress, details: Option<&Details>) -> String {
         let mut parts = vec![self.state(progress, details)];
         if let Some(details) = details {
+            if details.may_be_unhealthy
+                && !matches!(progress.state, State::Watched | State::Converged)
+            {
+                parts.push("it has probably failed its health check".to_owned());
+            }
             parts.extend(still_running(progress, details));
             let earlier =
                 details.earlier_failure.as_ref().filter(|_| progress.state == State::Starting);
@@ -268,6 +273,9 @@ impl WatchView {
             State::RolledBack => format!("rolled back to the previous version{because}"),
             State::RollbackPaused => format!("the rollback is paused{because}"),
             State::Pending if it.tasks == 0 => format!("has no task: {error}"),
+            State::Pending if details.is_some_and(|it| it.may_be_forgotten) => {
+                format!("{task} has been pending since before the last deploy")
+            }
             State::Pending => format!("{task} is pending: {error}"),
             State::Crashing => format!("keeps failing{because}"),
             State::Failed => format!("failed, and Swarm does not restart it{because}"),
@@ -383,7 +391,7 @@ impl WatchView {
             compared: matches!(end, WatchEnd::AsDeclared { .. } | WatchEnd::Differs(_)),
             services,
             differences,
-            explanations: diagnosis::diagnoses(&end.unconverged(), evidence),
+            explanations: diagnosis::diagnoses(&with_current_error(end, evidence), evidence),
             logs: &evidence.logs,
             states: evidence.last_states(),
             refusals: &evidence.refusals,
@@ -439,7 +447,14 @@ impl WatchView {
         let page = &mut Page { out, width };
         let (name, took) = (&self.name, time(now / 1000 * 1000));
         let has_ended = evidence.details.values().any(|it| it.completed > 0);
-        let all_run = if has_ended { "each service runs or has ended" } else { "all services run" };
+        let is_partial = !evidence.release.untouched.is_empty()
+            && evidence.progress.iter().all(|it| !evidence.release.untouched.contains(&it.service));
+        let all_run = match (has_ended, is_partial) {
+            (false, false) => "all services run",
+            (false, true) => "all changed services run",
+            (true, false) => "each service runs or has ended",
+            (true, true) => "each changed service runs or has ended",
+        };
         let verdict = |page: &mut Page, sign: Sign, text: &str| {
             page.verdict(sign, text)?;
             notes.iter().try_for_each(|it| page.line(2, &it.text(&self.nodes)))
@@ -456,6 +471,9 @@ impl WatchView {
             }
             WatchEnd::Converged => {
                 good(page, &format!("{name}: {all_run}, after {took}"))?;
+                if is_partial {
+                    return Ok(());
+                }
                 page.line(0, "No stack file was compared; name it with `-c FILE`.")
             }
             WatchEnd::Differs(them) => {
@@ -493,7 +511,7 @@ impl WatchView {
                 verdict(page, Sign::Fails, &format!("{name}: {which} {verb}"))?;
                 page.blank()?;
                 page.items(0, &self.rows(&unconverged, evidence), usize::MAX)?;
-                diagnosis::write(&unconverged, evidence, page)?;
+                diagnosis::write(&with_current_error(end, evidence), evidence, page)?;
                 evidence.write_ways_out(page)?;
                 let is_open = |it: &&&Progress| {
                     it.state != State::Removed && !evidence.shows_log_of(&it.service)
@@ -504,6 +522,13 @@ impl WatchView {
             }
         }
     }
+}
+
+/// Returns the services that did not converge, except those whose error may be stale.
+fn with_current_error<'a>(end: &'a WatchEnd, evidence: &Evidence) -> Vec<&'a Progress> {
+    let mut failed = end.unconverged();
+    failed.retain(|it| !evidence.details.get(&it.service).is_some_and(|it| it.may_be_forgotten));
+    failed
 }
 
 /// Returns the verb for the tasks that count as done.

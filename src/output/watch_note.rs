@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use swarm_plan_core::plan::moved::MovedTask;
 
+use crate::deployers::command::Command;
 use crate::output::plan::time;
 use crate::output::signs::Sign;
 use crate::output::text::few;
@@ -16,6 +17,11 @@ pub(crate) enum WatchNote {
     Moved(MovedTask),
     /// A task of this service exited with 0 after so many milliseconds that it may be a server.
     Ended(String, u64),
+    /// Swarm may no longer try to place a pending task of this service. The command replaces it.
+    Forgotten {
+        service: String,
+        restart: Command,
+    },
     /// The managers with these host names are down.
     LostManagers(Vec<String>),
     /// These stacks and services changed while the command ran, but it does not deploy them.
@@ -42,6 +48,10 @@ impl WatchNote {
                 "{service} exited with 0 after {}, and Swarm does not restart it. If it should keep running, set \
                  `deploy.restart_policy.condition` to `any`.",
                 time(age / 1000 * 1000)
+            ),
+            Self::Forgotten { service, restart } => format!(
+                "Swarm may have forgotten the pending task of {service}, and another deploy does not \
+                 start it. Once a node can take it, run `{restart}`."
             ),
             Self::LostManagers(names) => match names.as_slice() {
                 [name] => format!("The manager {name} is down."),

@@ -87,6 +87,7 @@ pub(super) const LIST: &[Entry] = &[
     refusal!(DEPENDS_ON_LONG_FORM),
     entry!(rollout::deploy_destination_changed),
     entry!(references::deploy_input_missing),
+    entry!(rollout::deploy_over_pending_task),
     entry!(rollout::deploy_waits_for_one_shot),
     entry!(storage::device_as_bind),
     refusal!(DNSRR_WITH_INGRESS_PORT),

@@ -7,7 +7,7 @@ use crate::deployers::ResolveImage;
 use crate::deployers::command::{Command, SwarmSelection};
 
 /// Returns the command that repeats a deploy: the one that was run, or else one for the stack files.
-/// Returns `None` if it would show a secret, or if only a script or a tool can repeat the deploy.
+/// Returns `None` if it would show a secret or wait for its input, or if only a script or a tool can repeat the deploy.
 pub(super) fn command(
     swarm: &SwarmSelection,
     words: &[String],
@@ -15,7 +15,9 @@ pub(super) fn command(
     stack: &str,
 ) -> Option<String> {
     if !words.is_empty() {
-        return (!has_secret(words)).then(|| Command::local("").words(words).into());
+        let reads_input = words.iter().any(|it| it == "-" || it.ends_with("=-"));
+        return (!reads_input && !has_secret(words))
+            .then(|| Command::local("").words(words).into());
     }
     let deploy =
         deploy.filter(|it| it.script().is_none() && it.all_env_files().next().is_none())?;

@@ -14,6 +14,7 @@ use swarm_plan_core::watch::{
 use crate::cli::error::Error;
 use crate::cli::terminal::Terminal;
 use crate::cli::watch::show::ProgressPrinter;
+use crate::cli::watch::versions::Versions;
 use crate::output::{Evidence, TaskLog, WatchEnd, has_log};
 use crate::remote::engine::{List, Session, Target};
 
@@ -141,8 +142,8 @@ impl<'a> Manager<'a> {
     }
 
     /// Lists all services of the swarm.
-    pub(super) fn services(&mut self) -> Result<Vec<Service>, Error> {
-        Ok(self.session.need(List::Services)?.iter().filter_map(Service::read).collect())
+    pub(super) fn services(&mut self) -> Result<Versions, Error> {
+        Ok(Versions::read(&self.session.need(List::Services)?))
     }
 
     /// Finds the tasks that the last update of these services has moved away from their local volumes.

@@ -6,13 +6,13 @@ mod files;
 mod follow;
 mod scope;
 mod show;
+mod versions;
 
-use rustc_hash::FxHashMap;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::time::Duration;
 use swarm_plan_core::value::duration;
-use swarm_plan_core::watch::{Service, State};
+use swarm_plan_core::watch::State;
 
 use clap::Args;
 
@@ -29,6 +29,7 @@ use crate::cli::watch::follow::{Manager, follow};
 use crate::cli::watch::scope::{Scope, owners};
 use crate::cli::watch::show::ProgressPrinter;
 use crate::cli::{choose, live};
+use crate::deployers::command::Command;
 use crate::output::{Evidence, NodeRefusal, Release, WatchEnd, WatchNote, node_refusals};
 use crate::remote::engine::{self, may_hide_objects};
 
@@ -88,8 +89,7 @@ pub(super) fn run(
     let known_before = find_stack(args, &command_line, name.as_deref(), global)?;
     let target = engine.target()?;
     let mut manager = Manager::connect(&target)?;
-    let before: FxHashMap<String, u64> =
-        manager.services()?.into_iter().map(|it| (it.id, it.version)).collect();
+    let before = manager.services()?;
     let files = if let Some(stack) = &known_before {
         DeclaredState::read(stack, &engine, global)?
     } else {
@@ -101,13 +101,13 @@ pub(super) fn run(
         terminal::complain(&format!("{} failed", args.command.join(" ")));
         return Ok(Outcome::Findings);
     }
-    let mut services = manager.services()?;
+    let was_run = !args.command.is_empty();
+    let after = if was_run { &manager.services()? } else { &before };
     let scope = if let Some(name) = &name {
-        services.retain(|it| it.stack.as_ref() == Some(name));
-        Scope { own: services, ..Scope::default() }
+        Scope::of_stack(name, &before, after)
     } else {
-        services.retain(|it| before.get(&it.id) != Some(&it.version));
-        Scope::new(services, &args.command, global)
+        let changed = after.services.iter().filter(|it| after.is_written_since(&before, it));
+        Scope::new(changed.cloned().collect(), &args.command, global)
     };
     let services = [&scope.own[..], &scope.unattributed].concat();
     if services.is_empty() {
@@ -118,6 +118,7 @@ pub(super) fn run(
         name.clone().unwrap_or_else(|| stacks.iter().copied().collect::<Vec<_>>().join(", "));
     let mut printer = ProgressPrinter::new(&name, expected, args.format, global);
     printer.evidence.swarm = engine.selection();
+    printer.evidence.release.was_run = was_run;
     let (mut end, elapsed) = follow(&services, &mut manager, args.timeout, &mut printer, terminal)?;
     let rolled_back = rolled_back(&end);
     let mut notes = Vec::new();
@@ -134,7 +135,11 @@ pub(super) fn run(
         followed.extend(find_stack(args, &command_line, stacks.first().copied(), global)?);
     }
     if (end == WatchEnd::Converged || !rolled_back.is_empty()) && (!is_named || files.is_some()) {
-        let (compared, is_exact) = compare(&followed, &engine, global)?;
+        let mut left_out: BTreeSet<&str> = after.services.iter().map(|it| &*it.name).collect();
+        for service in &services {
+            left_out.remove(service.name.as_str());
+        }
+        let (compared, is_exact) = compare(&followed, &left_out, &engine, global)?;
         if rolled_back.is_empty() {
             end = compared;
         } else if is_exact && matches!(compared, WatchEnd::AsDeclared { .. }) {
@@ -153,15 +158,11 @@ pub(super) fn run(
     }
     printer.evidence.refusals = refusals(&end, &engine);
     printer.evidence.file_options = file_options(args, &command_line);
-    let names = |is_wanted: &dyn Fn(&Service) -> bool| {
-        let wanted = services.iter().filter(|it| !args.command.is_empty() && is_wanted(it));
-        wanted.map(|it| it.name.clone()).collect()
-    };
     printer.evidence.release = Release {
-        created: names(&|it| !before.contains_key(&it.id)),
-        untouched: names(&|it| before.get(&it.id) == Some(&it.version)),
+        created: services.iter().filter(|it| !before.has(it)).map(|it| it.name.clone()).collect(),
+        untouched: if was_run { scope.untouched } else { BTreeSet::new() },
         unattributed: scope.unattributed.into_iter().map(|it| it.name).collect(),
-        was_run: !args.command.is_empty(),
+        was_run,
         again,
     };
     printer.end(elapsed, &end, &notes, terminal)?;
@@ -193,7 +194,13 @@ fn remarks(
     });
     let lost = Some(manager.lost_managers().to_vec()).filter(|it| !it.is_empty());
     let unattributed = owners(&scope.unattributed).filter(|_| !end.unconverged().is_empty());
+    let forgotten = evidence.details.iter().filter(|(_, it)| it.may_be_forgotten);
+    let forgotten = forgotten.map(|(name, _)| WatchNote::Forgotten {
+        service: name.clone(),
+        restart: Command::restart_service(&evidence.swarm, name),
+    });
     ended
+        .chain(forgotten)
         .chain(lost.map(WatchNote::LostManagers))
         .chain(owners(&scope.foreign).map(WatchNote::Foreign))
         .chain(unattributed.map(WatchNote::Unattributed))
@@ -219,9 +226,11 @@ fn rolled_back(end: &WatchEnd) -> Vec<String> {
 }
 
 /// Compares the running services with the files of all deploys, and returns whether the comparison is
-/// exact. Returns `Converged` without comparing if the files of any deploy are unknown or invalid.
+/// exact. Returns `Converged` without comparing if the files of any deploy are unknown or invalid. The
+/// services that are `left_out` do not count.
 fn compare(
     deploys: &[crate::deploy::StackDeploy],
+    left_out: &BTreeSet<&str>,
     engine: &Engine,
     global: &Global,
 ) -> Result<(WatchEnd, bool), Error> {
@@ -239,6 +248,7 @@ fn compare(
         with_networks &= found.sees_networks;
         is_exact &= found.is_exact;
     }
+    differences.retain(|name, _| !left_out.contains(name.as_str()));
     let is_same = differences.is_empty();
     Ok((
         if is_same {

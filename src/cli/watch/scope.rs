@@ -8,6 +8,7 @@ use swarm_plan_core::watch::Service;
 use crate::cli::args::{Global, Stack};
 use crate::cli::choose;
 use crate::cli::project::Projects;
+use crate::cli::watch::versions::Versions;
 use crate::deploy::StackDeploy;
 
 /// The size in bytes above which a file is not taken for a script.
@@ -29,9 +30,20 @@ pub(super) struct Scope {
     pub unattributed: Vec<Service>,
     /// Those that it does not deploy.
     pub foreign: Vec<Service>,
+    /// The names of the services of a named stack that the command has left alone.
+    pub untouched: BTreeSet<String>,
 }
 
 impl Scope {
+    /// Chooses the services of a stack that were written to. If there are none, it takes all: the deploy
+    /// is over, or the command has only asked a tool for one.
+    pub(super) fn of_stack(name: &str, before: &Versions, after: &Versions) -> Self {
+        let all = after.services.iter().filter(|it| it.stack.as_deref() == Some(name)).cloned();
+        let (own, rest): (Vec<_>, Vec<_>) = all.partition(|it| after.is_written_since(before, it));
+        let untouched = rest.iter().map(|it| it.name.clone()).collect();
+        Self { own: if own.is_empty() { rest } else { own }, untouched, ..Self::default() }
+    }
+
     /// Sorts the `changed` services by what the command, its scripts and the repository say.
     pub(super) fn new(changed: Vec<Service>, command: &[String], global: &Global) -> Self {
         let scripts = Scripts::read(command);

@@ -5,7 +5,7 @@ use std::io::{IsTerminal, stderr, stdout};
 use std::time::Duration;
 
 use indicatif::{MultiProgress, ProgressBar, ProgressStyle};
-use swarm_plan_core::watch::{Details, Progress};
+use swarm_plan_core::watch::{Details, Earlier, Progress, State};
 
 use crate::cli::args::{Global, ListFormat};
 use crate::cli::error::Error;
@@ -61,6 +61,9 @@ impl ProgressPrinter {
         for (progress, details) in reports {
             let service = &progress.service;
             self.evidence.details.insert(service.clone(), details.clone());
+            if self.is_idle(progress, details) {
+                continue;
+            }
             let text = self.view.timed_line(millis, progress, Some(details));
             let line = format!("{service:width$}  {}", abbreviated(&text, progress));
             if let Some((all, bars)) = &mut self.bars {
@@ -89,6 +92,17 @@ impl ProgressPrinter {
             terminal.finish()?;
         }
         Ok(())
+    }
+
+    /// Whether a service needs no line: the command has sent the same spec, and its tasks have run ever since.
+    fn is_idle(&self, progress: &Progress, details: &Details) -> bool {
+        let has_line = self.last.contains_key(&progress.service)
+            || self.bars.as_ref().is_some_and(|(_, bars)| bars.contains_key(&progress.service));
+        self.format == ListFormat::Human
+            && self.evidence.release.was_run
+            && details.earlier == Earlier::Same
+            && matches!(progress.state, State::Watched | State::Converged)
+            && !has_line
     }
 
     /// Prints a message to standard error, above the live lines.

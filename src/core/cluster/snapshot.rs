@@ -9,7 +9,7 @@
 use crate::cluster::hide;
 use crate::source::read_json;
 use crate::value::sha256::hashed;
-use rustc_hash::FxHashMap;
+use rustc_hash::{FxHashMap, FxHashSet};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
@@ -88,6 +88,27 @@ impl Snapshot {
             }
         }
         self.task_specs = self.services.is_some() && self.tasks.is_some();
+    }
+
+    /// Removes the times of tasks and services, except those that tell whether a service was deployed
+    /// while a task was pending.
+    #[doc(hidden)]
+    pub fn keep_times_of_pending(&mut self) {
+        let mut waiting = FxHashSet::default();
+        for task in self.tasks.iter_mut().flatten() {
+            if text(task, "/Status/State") == "pending" {
+                waiting.insert(text(task, "/ServiceID"));
+            } else if let Value::Object(fields) = task {
+                fields.shift_remove("CreatedAt");
+            }
+        }
+        for service in self.services.iter_mut().flatten() {
+            if !waiting.contains(&text(service, "/ID"))
+                && let Value::Object(fields) = service
+            {
+                fields.shift_remove("UpdatedAt");
+            }
+        }
     }
 
     /// Returns the snapshot with possible secrets replaced by hashes.

@@ -1,13 +1,11 @@
 //! The fields of the Engine API's services and tasks that are needed to follow a deploy.
 
-use std::str::FromStr;
-
 use serde_json::Value;
 
 use crate::cluster::TaskState;
 use crate::cluster::running::activity;
+use crate::cluster::running::times::between;
 use crate::swarm::convert::NAMESPACE_LABEL;
-use crate::value::day::Day;
 
 /// A service at one moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -156,31 +154,4 @@ impl Task {
 
 fn text(value: &Value, path: &str) -> String {
     value.pointer(path).and_then(Value::as_str).unwrap_or_default().to_owned()
-}
-
-/// Returns the milliseconds between two timestamps such as `2026-12-23T20:26:49.789204457Z`.
-pub(super) fn between(from: &str, to: &str) -> Option<u64> {
-    let moment = |it: &str| {
-        let (day, time) = it.strip_suffix('Z')?.split_once('T')?;
-        let mut parts = time.splitn(3, ':');
-        let mut next = || parts.next()?.parse::<f64>().ok();
-        let seconds = next()? * 3600.0 + next()? * 60.0 + next()?;
-        Some((Day::from_str(day).ok()?, (seconds * 1000.0) as u64))
-    };
-    let ((first, start), (last, end)) = (moment(from)?, moment(to)?);
-    (last.since(first) * 24 * 3600 * 1000 + end).checked_sub(start)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::between;
-
-    #[test]
-    fn durations_can_span_midnight() {
-        let at = |it: &str| format!("2026-12-{it}Z");
-        assert_eq!(between(&at("23T23:59:59.5"), &at("24T00:00:01.75")), Some(2250));
-        assert_eq!(between(&at("23T20:00:00"), &at("23T20:01:00")), Some(60_000));
-        assert_eq!(between(&at("23T20:00:00"), &at("23T19:00:00")), None);
-        assert_eq!(between("", "x"), None);
-    }
 }

@@ -4,10 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
+use crate::cluster::running::times::{between, deployed_at, predates};
 use crate::cluster::running::{Activity, activity, without_nulls};
 use crate::swarm::lifetime::{Lifetime, has_health_check};
 use crate::swarm::spec::ServiceSpec;
-use crate::watch::answer::between;
 use crate::watch::{Earlier, Service, Task};
 
 /// Docker's default `stop_grace_period`, in milliseconds.
@@ -21,9 +21,6 @@ const HEALTH_RETRIES: u64 = 3;
 
 /// An update that ended this many milliseconds before the newest one began is of an earlier deploy.
 const SAME_DEPLOY: u64 = 10 * 60_000;
-
-/// Swarm can still write to a service for this many milliseconds after it has created the first tasks.
-const SAME_MOMENT: u64 = 1_000;
 
 /// Facts for [`Watch::observe`](super::Watch::observe) that [`Answers`](super::Answers) has no field for.
 #[doc(hidden)]
@@ -82,10 +79,7 @@ impl Context {
     pub fn set_services(&mut self, services: &[Value]) {
         self.delays = by_id(services, Delays::read);
         self.programs = programs(services);
-        // Each deploy resets the status. Swarm's own changes to it also count for `UpdatedAt`.
-        self.deployed_at = by_id(services, |it| {
-            it["UpdateStatus"]["StartedAt"].as_str().or(it["UpdatedAt"].as_str()).map(str::to_owned)
-        });
+        self.deployed_at = by_id(services, |it| deployed_at(it).map(str::to_owned));
         self.completed_at =
             by_id(services, |it| it["UpdateStatus"]["CompletedAt"].as_str().map(str::to_owned));
         let newest =
@@ -112,7 +106,7 @@ impl Context {
     /// Whether a task was created before the last deploy of its service. Both times are from the leader's clock.
     pub(super) fn predates_deploy(&self, task: &Task) -> bool {
         let start = self.deployed_at.get(&task.service).and_then(Option::as_deref);
-        start.and_then(|it| between(&task.created, it)).is_some_and(|it| it > SAME_MOMENT)
+        start.is_some_and(|it| predates(&task.created, it))
     }
 
     pub(super) fn program(&self, service: &Service) -> Program {

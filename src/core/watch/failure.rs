@@ -43,6 +43,11 @@ pub(super) fn lacks_image(task: &Task) -> bool {
     task.state == TaskState::Rejected && errors.iter().any(|it| task.error.contains(it))
 }
 
+/// Whether a node still has another network with the same subnet, as just after the removal of a stack.
+pub(super) fn awaits_subnet(task: &Task) -> bool {
+    task.error.contains("Pool overlaps")
+}
+
 /// Returns how many tasks Swarm starts in one slot before it gives up, or `None` if there is no limit.
 pub(super) fn max_tasks(service: &Service) -> Option<u64> {
     match service.restart {

@@ -29,6 +29,8 @@ struct Life {
     has_run: bool,
     /// The delays of its own version, which a rollback replaces.
     delays: Delays,
+    /// Whether that version has a health check.
+    is_checked: bool,
 }
 
 /// The lives of the tasks of one service, by task id.
@@ -36,9 +38,9 @@ struct Life {
 pub(super) struct Lives(BTreeMap<String, Life>);
 
 impl Lives {
-    pub(super) fn record(&mut self, tasks: &[&Task], delays: Delays) {
+    pub(super) fn record(&mut self, tasks: &[&Task], delays: Delays, is_checked: bool) {
         for task in tasks.iter().filter(|it| !it.has_ended()) {
-            let life = Life { started_at: None, has_run: false, delays };
+            let life = Life { started_at: None, has_run: false, delays, is_checked };
             let life = self.0.entry(task.id.clone()).or_insert(life);
             life.has_run |= task.state == TaskState::Running;
             if task.state == TaskState::Starting {
@@ -52,9 +54,16 @@ impl Lives {
         self.0.get(&task.id).is_some_and(|it| it.has_run)
     }
 
+    /// Whether a task has a health check and exited with 0. `is_checked` is about the current version.
+    pub(super) fn may_be_unhealthy(&self, task: &Task, is_checked: bool) -> bool {
+        task.state == TaskState::Complete
+            && self.0.get(&task.id).map_or(is_checked, |it| it.is_checked)
+    }
+
     /// Returns `None` unless the task failed its health check. `delays` are the current ones of its service.
     pub(super) fn failure(&self, task: &Task, delays: Delays) -> Option<HealthFailure> {
-        if !task.error.contains("unhealthy container") {
+        let has_never_passed = self.may_be_unhealthy(task, false) && !self.has_run(task);
+        if !task.error.contains("unhealthy container") && !has_never_passed {
             return None;
         }
         let life = self.0.get(&task.id);

@@ -9,10 +9,12 @@ use crate::cluster::TaskState;
 use crate::cluster::running::Activity;
 use crate::cluster::running::activity::{NO_NODE, NODE_DOWN};
 use crate::swarm::lifetime::Lifetime;
-use crate::watch::failure::{FailureCount, is_failure, lacks_image, max_tasks, name, slot};
+use crate::watch::failure::{
+    FailureCount, awaits_subnet, is_failure, lacks_image, max_tasks, name, slot,
+};
 use crate::watch::{
-    Answers, AwaitedTask, Cause, Context, Details, EndedServer, History, Kind, Progress, Restart,
-    Service, Slot, Stall, State, Task, Watch,
+    Answers, AwaitedTask, Cause, Context, Details, Earlier, EndedServer, History, Kind, Progress,
+    Restart, Service, Slot, Stall, State, Task, Watch,
 };
 
 /// The minimum time for which new tasks are monitored.
@@ -64,7 +66,8 @@ pub(super) fn observe(
     let may_free_room = track_stopping(&mut watch.stopping, views.values(), now);
     for (id, history) in &mut watch.services {
         let Some(view) = views.get(id.as_str()) else { continue };
-        history.lives.record(&view.tasks, context.delays(view.service));
+        let is_checked = context.program(view.service).has_health_check;
+        history.lives.record(&view.tasks, context.delays(view.service), is_checked);
         history.record_failures(view.service, &view.tasks, (answers, context), now);
         view.update_timers(history, may_free_room, now);
     }
@@ -168,9 +171,26 @@ impl<'a> ServiceView<'a> {
         matches!(self.service.kind, Kind::Global | Kind::GlobalJob)
     }
 
+    /// Whether only the end of its tasks shows success, as for a job or a migration.
+    fn must_complete(&self) -> bool {
+        self.service.is_job()
+            || self.context.program(self.service).lifetime == Lifetime::OneShot
+                && !matches!(self.service.restart, Restart::Always(_))
+    }
+
+    /// Whether Swarm has paused the update of a one-shot only because its single task succeeded quickly.
+    fn has_succeeded(&self, history: &History) -> bool {
+        let is_culprit =
+            |it: &&Task| it.id == self.service.culprit && it.state == TaskState::Complete;
+        self.must_complete()
+            && self.desired(history) == 1
+            && history.settled.is_some()
+            && self.tasks.iter().any(is_culprit)
+    }
+
     /// The number of tasks of the current version that run, or for a job, that have completed.
     fn done(&self) -> u64 {
-        if self.service.is_job() { self.completed.len() as u64 } else { self.filled.len() as u64 }
+        if self.must_complete() { self.completed.len() as u64 } else { self.filled.len() as u64 }
     }
 
     /// The number of tasks that the service should have.
@@ -284,6 +304,13 @@ impl<'a> ServiceView<'a> {
             stall,
             failed_task,
             health,
+            may_be_unhealthy: program.lifetime != Lifetime::OneShot
+                && failed
+                    .is_some_and(|it| history.lives.may_be_unhealthy(it, program.has_health_check)),
+            may_be_forgotten: earlier != Earlier::Absent
+                && self
+                    .unschedulable()
+                    .is_some_and(|it| it.node.is_empty() && self.context.predates_deploy(it)),
             images,
             earlier,
             is_rolling_back,
@@ -319,6 +346,7 @@ impl<'a> ServiceView<'a> {
     fn state(&self, history: &History, now: u64) -> State {
         let is_pending = has_lasted(history.pending, MAX_PENDING, now);
         match self.service.update.as_str() {
+            "paused" if self.has_succeeded(history) => return State::Converged,
             "paused" => return State::Paused,
             "rollback_completed" => return State::RolledBack,
             "rollback_paused" => return State::RollbackPaused,
@@ -369,6 +397,12 @@ impl<'a> ServiceView<'a> {
             if is_used_up || has_lasted(history.abandoned, MAX_ABANDONED, now) {
                 return Some(State::Failed);
             }
+        }
+        let first_failure = history.failed.values().map(|(_, seen_at)| *seen_at).min();
+        if history.failed_task.as_ref().is_some_and(awaits_subnet)
+            && !has_lasted(first_failure, MAX_BLOCKED, now)
+        {
+            return None;
         }
         let is_loop = |count: &FailureCount| {
             count.total >= CERTAIN_CRASH_LOOP
@@ -428,7 +462,7 @@ impl<'a> ServiceView<'a> {
             node: task.node.clone(),
             state,
         };
-        let is_awaited = |task: &&&Task| self.service.is_job() || task.state < TaskState::Running;
+        let is_awaited = |task: &&&Task| self.must_complete() || task.state < TaskState::Running;
         let unfinished = self.fresh.iter().filter(is_awaited).max_by_key(|it| it.state);
         // A job can run for any length of time.
         let is_working = unfinished.is_some_and(|it| it.state == TaskState::Running);

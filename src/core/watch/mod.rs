@@ -114,6 +114,11 @@ pub struct Details {
     pub failed_task: Option<String>,
     /// Set if that task failed its health check.
     pub health: Option<HealthFailure>,
+    /// Whether that task has a health check and exited with 0. Swarm records no error for a server that
+    /// stops gracefully after a failed check.
+    pub may_be_unhealthy: bool,
+    /// Whether a task was pending when the service was deployed again, so that Swarm may not try it any more.
+    pub may_be_forgotten: bool,
     /// The number of running tasks with each image.
     pub images: BTreeMap<String, u64>,
     pub earlier: Earlier,

@@ -14,7 +14,8 @@ pub(super) fn use_running_version(service: &mut RunningService) -> Option<String
         return None;
     }
     let state = service.update.replace('_', " ");
-    let start = format!("The last update is unfinished ({state}).");
+    let state = if state.is_empty() { state } else { format!(" ({state})") };
+    let start = format!("The last update is unfinished{state}.");
     let tasks = service.tasks.iter().filter(|it| it.has_templates).flat_map(|it| &it.all);
     let up = tasks.filter(|it| it.is_up()).map(|it| it.template.as_deref());
     // The service's own version comes last, so that it wins a tie.

@@ -151,6 +151,8 @@ struct Service {
     update_status: Option<Object>,
     #[schemars(transform = may_be_absent)]
     job_status: Option<Object>,
+    /// Only for a service with a pending task.
+    updated_at: Option<String>,
 }
 
 #[derive(JsonSchema)]
@@ -167,6 +169,8 @@ struct Task {
     desired_state: Option<String>,
     #[schemars(transform = may_be_absent)]
     job_iteration: Option<Object>,
+    /// Only for a pending task.
+    created_at: Option<String>,
     /// The specification of the task, if its service has a different one now.
     spec: Option<Object>,
 }

@@ -59,6 +59,7 @@ pub(super) static NODE: Keep = Of(&[
 pub(super) static SERVICE: Keep = Of(&[
     ("ID", All),
     ("Version", All),
+    ("UpdatedAt", All),
     ("Spec", All),
     ("PreviousSpec", All),
     ("Endpoint", All),
@@ -83,6 +84,7 @@ pub(super) static TASK: Keep = Of(&[
     ("ServiceID", All),
     ("NodeID", All),
     ("Slot", All),
+    ("CreatedAt", All),
     ("Status", Of(&[("State", All), ("Message", All), ("Err", All)])),
     ("DesiredState", All),
     ("JobIteration", All),

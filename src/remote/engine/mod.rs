@@ -98,6 +98,7 @@ pub fn read(target: &Target) -> Result<Found, Error> {
         ..Snapshot::default()
     };
     snapshot.keep_old_task_specs();
+    snapshot.keep_times_of_pending();
     engine.other_networks(&mut snapshot)?;
     snapshot.sort();
     Ok(Found { snapshot, unknown: engine.unknown })

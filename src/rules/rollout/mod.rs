@@ -2,6 +2,7 @@
 
 pub(super) mod change_effect_unknown;
 pub(super) mod deploy_destination_changed;
+pub(super) mod deploy_over_pending_task;
 pub(super) mod deploy_waits_for_one_shot;
 pub(super) mod first_health_check_late;
 pub(super) mod healthcheck_localhost;

@@ -52,6 +52,11 @@ pub(crate) fn is_desired(desired: TaskState) -> bool {
 /// The error shown for a task on a node that is down. Swarm itself records none.
 pub(crate) const NODE_DOWN: &str = "its node is down";
 
+/// The error shown for a task that was pending when its service was deployed again. The scheduler tries
+/// such a task only once more, so Swarm's own message can be stale.
+pub(crate) const FORGOTTEN: &str =
+    "pending since before the last deploy, so Swarm may have forgotten it";
+
 /// The error shown for a global service without tasks. Swarm itself records none.
 pub(crate) const NO_NODE: &str = "no available node matches its constraints";
 
@@ -74,8 +79,20 @@ pub fn lost_managers(nodes: &[Value]) -> Vec<String> {
         node["ManagerStatus"]["Reachability"] == "unreachable"
             || node["Spec"]["Role"] == "manager" && node["Status"]["State"] == "down"
     };
-    let name = |node: &Value| {
-        node["Description"]["Hostname"].as_str().or(node["ID"].as_str()).map(str::to_owned)
+    nodes.iter().filter(is_lost).filter_map(name).collect()
+}
+
+/// Like [`lost_managers`], for the workers that are down and were not drained.
+#[doc(hidden)]
+pub fn lost_workers(nodes: &[Value]) -> Vec<String> {
+    let is_lost = |node: &&Value| {
+        node["Spec"]["Role"] == "worker"
+            && node["Spec"]["Availability"] != "drain"
+            && node["Status"]["State"] == "down"
     };
     nodes.iter().filter(is_lost).filter_map(name).collect()
+}
+
+fn name(node: &Value) -> Option<String> {
+    node["Description"]["Hostname"].as_str().or(node["ID"].as_str()).map(str::to_owned)
 }

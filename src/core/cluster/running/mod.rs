@@ -4,11 +4,12 @@
 pub(crate) mod activity;
 pub(crate) mod shortfall;
 mod task;
+pub(crate) mod times;
 
 #[doc(hidden)]
 pub use activity::Activity;
 #[doc(hidden)]
-pub use activity::lost_managers;
+pub use activity::{lost_managers, lost_workers};
 #[doc(hidden)]
 pub use shortfall::Shortfall;
 pub use task::{RunningTask, Tasks};
@@ -68,6 +69,20 @@ impl RunningService {
     /// Whether the last update did not finish, so that some tasks may run the previous version.
     pub fn is_half_updated(&self) -> bool {
         !["", "completed", "rollback_completed"].contains(&self.update.as_str())
+            // Another deploy clears the state of an update that hangs.
+            || self.update.is_empty() && !self.spec.mode.is_job() && self.outdated_tasks().next().is_some()
+    }
+
+    /// Returns the running and starting tasks of other versions. A new placement alone replaces no task.
+    #[doc(hidden)]
+    pub fn outdated_tasks(&self) -> impl Iterator<Item = &RunningTask> {
+        let current = &self.spec.task_template;
+        let is_other = move |template: &TaskSpec| {
+            let (placement, runtime) = (current.placement.clone(), current.runtime.clone());
+            TaskSpec { placement, runtime, ..template.clone() } != *current
+        };
+        let wanted = self.tasks.iter().flat_map(Tasks::wanted);
+        wanted.filter(move |it| it.template.as_deref().is_some_and(is_other))
     }
 
     /// Whether the version of each task is known.
@@ -313,8 +328,21 @@ fn tasks(snapshot: &Snapshot, names: &Names) -> Option<BTreeMap<String, Vec<Runn
     let iterations: FxHashMap<String, u64> = (snapshot.services.iter().flatten())
         .filter_map(|it| Some((text(it, "ID"), iteration(it, "/JobStatus/JobIteration/Index")?)))
         .collect();
+    let redeployed_at: FxHashMap<String, &str> = (snapshot.services.iter().flatten())
+        .filter(|it| !it["PreviousSpec"].is_null())
+        .filter_map(|it| Some((text(it, "ID"), times::deployed_at(it)?)))
+        .collect();
     for value in snapshot.tasks.as_ref()? {
-        let (service, task) = (text(value, "ServiceID"), task::read(value, &down_nodes, template));
+        let (service, mut task) =
+            (text(value, "ServiceID"), task::read(value, &down_nodes, template));
+        let is_older = |at: &&str| times::predates(&text(value, "CreatedAt"), at);
+        // The scheduler keeps trying a task that is bound to its node.
+        if task.lacks_node()
+            && task.node.is_empty()
+            && redeployed_at.get(&service).is_some_and(is_older)
+        {
+            activity::FORGOTTEN.clone_into(&mut task.error);
+        }
         let run = iteration(value, "/JobIteration/Index").unwrap_or_default();
         let is_of_earlier_run = iterations.get(&service).is_some_and(|it| run < *it);
         if task.is_wanted() || !is_of_earlier_run {

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::Value;
 
 use crate::cluster::TaskState;
-use crate::cluster::running::activity::{self, Activity, NODE_DOWN};
+use crate::cluster::running::activity::{self, Activity, FORGOTTEN, NODE_DOWN};
 use crate::swarm::spec::TaskSpec;
 
 /// The tasks of one service, including the ended tasks that Swarm still lists.
@@ -44,6 +44,18 @@ impl RunningTask {
     /// Whether the task is running and has not been asked to stop.
     pub fn is_up(&self) -> bool {
         self.activity() == Activity::Running
+    }
+
+    /// Whether the scheduler has found no node for the task.
+    #[doc(hidden)]
+    pub fn lacks_node(&self) -> bool {
+        self.state == TaskState::Pending && self.is_wanted() && !self.error.is_empty()
+    }
+
+    /// Whether the task may stay pending even if a node can take it. A forced update replaces it.
+    #[doc(hidden)]
+    pub fn may_be_forgotten(&self) -> bool {
+        self.error == FORGOTTEN
     }
 
     /// Whether Swarm still counts on the task. This includes a task that was rejected while it waited

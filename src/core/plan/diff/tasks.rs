@@ -205,13 +205,14 @@ fn is_allowed(node: Option<&Node>, constraints: &[String]) -> bool {
 fn current_tasks<'a>(pair: &Pair<'a>) -> Option<Vec<CurrentTask<'a>>> {
     let tasks = match &pair.old.tasks {
         Some(tasks) => {
+            let is_half_updated = pair.old.is_half_updated();
             let task = |running: &'a RunningTask| CurrentTask {
                 count: 1,
                 slot: running.slot,
                 node: pair.nodes.get(running.node.as_str()).copied(),
                 is_up: running.is_up(),
                 // After a finished update, a task can differ from its service only in placement.
-                template: running.template.as_deref().filter(|_| pair.old.is_half_updated()),
+                template: running.template.as_deref().filter(|_| is_half_updated),
             };
             tasks.wanted().map(task).collect()
         }

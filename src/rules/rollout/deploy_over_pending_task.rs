@@ -1,0 +1,134 @@
+//! Deploy keeps a pending task, which Swarm can then forget.
+//!
+//! ## Why
+//!
+//! Each deploy gives a service a new version, even if nothing changes. If a task of an older version finds no
+//! node, the scheduler does not try it again. It then stays pending after its node is back, and further deploys
+//! do not help.
+//!
+//! A switch to `stop-first` also keeps the pending task of an update that hangs.
+//!
+//! ## Example
+//!
+//! ```json nodes.yml
+//! {
+//!   "schema": "swarm-plan/snapshot/1",
+//!   "services": [{
+//!     "ID": "s1",
+//!     "Spec": {
+//!       "Name": "shop_store",
+//!       "Labels": {"com.docker.stack.namespace": "shop"},
+//!       "TaskTemplate": {
+//!         "ContainerSpec": {"Image": "example/store:3", "Labels": {"com.docker.stack.namespace": "shop"}},
+//!         "Networks": [{"Target": "shop_default", "Aliases": ["store"]}]
+//!       },
+//!       "Mode": {"Replicated": {"Replicas": 1}}
+//!     }
+//!   }],
+//!   "tasks": [{
+//!     "ServiceID": "s1", "Slot": 1, "DesiredState": "running",
+//!     "Status": {"State": "pending", "Err": "no suitable node (1 node not available for new tasks)"}
+//!   }]
+//! }
+//! ```
+//!
+//! ```yaml bad
+//! services:
+//!   store:
+//!     image: example/store:3
+//! ```
+//!
+//! ## Fix
+//!
+//! Let the task start before you deploy. Otherwise, run `docker service update --force shop_store` once a node
+//! can take it. A deploy that changes the task replaces it too:
+//!
+//! ```yaml good
+//! services:
+//!   store:
+//!     image: example/store:4
+//! ```
+//!
+//! ## Source
+//!
+//! SwarmKit, `manager/scheduler/scheduler.go`. Observed on Engine 28.5.2.
+
+use swarm_plan_core::cluster::running::RunningTask;
+use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome};
+
+use crate::deployers::command::Command;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::services::{may_be_job, named, replicas};
+
+pub(crate) const RULE: Rule = Rule {
+    id: "deploy-over-pending-task",
+    summary: "deploy keeps a pending task, which Swarm can then forget",
+    group: Group::Rollout,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Change(check),
+    ..Rule::USUAL
+};
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
+
+fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
+    for change in diff.changes().filter(|it| keeps_template(it)) {
+        let running = diff.running.services.get(&change.name);
+        let Some(tasks) = running.and_then(|it| it.tasks.as_ref()) else { continue };
+        let Some(service) = change.key.as_ref().and_then(|it| deployment.stack.service(it)) else {
+            continue;
+        };
+        // The scheduler keeps trying a task that is bound to its node.
+        let is_kept =
+            |it: &&RunningTask| it.lacks_node() && it.node.is_empty() && it.template.is_none();
+        let Some(task) = tasks.all.iter().filter(is_kept).max_by_key(|it| it.may_be_forgotten())
+        else {
+            continue;
+        };
+        // Scaling down removes the slots without a running task first.
+        let (up, slots) = tasks.up();
+        if may_be_job(service) || replicas(service).is_none_or(|it| it <= up && it < slots) {
+            continue;
+        }
+        let (name, restart) =
+            (named(service), Command::restart_service(&found.swarm(), &change.name));
+        let (message, help) = if up == slots {
+            (
+                format!(
+                    "the update of {name} hangs, and a deploy that keeps its pending task may not finish it"
+                ),
+                format!("once the tasks fit, deploy and then run `{restart}`"),
+            )
+        } else if task.may_be_forgotten() {
+            (
+                format!(
+                    "Swarm may have forgotten the pending task of {name}, and a deploy does not start it"
+                ),
+                format!("once a node can take it, run `{restart}`"),
+            )
+        } else {
+            (
+                format!("{name} has a pending task, which Swarm can forget after a deploy"),
+                format!("let it start first, or run `{restart}` once a node can take it"),
+            )
+        };
+        let finding = found.report(&service.name, message);
+        finding.service.clone_from(&change.key);
+        finding.help(help);
+        if up > 0 {
+            finding.note("That command also restarts the tasks that run.");
+        }
+    }
+}
+
+/// Whether a deploy updates a service, and keeps the tasks of its current version.
+fn keeps_template(change: &Change) -> bool {
+    change.object == Object::Service
+        && !matches!(change.outcome, Outcome::Create | Outcome::Delete | Outcome::Fails)
+        && !change
+            .fields
+            .iter()
+            .any(|it| it.outcome == Outcome::Restart || it.path.starts_with("TaskTemplate"))
+}
