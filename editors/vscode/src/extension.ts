@@ -48,7 +48,7 @@ function uri(it: unknown): Uri | undefined {
 async function plan(server: Server, panels: Panels, uri: Uri | undefined): Promise<void> {
   const [program, it] = [await server.program(), await subject(uri)];
   if (program === undefined || it === undefined) return;
-  const args = planArguments(it.stack, it.request);
+  const args = planArguments(it);
   await panels.show({ title: `Plan of ${name(it)}`, program, args, folder: it.folder });
 }
 
@@ -57,7 +57,7 @@ async function diff(server: Server, panels: Panels, uri: Uri | undefined): Promi
   if (program === undefined || it === undefined) return;
   const other = await otherOf(it);
   if (other === undefined) return;
-  const args = diffArguments(it.stack, it.request, other);
+  const args = diffArguments(it, other);
   await panels.show({ title: `Diff of ${name(it)}`, program, args, folder: it.folder });
 }
 
@@ -88,7 +88,7 @@ async function otherOf(it: Subject): Promise<Other | undefined> {
 }
 
 function name(it: Subject): string {
-  return it.stack.name ?? path.basename(it.stack.files[0] ?? "");
+  return path.basename(it.file);
 }
 
 /** Shows the menu that opens when the status bar item is clicked. */

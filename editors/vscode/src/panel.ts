@@ -20,7 +20,7 @@ export class Panels implements Disposable {
 
   /** Shows a report, reusing its panel if one is already open. */
   async show(order: Order): Promise<void> {
-    const key = JSON.stringify(order.args);
+    const key = JSON.stringify([order.folder, order.args]);
     const known = this.shown.get(key);
     if (known) return known.again(true);
     const result = await window.withProgress({ location: { viewId: "workbench.view.explorer" }, title: order.title }, () => make(order));

@@ -1,7 +1,7 @@
 // Runs swarm-plan and package managers, and captures their output.
 
 import { execFile } from "node:child_process";
-import { accessSync, constants, mkdirSync, readFileSync, statSync } from "node:fs";
+import { accessSync, constants, mkdirSync, statSync } from "node:fs";
 import { homedir } from "node:os";
 import type { Way } from "./install";
 import type { Machine } from "./program";
@@ -26,15 +26,6 @@ export const machine: Omit<Machine, "own"> = {
     }
   },
 };
-
-/** Returns the content of a file, or `undefined` if it cannot be read. */
-export function read(file: string): string | undefined {
-  try {
-    return readFileSync(file, "utf8");
-  } catch {
-    return undefined;
-  }
-}
 
 /** Returns the version of the executable, or an error message if it is not swarm-plan. */
 export async function version(program: string): Promise<{ version: string } | { refusal: string }> {
