@@ -8,10 +8,11 @@ use std::ops::Range;
 
 use aho_corasick::{AhoCorasick, MatchKind};
 
-use crate::secret;
+use crate::secret::{self, Context};
 use crate::source::{SourceId, Sources, Span};
 use crate::stack::environment::Environment;
 use crate::stack::exposure::{self, Section};
+use crate::stack::model::Text;
 use crate::stack::{Fact, Stack};
 use crate::yaml::{Document, Node, Value};
 
@@ -51,6 +52,70 @@ pub struct Clues {
     files: Vec<ScannedFile>,
     env_files: Vec<SourceId>,
     values: Vec<String>,
+    resolved: Vec<Resolved>,
+}
+
+/// A value of a service into which variables were inserted. Its place can show that one of them is a secret.
+#[derive(Clone, Debug)]
+enum Resolved {
+    Named { name: String, value: String, context: Context },
+    Command(Vec<String>),
+}
+
+impl Resolved {
+    fn all(stack: &Stack, environment: &Environment) -> Vec<Self> {
+        let set = stack.variables.iter().filter(|it| environment.contains_key(&it.name));
+        let strings: BTreeSet<Span> = set.map(|it| it.place.span).collect();
+        if strings.is_empty() {
+            return Vec::new();
+        }
+        // A value can be a part of its string, as in `NAME=value`.
+        let has_variable = |text: &Text| {
+            let span = text.span();
+            let last =
+                strings.range(..=Span::new(span.source, span.start(), usize::MAX)).next_back();
+            last.is_some_and(|it| it.source == span.source && span.start() < it.end())
+        };
+        let mut all = Vec::new();
+        for service in &stack.services {
+            let variables = (service.environment.iter())
+                .filter_map(|it| Some((&it.name.value, it.value.as_ref()?, Context::Environment)));
+            let labels =
+                service.labels.iter().chain(service.deploy.iter().flat_map(|it| &it.labels));
+            let labels = labels.map(|it| (&it.name.value, &it.value, Context::Label));
+            for (name, value, context) in variables.chain(labels) {
+                if has_variable(value) {
+                    all.push(Self::Named {
+                        name: name.clone(),
+                        value: value.value.clone(),
+                        context,
+                    });
+                }
+            }
+            let words = service.entrypoint.iter().chain(&service.command).flat_map(|it| it.iter());
+            if words.clone().any(has_variable) {
+                all.push(Self::Command(words.map(|it| it.value.clone()).collect()));
+            }
+        }
+        all
+    }
+
+    fn secrets(&self) -> Vec<&str> {
+        match self {
+            Self::Named { name, value, context } => {
+                let text = secret::Text { name: Some(name), value, context: *context };
+                let ranges = secret::in_deployed(&text).into_iter().chain(secret::shapes(value));
+                ranges.filter_map(|it| value.get(it)).collect()
+            }
+            Self::Command(words) => {
+                let words: Vec<&str> = words.iter().map(String::as_str).collect();
+                let found = secret::in_deployed_words(&words).into_iter().zip(words);
+                found
+                    .flat_map(|(all, word)| all.into_iter().filter_map(|it| word.get(it)))
+                    .collect()
+            }
+        }
+    }
 }
 
 /// A stack file, with flags that enable additional searches for secrets.
@@ -85,7 +150,7 @@ impl Clues {
             });
         }
         let (env_files, values) = (stack.env_files.clone(), environment.credentials().to_vec());
-        Self { spans, files, env_files, values }
+        Self { spans, files, env_files, values, resolved: Resolved::all(stack, environment) }
     }
 
     /// Finds everything to mask in the stack's files.
@@ -113,8 +178,13 @@ impl Clues {
         for &file in &self.env_files {
             add(file, secret::suspects(&sources.get(file).text));
         }
-        spans.extend(other_occurrences(sources, &spans, &self.values));
-        Hidden { spans: merge_spans(spans), values: self.values.clone() }
+        let resolved = self.resolved.iter().flat_map(Resolved::secrets);
+        // The stand-in for an unknown value is no secret.
+        let resolved: BTreeSet<_> = resolved.filter(|it| !it.contains("${")).collect();
+        let mut values = self.values.clone();
+        values.extend(resolved.into_iter().map(str::to_owned));
+        spans.extend(other_occurrences(sources, &spans, &values));
+        Hidden { spans: merge_spans(spans), values }
     }
 }
 

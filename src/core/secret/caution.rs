@@ -5,12 +5,12 @@ use std::ops::Range;
 
 use crate::secret::collector::LeakCollector;
 use crate::secret::dollar::is_random;
-use crate::secret::find_shapes;
 use crate::secret::name::{Level, each_keyword, level};
 use crate::secret::path::is_path;
 use crate::secret::reference::is_variable_name;
 use crate::secret::text::{Context, Text};
 use crate::secret::written::Written;
+use crate::secret::{find_shapes, in_deployed};
 
 /// The minimum length of a masked value, in bytes. Shorter values are rarely credentials.
 const SHORTEST: usize = 4;
@@ -63,7 +63,42 @@ pub fn shapes(text: &str) -> Vec<Range<usize>> {
     let mut found = LeakCollector::default();
     let text = Text { name: None, value: text, context: Context::EnvFile };
     find_shapes(&text, &Written::verbatim(text.value), &mut found);
-    found.leaks().into_iter().map(|it| it.range).collect()
+    joined(found.leaks().into_iter().map(|it| it.range).chain(in_matchers(text.value)).collect())
+}
+
+/// Sorts ranges, and joins those that overlap.
+fn joined(mut ranges: Vec<Range<usize>>) -> Vec<Range<usize>> {
+    ranges.sort_unstable_by_key(|it| it.start);
+    ranges.dedup_by(|next, last| {
+        let overlap = next.start < last.end;
+        if overlap {
+            last.end = last.end.max(next.end);
+        }
+        overlap
+    });
+    ranges
+}
+
+/// Returns the credentials that the rule of a router asks for, as in ``Header(`X-Token`, `…`)``.
+fn in_matchers(text: &str) -> impl Iterator<Item = Range<usize>> {
+    const QUOTES: [char; 3] = ['`', '"', '\\'];
+    memchr::memchr_iter(b'(', text.as_bytes()).filter_map(|at| {
+        let matcher = text[..at].trim_end_matches("Regexp");
+        ["Header", "Headers", "Query"].iter().find(|it| matcher.ends_with(*it))?;
+        let rest = text[at + 1..].trim_start().strip_prefix(QUOTES)?.trim_start_matches(QUOTES);
+        let (name, rest) = rest.split_at(rest.bytes().position(|it| !is_name(it))?);
+        let rest = rest.trim_start_matches(QUOTES).trim_start().strip_prefix([',', '='])?;
+        let rest = rest.trim_start().trim_start_matches(QUOTES).trim_start_matches('^');
+        let rest = rest.trim_start_matches("Bearer ").trim_start_matches("Basic ");
+        let value = rest[..rest.find(['`', '"', '\n'])?].trim_end_matches(['\\', '$']);
+        let lower = name.to_ascii_lowercase();
+        let is_login = ["auth", "cookie", "key", "sig"].iter().any(|it| lower.contains(it))
+            && value.bytes().any(|it| it.is_ascii_digit());
+        let is_written =
+            value.len() >= SHORTEST && !value.starts_with("${") && !is_reference(value);
+        let start = text.len() - rest.len();
+        (is_written && (is_login || is_secret_name(name))).then_some(start..start + value.len())
+    })
 }
 
 /// Whether the name of a variable says that its value is secret.
@@ -77,7 +112,19 @@ pub fn in_variable(name: &str, value: &str) -> Vec<Range<usize>> {
     if is_secret_name(name) && !is_reference(value) {
         return std::iter::once(0..value.len()).filter(|it| it.len() >= SHORTEST).collect();
     }
-    shapes(value)
+    let mut found = shapes(value);
+    // Options, connection strings and JSON have names of their own.
+    if value.contains(['=', ' ', '{']) {
+        let mut has_keyword = false;
+        each_keyword(value, |_| has_keyword = true);
+        if has_keyword {
+            let text = Text { name: Some(name), value, context: Context::Environment };
+            let is_value =
+                |it: &Range<usize>| it.len() >= SHORTEST && !is_reference(&value[it.clone()]);
+            found.extend(in_deployed(&text).into_iter().filter(is_value));
+        }
+    }
+    joined(found)
 }
 
 /// Returns the byte ranges of credentials in command lines. Each line is parsed as a command,

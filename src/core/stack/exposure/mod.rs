@@ -6,6 +6,7 @@ mod references;
 mod replaced;
 pub(super) mod secret_file;
 
+use std::collections::BTreeSet;
 use std::path::Path;
 
 use indexmap::IndexSet;
@@ -151,7 +152,10 @@ pub fn in_document(document: &Document, source: &str) -> Vec<Exposure> {
             Place { written: Written::verbatim(comment.span.start()), ..Place::at(comment.span) };
         walk.text(None, walk.written(comment.span), (place, 0), Section::Comment);
     }
-    walk.found
+    // An anchor comes first. Its aliases only add what their keys show to be a secret.
+    let mut known = BTreeSet::new();
+    walk.found.retain(|(it, is_alias)| known.insert(it.span.end()) || !is_alias);
+    walk.found.into_iter().map(|(it, _)| it).collect()
 }
 
 /// Returns the exposed secrets of an env file or a config file.
@@ -166,16 +170,19 @@ pub fn in_file(source: SourceId, text: &str, section: Section) -> Vec<Exposure> 
     leaks.into_iter().map(exposure).collect()
 }
 
-/// Returns the entries of a mapping, except those from aliases and merge keys.
+/// Returns the entries of a mapping, except those from merge keys and the aliases of mappings.
 fn entries(node: &Node) -> impl Iterator<Item = &Entry> {
     let all = node.as_map().map_or(&[][..], |map| &map.entries);
-    all.iter().filter(|it| it.key.via.is_none() && it.node.place.via.is_none())
+    all.iter().filter(|it| {
+        it.key.via.is_none() && (it.node.place.via.is_none() || it.node.as_map().is_none())
+    })
 }
 
 struct Walk<'a> {
     source: &'a str,
     service: Option<String>,
-    found: Vec<Exposure>,
+    /// Each with whether it was reached through an alias.
+    found: Vec<(Exposure, bool)>,
 }
 
 impl<'a> Walk<'a> {
@@ -239,9 +246,6 @@ impl<'a> Walk<'a> {
 
     /// Searches a command, given as a string or a list of arguments.
     fn words(&mut self, node: &Node, section: Section) {
-        if node.place.via.is_some() {
-            return;
-        }
         let Some(items) = node.as_list() else { return self.scalar(None, node, section) };
         let kind = items.first().and_then(Node::as_text).unwrap_or_default();
         let is_unread = section == Section::Healthcheck && !kind.starts_with("CMD");
@@ -263,9 +267,6 @@ impl<'a> Walk<'a> {
     }
 
     fn scalar(&mut self, name: Option<&str>, node: &Node, section: Section) {
-        if node.place.via.is_some() {
-            return;
-        }
         match &node.value {
             Value::Null | Value::Bool(_) | Value::List(_) | Value::Map(_) => {}
             Value::Text(text) => self.text(name, text, (node.place, 0), section),
@@ -305,7 +306,7 @@ impl<'a> Walk<'a> {
             found.map_or(place.span, |it| place.span.part(it.start, it.end))
         };
         let service = self.service.clone();
-        self.found.push(Exposure { section, service, span, leak });
+        self.found.push((Exposure { section, service, span, leak }, place.via.is_some()));
     }
 
     fn written(&self, span: Span) -> &'a str {

@@ -1,0 +1,31 @@
+# Functions for the cases about Git's hooks.
+. "$LIB/lib.sh"
+export GIT_AUTHOR_NAME=test GIT_AUTHOR_EMAIL=test@example.org GIT_COMMITTER_NAME=test GIT_COMMITTER_EMAIL=test@example.org
+
+# Writes a stack of one service, to which keys can be appended, and a script that deploys it.
+shop() {
+    printf 'services:\n  web:\n    image: example/web:1.4\n' > stack.yml
+    echo 'docker stack deploy -c stack.yml shop' > deploy.sh
+}
+
+# try_commit ARGUMENTS: like `run`, for `git commit` with the plain hook.
+try_commit() {
+    printf '#!/bin/sh\nexec "%s" check --new --changed\n' "$SWARM_PLAN" | put "$HOME/hooks/pre-commit"
+    chmod +x "$HOME/hooks/pre-commit"
+    last="git commit $*" code=0
+    out=$(git -c core.hooksPath="$HOME/hooks" commit -q -m change "$@" 2>&1) || code=$?
+}
+
+# try_push FROM TO: runs the hook as pre-commit does for a push.
+try_push() {
+    mapfile -t files < <(git diff --name-only --diff-filter=d "$1...$2")
+    PRE_COMMIT=1 PRE_COMMIT_REMOTE_NAME=origin PRE_COMMIT_FROM_REF=$1 PRE_COMMIT_TO_REF=$2 hook "${files[@]}"
+}
+
+# encrypt PATTERN: lets a filter store these files.
+encrypt() {
+    git init -q -b main
+    git config filter.vault.clean base64
+    git config filter.vault.smudge 'base64 -d'
+    echo "$1 filter=vault" > .gitattributes
+}
