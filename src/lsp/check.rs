@@ -34,6 +34,8 @@ pub(super) struct Snapshot {
     pub analysis: Analysis,
     /// Its part of the report, with absolute paths, before copies and the baseline are settled.
     pub report: StackReport,
+    /// The conflicts among its findings that `check` lists in another stack.
+    pub listed_elsewhere: Vec<Finding>,
     pub baselines: Arc<[Baseline]>,
     /// What the stack has asked of `tree`, apart from its inventory.
     pub record: Record,
@@ -78,6 +80,7 @@ pub(super) fn check(job: Job, projects: &Projects, base: &Environment, disk: &Ov
     analyzed.report.silenced = std::mem::take(&mut report.silenced);
     let snapshot = Snapshot {
         baselines: projects.baselines(&inputs.deploy, disk),
+        listed_elsewhere: related.listed_elsewhere(&report, &projects.workspace(disk, base)),
         job,
         inputs,
         sources,
@@ -137,6 +140,12 @@ impl Snapshot {
             hidden: self.report.hidden(),
             ..Checked::new(&self.sources, findings)
         })
+    }
+
+    /// Whether a value has one of the secrets of the stack.
+    pub(super) fn has_secret_in(&self, value: &str) -> bool {
+        let stack = Checked { hidden: self.report.hidden(), ..Checked::new(&self.sources, &[]) };
+        output::masked(&stack, value) != value
     }
 
     /// Returns the files in which the stack can have findings.

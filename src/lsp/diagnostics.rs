@@ -65,7 +65,13 @@ pub(super) fn of(path: &Path, mut stacks: Vec<&Snapshot>, client: &Client) -> Ve
             .into_iter()
             .filter(Finding::is_listed)
             .filter(|it| Some(it.span.source) == source);
-        let listed: Vec<_> = listed.map(|it| output::Mark::split(it).0).collect();
+        let shown = |mut finding: Finding| {
+            if snapshot.listed_elsewhere.iter().any(|it| it.is_at_place_of(&finding)) {
+                finding.diagnostic.severity = Severity::Info;
+            }
+            output::Mark::split(finding).0
+        };
+        let listed: Vec<_> = listed.map(shown).collect();
         let mut converter = Converter { snapshot, client, lines: BTreeMap::new() };
         found.extend(snapshot.without_secrets(&listed).iter().map(|it| converter.diagnostic(it)));
     }
@@ -75,7 +81,7 @@ pub(super) fn of(path: &Path, mut stacks: Vec<&Snapshot>, client: &Client) -> Ve
 /// Returns the hint for a file that looks like a stack file, but that `check` does not take for one.
 pub(super) fn not_checked(range: Range) -> LspDiagnostic {
     let message = "this file is not checked, because it belongs to no stack\n\
-                   give a service a `deploy:` key, or list the file under `[[stacks]]` in swarm-plan.toml";
+                   if it is deployed to a swarm, list it under `[[stacks]]` in swarm-plan.toml";
     LspDiagnostic {
         range,
         severity: Some(DiagnosticSeverity::Hint),

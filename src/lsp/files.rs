@@ -9,6 +9,7 @@ use gen_lsp_types::TextDocumentContentChangeEvent;
 use swarm_plan_core::source::Files;
 
 use crate::lsp::convert::{Encoding, Lines, clean};
+use crate::lsp::unfinished::Typed;
 use crate::repository::disk::decode::decode;
 use crate::repository::disk::{Disk, Recorded};
 
@@ -24,6 +25,8 @@ pub(super) struct Document {
     pub is_edited: bool,
     /// Whether it was saved, and has not changed since.
     pub is_saved: bool,
+    /// The last edit, if it may be unfinished.
+    pub typed: Option<Typed>,
     pub text: Arc<String>,
     pub lines: Lines,
 }
@@ -38,6 +41,7 @@ impl Document {
     /// Applies the client's changes in order. Each range refers to the result of the previous
     /// change.
     pub(super) fn change(&mut self, changes: &[TextDocumentContentChangeEvent], by: Encoding) {
+        let before = Arc::clone(&self.text);
         for change in changes {
             match change {
                 TextDocumentContentChangeEvent::TextDocumentContentChangePartial(it) => {
@@ -50,6 +54,7 @@ impl Document {
             }
             self.lines = Lines::of(&self.text, by);
         }
+        self.typed = Typed::between(&before, &self.text);
     }
 }
 

@@ -44,6 +44,7 @@ mod traefik;
 mod transport;
 mod trees;
 mod typing;
+mod unfinished;
 mod watch;
 mod worker;
 mod workspace_diagnostics;
@@ -157,7 +158,7 @@ fn run(
                 Event::Checked(it) => server.checked(*it)?,
                 Event::PreviewReady(it) => server.handle_preview_result(*it)?,
                 Event::SwarmChanged => server.refresh_hints()?,
-                Event::Compared => server.compared(),
+                Event::Compared => server.publish_again(),
                 Event::Disconnected => return Ok(Ending::Abrupt),
             }
         }

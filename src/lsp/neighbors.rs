@@ -6,10 +6,14 @@ use std::sync::{Arc, Mutex};
 
 use swarm_plan_core::stack::environment::Environment;
 
-use crate::deploy::{StackDeploy, neighbors};
+use crate::deploy::report::StackReport;
+use crate::deploy::{StackDeploy, Workspace, neighbors};
 use crate::lsp::files::Overlay;
 use crate::lsp::lock;
 use crate::lsp::project::{Job, Key, Projects};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::{Finding, Origin};
+use crate::rules::framework::subject::Subject;
 
 /// The stacks of a project, each with its neighbors and its place in a swarm.
 #[derive(Debug, Default)]
@@ -24,6 +28,42 @@ pub(super) struct Related {
 pub(super) type Cache = Mutex<BTreeMap<(PathBuf, Option<Key>), Arc<Related>>>;
 
 impl Related {
+    /// Returns the errors and warnings of a stack about conflicts that the whole report lists on another side.
+    pub(super) fn listed_elsewhere(
+        &self,
+        stack: &StackReport,
+        workspace: &Workspace,
+    ) -> Vec<Finding> {
+        let check = |deploy: &StackDeploy| {
+            let inputs = deploy.clone().read_from(workspace).unwrap_or_default();
+            inputs.findings(&mut inputs.sources.clone()).report.findings
+        };
+        let rank = |it: &Finding, index: usize| (it.origin == Origin::OtherSide, index);
+        let mut checked = BTreeMap::new();
+        let is_copy = |own: &&Finding| {
+            let Some(Subject::Shared { stacks, .. }) = own.conflict() else { return false };
+            let sides = self.keys.iter().map(|it| &self.deploys[it]).enumerate();
+            let mut sides = sides.filter(|(index, it)| {
+                (false, *index) < rank(own, stack.index) && stacks.contains(&it.stack_name())
+            });
+            sides.any(|(index, deploy)| {
+                checked.entry(index).or_insert_with(|| check(deploy)).iter().any(|it| {
+                    (it.rule, it.severity, it.conflict())
+                        == (own.rule, own.severity, own.conflict())
+                        && index != stack.index
+                        && rank(it, index) < rank(own, stack.index)
+                })
+            })
+        };
+        stack
+            .findings
+            .iter()
+            .filter(|it| it.severity >= Severity::Warning)
+            .filter(is_copy)
+            .cloned()
+            .collect()
+    }
+
     /// Returns the stacks of the project of `job`, which is always among them.
     pub(super) fn around(
         job: &Job,

@@ -74,6 +74,8 @@ pub(super) struct Projects {
     pub nodes: Option<String>,
     /// The projects discovered so far, by root directory. Like `current`, it is replaced instead of cleared.
     cache: Arc<Mutex<BTreeMap<PathBuf, Arc<Discovery>>>>,
+    /// Whether one of them was discovered before the last edit.
+    pub is_discovery_outdated: bool,
     pub commits: Arc<Commits>,
     pub old_states: Arc<OldStates>,
     /// The inventories and the neighboring stacks that earlier checks have parsed.
@@ -114,7 +116,7 @@ fn list(root: &Path, is_recursive: bool) -> Vec<String> {
     if is_recursive { disk::walk::files(root).0 } else { disk::walk::beside(root).0 }
 }
 
-/// Projects that take longer than this to discover are not rediscovered after each edit.
+/// Projects that take longer than this to discover are discovered again only when the user stops typing.
 const MAX_REDISCOVERY_TIME: Duration = Duration::from_millis(20);
 
 impl Projects {
@@ -126,6 +128,7 @@ impl Projects {
     pub(super) fn forget(&mut self) {
         self.current = Arc::default();
         self.cache = Arc::default();
+        self.is_discovery_outdated = false;
         self.old_states = Arc::default();
         self.commits.forget_outdated();
     }
@@ -190,6 +193,7 @@ impl Projects {
         cache.retain(|_, it| {
             it.time > MAX_REDISCOVERY_TIME && it.project.stacks_with(path).next().is_some()
         });
+        self.is_discovery_outdated = !cache.is_empty();
         self.cache = Arc::new(Mutex::new(cache));
         self.old_states = Arc::new(self.old_states.of_stacks_with(path));
     }

@@ -113,8 +113,8 @@ impl Server {
         Ok(())
     }
 
-    /// Sends the diagnostics again, because the comparison with the last commit has added some.
-    pub(super) fn compared(&mut self) {
+    /// Sends the diagnostics again, because there are more, as after the comparison with the last commit.
+    pub(super) fn publish_again(&mut self) {
         self.dependencies_changed = true;
         self.reported_round = None;
         self.deadline.get_or_insert_with(Instant::now);

@@ -49,6 +49,8 @@ pub(super) struct Server {
     pub round: u64,
     /// The time at which to start the next check, if one is scheduled.
     pub deadline: Option<Instant>,
+    /// The time at which the user has stopped typing, unless another edit comes first.
+    pub typing_ends: Option<Instant>,
     /// The time at which the last check started.
     pub check_started: Instant,
     /// The time from the start of the last check until its diagnostics were sent.
@@ -105,6 +107,7 @@ impl Server {
             worker,
             round: 0,
             deadline: None,
+            typing_ends: None,
             check_started: Instant::now(),
             check_duration: Duration::ZERO,
             snapshots: BTreeMap::new(),
@@ -132,7 +135,7 @@ impl Server {
     /// Returns the time at which the main loop must wake up even if no event arrives.
     pub(super) fn deadline(&self) -> Option<Instant> {
         let own = if self.has_workspace_request() { Some(Instant::now()) } else { self.deadline };
-        own.into_iter().chain(self.preview_deadline()).min()
+        own.into_iter().chain(self.preview_deadline()).chain(self.typing_ends).min()
     }
 
     /// Handles a message from the client. Returns `Some` if the server should exit.
@@ -183,7 +186,7 @@ impl Server {
             }
             (Lifecycle::Running, "shutdown") => {
                 self.stage = Lifecycle::ShutDown;
-                self.deadline = None;
+                (self.deadline, self.typing_ends) = (None, None);
                 self.worker.abandon(u64::MAX);
                 self.cancel_workspace_requests(None)?;
                 self.cancel_preview_requests(None)?;

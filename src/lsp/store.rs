@@ -6,16 +6,17 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use gen_lsp_types::Diagnostic;
+use gen_lsp_types::{Diagnostic, DiagnosticSeverity};
 use swarm_plan_core::source::Files;
 
 use crate::lsp::check::{self, SharedSnapshot, Snapshot};
-use crate::lsp::diagnostics;
 use crate::lsp::files::{Document, Overlay};
 use crate::lsp::project::{Job, Key, Role};
 use crate::lsp::server::Server;
 use crate::lsp::trees::Tree;
 use crate::lsp::typing::{ChangedLines, hides_services, is_half_typed};
+use crate::lsp::{diagnostics, unfinished};
+use crate::repository::disk::discover::{self, Kind};
 
 impl Server {
     /// Returns a view of the file system with the current contents of the open documents.
@@ -144,22 +145,34 @@ impl Server {
             .collect();
         let mut found = diagnostics::of(path, stacks.clone(), &self.client);
         self.add_hidden(&mut found, path, &stacks);
+        match document {
+            Some(it) if it.is_edited && self.is_stack(path) => {
+                unfinished::hold_back(&mut found, it)
+            }
+            Some(_) => {}
+            // Like the terminal, the list for a whole workspace has no info.
+            None => found.retain(|it| {
+                matches!(it.severity, Some(DiagnosticSeverity::Error | DiagnosticSeverity::Warning))
+            }),
+        }
         found.extend(self.published.settings.get(path).into_iter().flatten().cloned());
         found.extend(document.filter(|_| stacks.is_empty()).and_then(|it| self.draft_hint(it)));
         found.sort_by_key(|it| (it.range.start, it.range.end));
         found
     }
 
-    /// Returns the hint that a new or edited file with services is not checked. A Compose file needs none.
+    /// Returns the hint that a file with services is not checked: if it has a `deploy` key, or is new or edited and not
+    /// named for Compose.
     fn draft_hint(&self, document: &Document) -> Option<Diagnostic> {
         const KEY: &str = "services:";
         let Document { path, text, lines, .. } = document;
         let (start, _) = text.match_indices(KEY).find(|it| {
             text[..it.0].chars().next_back().is_none_or(|it| matches!(it, '\n' | '\u{feff}'))
         })?;
-        let is_needed = !path.file_name()?.to_string_lossy().contains("compose")
-            && self.role(path) == Role::Draft
-            && (document.is_edited || !self.files().is_tracked(path));
+        let is_compose = path.file_name()?.to_string_lossy().contains("compose");
+        let is_needed = self.role(path) == Role::Draft
+            && (discover::reason_to_pass(text, Kind::Compose).is_none()
+                || !is_compose && (document.is_edited || !self.files().is_tracked(path)));
         is_needed.then(|| diagnostics::not_checked(lines.range(text, start..start + KEY.len())))
     }
 

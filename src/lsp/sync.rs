@@ -21,6 +21,9 @@ use crate::lsp::server::Server;
 /// The time to wait for another keystroke before diagnostics are sent.
 pub(super) const PAUSE: Duration = Duration::from_millis(50);
 
+/// The time without an edit after which the user has stopped typing.
+const LONG_PAUSE: Duration = Duration::from_millis(1500);
+
 impl Server {
     /// Handles `initialized` by registering file watchers and requesting the configuration.
     pub(super) fn initialized(&mut self) -> io::Result<()> {
@@ -89,6 +92,7 @@ impl Server {
             opening: self.openings,
             is_edited: false,
             is_saved: false,
+            typed: None,
             path: path.clone(),
             language: serde_json::to_value(&it.language_id)
                 .ok()
@@ -138,6 +142,8 @@ impl Server {
         // The file on disk applies again, and may differ from the closed document.
         if document.is_on_disk() && self.projects.has_listed(&path) {
             self.projects.record(&path);
+            // Its info leaves the list of the workspace.
+            self.reported_round = None;
         } else {
             self.all_changed();
         }
@@ -159,7 +165,23 @@ impl Server {
         let has_file = |key: &Key| key.files.iter().any(|it| it == path);
         self.dependencies_changed |= !self.snapshots.keys().all(has_file);
         self.last_intact.retain(|key, _| has_file(key));
+        self.typing_ends = Some(Instant::now() + LONG_PAUSE);
         self.reschedule_check();
+    }
+
+    /// Catches up on what was put off during typing: a slow discovery, and the errors in the last value.
+    pub(super) fn stop_typing(&mut self) {
+        let mut was_held_back = false;
+        for typed in self.documents.values_mut().filter_map(|it| it.typed.as_mut()) {
+            was_held_back |= std::mem::take(&mut typed.goes_on);
+        }
+        if self.projects.is_discovery_outdated {
+            self.projects.forget();
+            self.dependencies_changed = true;
+            self.reschedule_check();
+        } else if was_held_back {
+            self.publish_again();
+        }
     }
 
     /// Forgets all that was read, and schedules a check.

@@ -77,6 +77,9 @@ impl Server {
         if self.preview_deadline().is_some_and(|it| it <= Instant::now()) {
             return self.answer_preview_requests();
         }
+        if self.typing_ends.take_if(|it| *it <= Instant::now()).is_some() {
+            self.stop_typing();
+        }
         if self.deadline.is_some_and(|it| it <= Instant::now()) {
             return self.check();
         }

@@ -26,7 +26,7 @@ pub(super) fn of(context: &Context) -> Vec<Item> {
     // If a tag has been started, the name is complete and only its versions are offered.
     let named = image::tag(context.typed()).map(|_| image::repository(context.typed()));
     let today = Some(clock::today());
-    for name in if let Some(it) = named { vec![it] } else { image::names() } {
+    for name in if let Some(it) = named { vec![it] } else { ranked_names(context) } {
         let versions = image::versions(name, today);
         let count = if named.is_some() { versions.len() } else { 1 };
         texts.extend(versions.iter().take(count).map(|it| (format!("{name}:{it}"), "image")));
@@ -40,6 +40,14 @@ pub(super) fn of(context: &Context) -> Vec<Item> {
         Item::word(&text).of_kind(CompletionItemKind::Module).detail(what)
     };
     texts.into_iter().map(item).collect()
+}
+
+/// Returns the well-known images: first those named like the service, then the official ones.
+fn ranked_names(context: &Context) -> Vec<&'static str> {
+    let service = context.place.path.get(1).map(String::as_str);
+    let mut names = image::names();
+    names.sort_by_key(|it| (it.rsplit('/').next() != service, it.contains('/')));
+    names
 }
 
 impl Server {

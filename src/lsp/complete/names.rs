@@ -1,5 +1,7 @@
 //! Completes references to the stack's networks, secrets, configs, volumes, services and anchors.
 
+use std::collections::BTreeSet;
+
 use gen_lsp_types::CompletionItemKind;
 use swarm_plan_core::image;
 use swarm_plan_core::source::SourceId;
@@ -7,7 +9,7 @@ use swarm_plan_core::yaml::Node;
 
 use crate::lsp::complete::Context;
 use crate::lsp::complete::item::Item;
-use crate::lsp::trees;
+use crate::lsp::{symbols, trees};
 use crate::rules::framework::diagnostic::Edit;
 use crate::rules::framework::edit::{New, Patch, Site};
 
@@ -112,7 +114,7 @@ pub(super) fn keys(context: &Context) -> Vec<Item> {
     let section = match () {
         () if context.is_at("services.*.networks") => "networks",
         () if context.is_at("services.*.depends_on") => "services",
-        () => return Vec::new(),
+        () => return missing(context),
     };
     let item = |name: &String| {
         Item::word(name)
@@ -121,6 +123,22 @@ pub(super) fn keys(context: &Context) -> Vec<Item> {
             .detail(describe(context, section, name))
     };
     others(context, section).iter().map(item).collect()
+}
+
+/// In a top-level section, offers the names that services use and nothing declares.
+fn missing(context: &Context) -> Vec<Item> {
+    let [section] = &context.place.path[..] else { return Vec::new() };
+    let declared = trees::declared(context.trees, section);
+    let used = context.trees.iter().flat_map(symbols::of);
+    let used = used.filter(|it| it.kind.section() == Some(section) && !it.is_declaration);
+    let names: BTreeSet<_> = used.map(|it| it.name).filter(|it| !declared.contains(it)).collect();
+    let item = |name: &String| {
+        Item::word(name)
+            .of_kind(CompletionItemKind::Property)
+            .snippet(format!("{name}:$0"))
+            .detail("used, but not declared")
+    };
+    names.iter().map(item).collect()
 }
 
 /// Returns the declared names that the current list does not have yet.

@@ -64,6 +64,13 @@ fn describe(server: &mut Server, path: &Path, used: &VariableUse) -> String {
     let files = server.files();
     let jobs = server.projects.stacks_of(path, &files);
     let name = &used.written;
+    let mut stacks: Vec<_> =
+        server.snapshot(path).or_else(|| server.last_snapshot(path)).into_iter().collect();
+    stacks.extend(server.other_snapshots(path));
+    let is_public = |value: &str| {
+        secret::in_variable(name, value).is_empty()
+            && !stacks.iter().any(|it| it.has_secret_in(value))
+    };
     let mut description = format!("**variable** `{name}`");
     // The environment of the process wins over files, and a later file over an earlier one.
     let own = server
@@ -83,7 +90,7 @@ fn describe(server: &mut Server, path: &Path, used: &VariableUse) -> String {
     };
     match own.or_else(from_files) {
         Some((value, source)) => {
-            let shown = if secret::in_variable(name, &value).is_empty() {
+            let shown = if is_public(&value) {
                 let short: String = value.chars().take(MAX_VALUE_CHARS).collect();
                 format!("`{}`", short.replace('`', "'").escape_debug())
             } else {
@@ -102,7 +109,7 @@ fn describe(server: &mut Server, path: &Path, used: &VariableUse) -> String {
         let is_default = matches!(operator, DefaultIfEmpty | DefaultIfUnset);
         if !is_default {
             description.push_str("\n\nDocker refuses the file if it is not set.");
-        } else if secret::in_variable(name, &used.argument).is_empty() {
+        } else if is_public(&used.argument) {
             let shown = used.argument.replace('`', "'");
             // Writing to a string cannot fail.
             let _ = write!(description, "\n\nThe default is `{shown}`.");

@@ -1,0 +1,94 @@
+//! Holds back the diagnostics about a line that the user is still typing.
+
+use gen_lsp_types::{Code, Diagnostic, DiagnosticSeverity};
+use swarm_plan_core::stack::keys::{NEWEST, Shape, shapes};
+
+use crate::lsp::cursor::{self, Slot};
+use crate::lsp::files::Document;
+use crate::rules;
+use crate::rules::framework::diagnostic::Severity;
+
+/// What an editor inserts behind the cursor.
+const CLOSERS: [char; 4] = ['"', '\'', ']', '}'];
+
+/// An edit at the end of one line.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Typed {
+    /// The byte offset at which the edit ends.
+    offset: usize,
+    /// Whether it was a single key, and no pause has followed.
+    pub goes_on: bool,
+}
+
+impl Typed {
+    /// Returns the edit that turns `old` into `new`, if it is of this kind.
+    pub(super) fn between(old: &str, new: &str) -> Option<Self> {
+        let start = common_length(old.chars(), new.chars());
+        let after = common_length(old[start..].chars().rev(), new[start..].chars().rev());
+        let [removed, added] = [old, new].map(|it| &it[start..it.len() - after]);
+        let is_key = |it: &str| it.trim().trim_end_matches(CLOSERS).chars().count() <= 1;
+        let goes_on = is_key(removed) && is_key(added) && (removed.is_empty() || added.is_empty());
+        let added =
+            if added.trim().is_empty() { added } else { added.trim_end_matches(['\r', '\n']) };
+        let offset = start + added.len();
+        let rest = new[offset..].lines().next().unwrap_or_default();
+        let is_at_end = rest.trim().trim_matches(CLOSERS).is_empty();
+        let is_one_line = !removed.contains('\n') && !added.trim().contains('\n');
+        (old != new && is_one_line && is_at_end).then_some(Self { offset, goes_on })
+    }
+
+    /// Whether more typing can turn the line into a valid key or value.
+    fn is_valid_start(self, text: &str) -> bool {
+        let before = &text[..self.offset];
+        // Without its space, a colon or a dash is still a part of a word.
+        let space = if before.ends_with(':') || before.ends_with(" -") { " " } else { "" };
+        let before = format!("{before}{space}");
+        let Some(place) = cursor::place(&before, before.len()) else { return self.goes_on };
+        let word = before.get(place.typed).unwrap_or_default();
+        let path: Vec<&str> = place.path.iter().map(String::as_str).collect();
+        let is_key = place.slot == Slot::Key || place.slot == Slot::Item && !place.flow;
+        shapes(&path, NEWEST).into_iter().any(|shape| match shape {
+            _ if word.is_empty() && !before.ends_with(CLOSERS) => true,
+            Shape::Record(record) if is_key => {
+                let is_special = |it: &&str| word.starts_with(it) || it.starts_with(word);
+                record.known(NEWEST).any(|it| it.name.starts_with(word))
+                    || ["x-", "<<"].iter().any(is_special)
+            }
+            Shape::Map(_) if place.slot == Slot::Key => true,
+            Shape::Enum(words) if !word.starts_with(['$', '*']) => {
+                words.iter().any(|it| it.starts_with(word) && (place.flow || *it != word))
+            }
+            _ => self.goes_on,
+        })
+    }
+}
+
+/// Returns the size in bytes of the characters with which both start.
+fn common_length(one: impl Iterator<Item = char>, other: impl Iterator<Item = char>) -> usize {
+    one.zip(other).take_while(|(one, other)| one == other).map(|(it, _)| it.len_utf8()).sum()
+}
+
+/// Removes the errors and warnings on an unfinished line, and the errors that it causes around it.
+pub(super) fn hold_back(found: &mut Vec<Diagnostic>, document: &Document) {
+    let Some(typed) = document.typed.filter(|it| it.is_valid_start(&document.text)) else { return };
+    let lines: Vec<&str> = document.text[..typed.offset].split('\n').collect();
+    let own = lines.len() - 1;
+    let indent = |line: &str| line.len() - line.trim_start_matches([' ', '-']).len();
+    let is_parent = |at: usize| {
+        let mut below = lines[at + 1..].iter().filter(|it| !it.trim().is_empty());
+        lines[at].trim_end().ends_with(':') && below.all(|it| indent(it) > indent(lines[at]))
+    };
+    let is_blank = lines[own].trim().is_empty();
+    found.retain(|it| {
+        let (Some(Code::String(rule)), line) = (&it.code, it.range.start.line as usize) else {
+            return true;
+        };
+        match it.severity {
+            Some(DiagnosticSeverity::Error | DiagnosticSeverity::Warning) if line == own => false,
+            Some(DiagnosticSeverity::Error) if line < own => {
+                !(rules::is_refusal(rule, Severity::Error) && is_parent(line))
+            }
+            _ => is_blank || line != own + 1 || rule != rules::id::YAML_SYNTAX,
+        }
+    });
+}
