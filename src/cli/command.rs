@@ -4,6 +4,7 @@ use clap::{Parser, Subcommand};
 
 use crate::cli::args::Global;
 use crate::cli::check;
+use crate::cli::ci_base;
 use crate::cli::completions;
 use crate::cli::config;
 use crate::cli::convert;
@@ -104,4 +105,7 @@ pub(super) enum Command {
     /// Show an intermediate result, for developers of swarm-plan
     #[command(hide = true)]
     Dump(dump::Arguments),
+    /// Fetch and print the commit that a CI job compares with
+    #[command(hide = true)]
+    CiBase(ci_base::Arguments),
 }

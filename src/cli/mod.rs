@@ -3,6 +3,7 @@
 mod args;
 mod check;
 mod choose;
+mod ci_base;
 mod command;
 mod completions;
 mod config;
@@ -74,9 +75,10 @@ fn run(arguments: Arguments) -> ExitCode {
         Command::Check(args) if args.changes_since.is_some() => {
             diff::run(args.into(), global, &mut terminal)
         }
-        Command::Check(args) => {
-            args.with_revision(global).and_then(|it| check::run(&it, global, &mut terminal))
-        }
+        Command::Check(args) => args
+            .with_revision(global)
+            .and_then(check::hook::enter)
+            .and_then(|it| check::run(&it, global, &mut terminal)),
         Command::Config(args) => config::run(&args, global, &mut terminal),
         Command::Specs(args) => specs::run(&args, global, &mut terminal),
         Command::Plan(args) => plan::run(&args, global, &mut terminal),
@@ -95,6 +97,7 @@ fn run(arguments: Arguments) -> ExitCode {
         Command::Completions(args) => completions::run(&args, &Arguments::command(), &mut terminal),
         Command::Man(args) => completions::manual(&args, Arguments::command(), &mut terminal),
         Command::Schema(args) => schema::run(&args, &mut terminal),
+        Command::CiBase(args) => ci_base::run(&args, &mut terminal),
         Command::Dump(args) => dump::run(&args, global, &mut terminal),
     };
     let done = done.and_then(|outcome| terminal.finish().map(|()| outcome));

@@ -116,7 +116,7 @@ impl<'a> Projects<'a> {
             let asked = asked.map(|it| it.display().to_string().replace('\\', "/"));
             let is_shallow = reach != Reach::Whole && !is_repository(&root, &self.disk);
             let (files, unreadable) =
-                if is_shallow { self.disk.beside(&root) } else { disk::walk::files(&root) };
+                if is_shallow { self.disk.beside(&root) } else { disk::stored::files(&root) };
             let here = || format!("{}/", self.here.display());
             let shown = |it: String| it.strip_prefix(&here()).map(str::to_owned).unwrap_or(it);
             let unreadable: Vec<_> = unreadable.into_iter().map(shown).collect();

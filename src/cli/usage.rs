@@ -6,7 +6,7 @@ use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{ArgMatches, ColorChoice, CommandFactory, FromArgMatches};
 
 use crate::cli::command::Arguments;
-use crate::cli::{help, terminal, tips};
+use crate::cli::{check, help, terminal, tips};
 
 /// Words of other tools, and ours for the same. They apply only where the command does not know the word.
 const HABITS: [(&str, &[&str]); 7] = [
@@ -33,6 +33,7 @@ pub(super) fn read() -> Arguments {
 /// If the arguments are wrong, or ask for the help or the version.
 pub(super) fn parse(command: &mut clap::Command) -> Result<ArgMatches, clap::Error> {
     let mut words: Vec<OsString> = std::env::args_os().collect();
+    check::hook::protect_file_names(&mut words);
     loop {
         match command.try_get_matches_from_mut(&words) {
             Ok(matches) => return Ok(matches),

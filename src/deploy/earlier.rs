@@ -103,9 +103,13 @@ impl EarlierProject {
         revision: Arc<Revision>,
         settings: Option<PathBuf>,
     ) -> Result<Self, Error> {
-        let files = revision.files_with_submodules().map_err(|it| git_failed(&it))?;
+        let files =
+            revision.files_with_submodules().map_err(|it| Error::Invalid(it.to_string()))?;
         let project =
             Project::open(&Tree::new(root.to_owned(), files.clone(), &*revision), settings)?;
+        if let Some(path) = revision.lost.get() {
+            return Err(Error::Invalid(revision.lacks(path).to_string()));
+        }
         let unmatched = (0..project.stacks.len()).collect();
         Ok(Self { revision, project, inventories: Inventories::default(), files, unmatched })
     }

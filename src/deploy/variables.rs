@@ -18,8 +18,7 @@ use crate::deploy::{Error, StackDeploy, Workspace, relative};
 use crate::deployers::loaded::{LoadedFile, Syntax};
 use crate::deployers::shell_file::misread::MisreadFile;
 use crate::deployers::{env_file, shell_file};
-use crate::repository::disk::decode::decode;
-use crate::repository::disk::revision::Revision;
+use crate::repository::disk::decode::{Undecodable, decode};
 use crate::repository::disk::{self, Disk, shown};
 use crate::repository::project::{Origin, is_template, template_marks};
 use crate::secrecy::redact;
@@ -119,7 +118,7 @@ impl Inputs {
         for path in
             self.deploy.sourced.iter().chain(&self.deploy.env_files).filter(|_| !changed.is_empty())
         {
-            let text = text(path, &*self.disk.0).unwrap_or_default();
+            let text = script_text(path, &*self.disk.0).unwrap_or_default();
             for it in shell_file::as_meant(&text).assignments {
                 lines.insert(it.name, (path, it.line));
             }
@@ -175,8 +174,8 @@ fn merged(
         if loadings.peek().is_none() || loadings.any(|it| it.syntax == Syntax::Compose) {
             reader.read(path, Some(given_up))?;
         } else if workspace.editor.is_none() {
-            // Those values count only if the file is valid text.
-            text(path, &*workspace.files)?;
+            // Those values count only if the file is text.
+            script_text(path, &*workspace.files)?;
         }
     }
     reader.add_loaded(given_up);
@@ -289,10 +288,17 @@ impl Reader<'_> {
                 reason,
             };
             given_up.extend(file.unread_line.map(|it| at(it, "this command may set any variable")));
-            let text = file.keeps_cr.then(|| text(&path, &*workspace.files).ok()).flatten();
-            let Some(text) = text
-                .filter(|it| it.contains('\r') && is_committed_with_cr(&deploy.root, &file.path))
-            else {
+            if let Some(lost) = lost_to_encoding(file, &path, &*workspace.files) {
+                given_up
+                    .push(at(1, "a shell misreads its byte order mark; save it as plain UTF-8"));
+                let is_own =
+                    |it: &String| loaded.values.get(it).is_some_and(|it| it.0 == file.path);
+                self.variables.retain(|name, _| !(lost.contains(name) && is_own(name)));
+            }
+            let text = file.keeps_cr.then(|| script_text(&path, &*workspace.files).ok()).flatten();
+            let Some(text) = text.filter(|it| {
+                it.contains('\r') && disk::is_stored_with_cr(&deploy.root, &file.path)
+            }) else {
                 continue;
             };
             let mut lines = shell_file::as_meant(&text).assignments;
@@ -315,10 +321,21 @@ impl Reader<'_> {
     }
 }
 
-/// Returns whether the last commit has CRLF in a file, and not only this checkout.
-fn is_committed_with_cr(root: &Path, path: &str) -> bool {
-    let stored = Revision::open(root, "HEAD").ok().flatten().and_then(|it| it.show(path).ok());
-    stored.is_some_and(|it| it.contains(&b'\r'))
+/// If a sourced file starts with a byte order mark, returns the variables of its first line. A shell takes that line
+/// for a command.
+fn lost_to_encoding(file: &LoadedFile, path: &Path, files: &dyn Files) -> Option<Vec<String>> {
+    if file.syntax != Syntax::Shell
+        || !file.keeps_cr
+        || path.extension().is_some_and(|it| it == "ps1")
+    {
+        return None;
+    }
+    let bytes = files.read(path).ok()?;
+    if !matches!(bytes[..], [0xef, 0xbb, 0xbf, ..] | [0xff, 0xfe, ..] | [0xfe, 0xff, ..]) {
+        return None;
+    }
+    let lines = shell_file::as_meant(&decode(bytes).ok()?).assignments;
+    Some(lines.into_iter().filter(|it| it.line == 1).map(|it| it.name).collect())
 }
 
 /// Returns whether a shell could set a variable through a line that is not `NAME=value`.
@@ -330,12 +347,25 @@ fn may_set_variables(line: &str) -> bool {
 }
 
 fn text(path: &Path, files: &dyn Files) -> Result<String, Error> {
+    decode(bytes(path, files)?).map_err(|source| Error::Decode { path: path.to_owned(), source })
+}
+
+/// Like [`text`], for a file that a shell reads, which needs no UTF-8.
+fn script_text(path: &Path, files: &dyn Files) -> Result<String, Error> {
+    match text(path, files) {
+        Err(Error::Decode { source: Undecodable::Utf8 { .. }, .. }) => {
+            Ok(String::from_utf8_lossy(&bytes(path, files)?).into_owned())
+        }
+        other => other,
+    }
+}
+
+fn bytes(path: &Path, files: &dyn Files) -> Result<Vec<u8>, Error> {
     let bytes = disk::absolute(path).and_then(|absolute| match files.read(&absolute) {
         // Env files with secrets are not committed, so a revision uses today's values.
         Err(error) if error.kind() == ErrorKind::NotFound => Disk.read(&absolute),
         other => other,
     });
     let bytes = bytes.and_then(swarm_plan_core::value::env_file::within_limit);
-    let bytes = bytes.map_err(|source| Error::Read { path: path.to_owned(), source })?;
-    decode(bytes).map_err(|source| Error::Decode { path: path.to_owned(), source })
+    bytes.map_err(|source| Error::Read { path: path.to_owned(), source })
 }

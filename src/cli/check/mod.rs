@@ -3,6 +3,7 @@
 mod arguments;
 mod checked_stack;
 mod fix;
+pub(super) mod hook;
 mod ineffective_overrides;
 mod left_out;
 mod novelty;

@@ -1,35 +1,24 @@
 //! For `--changed` and `--new`: opens the change, and reduces a report to what it adds.
 
 use std::collections::BTreeMap;
-use std::path::Path;
 use std::sync::Arc;
 
 use crate::analysis::not_checked::NotChecked;
 use crate::cli::args::Global;
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::checked_stack::CheckedStack;
+use crate::cli::check::hook;
 use crate::cli::error::Error;
 use crate::cli::project::{Projects, Reach};
 use crate::cli::terminal;
 use crate::deploy::change::{Change, Consequences, Relation, Request};
+use crate::deploy::StackDeploy;
 use crate::deploy::report::{Report, StackReport, Stacks};
-use crate::deploy::{StackDeploy, full_path};
 use crate::output::{Novelty, OldFailure, place};
 use crate::repository::disk::{Disk, history};
 use crate::repository::project::root_of;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::Stops;
-
-/// Returns the commits that the change starts from.
-fn bases(args: &Arguments, root: &Path) -> Result<Vec<String>, Error> {
-    let of_hook =
-        std::env::var("PRE_COMMIT_FROM_REF").ok().filter(|it| args.changed && !it.is_empty());
-    match args.new.clone().flatten().or(of_hook) {
-        Some(name) => history::merge_bases(root, &name).map_err(Error::usage),
-        None if root.join(".git").exists() => Ok(history::parents(root)),
-        None => Ok(Vec::new()),
-    }
-}
 
 /// Opens the change to `today`'s stacks.
 ///
@@ -46,13 +35,13 @@ pub(super) fn open(
     let first = today.chosen.first().filter(|_| names_stacks).and_then(|it| it.directory().ok());
     let directory = first.unwrap_or_else(|| projects.here.clone());
     let root = root_of(&directory, &Disk);
-    let has_paths = args.changed && !args.paths.is_empty();
-    let bases = bases(args, &root)?;
+    let bases = hook::bases(args, &root)?;
+    let given = hook::given(args, &root, &bases);
     let is_staged = |it: &String| !history::Staged::since(&root, it).changed.is_empty();
     let mut request = Request {
-        is_commit: has_paths || args.changed && bases.first().is_some_and(is_staged),
+        is_commit: given.is_some() || args.changed && bases.first().is_some_and(is_staged),
         bases,
-        given: has_paths.then(|| args.paths.iter().map(|it| full_path(it)).collect()),
+        given,
         counts_scripts: args.new.is_none(),
         directory: (!names_stacks).then(|| if args.changed { &root } else { &directory }.clone()),
         settings: projects.named_settings.clone(),

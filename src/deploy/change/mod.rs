@@ -12,6 +12,7 @@ mod loose;
 mod lost;
 mod paths;
 mod routes;
+mod prose;
 
 pub(crate) use consequences::{Consequences, consequences};
 pub(crate) use difference::Effect;

@@ -8,13 +8,13 @@ use rustc_hash::FxHashMap;
 use swarm_plan_core::source::Files;
 use swarm_plan_core::stack::Stack;
 
-use crate::deploy::change::{Relation, Request};
+use crate::deploy::change::{Relation, Request, prose};
 use crate::deploy::reach::Reach;
 use crate::deploy::report::{Reads, Stacks};
 use crate::deploy::{Inputs, StackDeploy, Workspace, full_path};
 use crate::repository::disk::revision::Revision;
 use crate::repository::disk::touched;
-use crate::repository::disk::{Disk, Question, ReadAhead, is_in_index};
+use crate::repository::disk::{Disk, Question, ReadAhead, is_in_index, stored};
 use crate::repository::project::{Origin, Project};
 
 /// The paths that differ from a base, or those that the user gives in their place.
@@ -28,6 +28,8 @@ pub(super) struct ChangedPaths {
     given: Option<BTreeSet<PathBuf>>,
     counts_scripts: bool,
     is_merge: bool,
+    /// The given documents whose commands are those of the base.
+    prose: BTreeSet<PathBuf>,
     /// The files that were compared with the base. Many stacks ask for the same.
     compared: Mutex<FxHashMap<PathBuf, bool>>,
 }
@@ -53,7 +55,14 @@ impl ChangedPaths {
             let unpassed = if is_merge { &base.staged().changed } else { &base.staged().unpassed };
             given.extend(unpassed.iter().map(|it| root.join(it)));
         }
+        let is_prose = |path: &&PathBuf| {
+            let (Some(base), Ok(inside)) = (&base, path.strip_prefix(root)) else { return false };
+            let old = || base.show(&inside.to_string_lossy().replace('\\', "/")).ok();
+            let is_same = |(old, new): (Vec<u8>, Vec<u8>)| prose::has_same_commands(&old, &new);
+            prose::is_document(inside) && old().zip(Disk.read(path).ok()).is_some_and(is_same)
+        };
         Self {
+            prose: given.iter().flatten().filter(is_prose).cloned().collect(),
             root: root.to_owned(),
             is_commit: request.is_commit,
             searched: Arc::clone(&request.searched),
@@ -119,9 +128,13 @@ impl ChangedPaths {
     /// Whether a search for stacks can find others in the base than today.
     pub(super) fn may_alter_search(&self) -> bool {
         let Some(base) = &self.base else { return false };
-        let alters =
-            |it: &PathBuf| self.searched.has_read(it) || !it.is_file() || !base.is_tracked(it);
-        self.given.as_ref().is_none_or(|given| given.iter().any(alters))
+        let alters = |it: &PathBuf| {
+            !stored::has(it)
+                || it.is_dir()
+                || !base.is_tracked(it)
+                || self.searched.has_read(it) && self.differs(it)
+        };
+        self.given.as_ref().is_none_or(|given| given.difference(&self.prose).any(alters))
     }
 
     /// Whether a stack is no part of the commit: nothing deploys it, and Git does not know its files.
@@ -185,7 +198,7 @@ impl ChangedPaths {
         let old = self.base.as_deref().map(|it| it as &dyn Files);
         let mut mounts = inputs.mounted(stack, old, &|_| false).into_iter();
         mounts.any(|it| it.starts_with(&self.root) && self.is_given_below(&it))
-            || self.base.as_deref().is_some_and(|base| {
+            || self.given.as_ref() != Some(&self.prose) && self.base.as_deref().is_some_and(|base| {
                 let changed = inputs.unfollowed_changes(stack, base, &|_| is_given);
                 changed.iter().any(|it| !is_given || self.has(Path::new(it)))
                     || !inputs.large_mounts(stack, base, &|_| is_given).is_empty()

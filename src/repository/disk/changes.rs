@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use swarm_plan_core::source::Files;
 
-use crate::repository::disk::Disk;
+use crate::repository::disk::{Disk, stored};
 
 /// Returns the files at or below an absolute path that were changed or removed since the commit `old`, and then those
 /// that were added. Links and ignored files are not added. If the commit has nothing there, the disk is not searched.
@@ -19,6 +19,7 @@ pub(crate) fn changes_below(path: &Path, old: &dyn Files) -> impl Iterator<Item 
             if committed.contains(&next)
                 || next.ends_with(".git")
                 || next.is_symlink()
+                || !stored::has(&next)
                 || Disk.is_ignored(&next)
             {
                 continue;

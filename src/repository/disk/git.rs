@@ -10,9 +10,19 @@ use std::{env, fs};
 
 use rustc_hash::FxHashMap;
 
-use crate::repository::disk::{clean, read_regular};
+use crate::repository::disk::{clean, read_regular, stored};
 
-/// The tracked files of one repository.
+/// A part of the files that a repository tracks.
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+enum Part {
+    All,
+    /// Those with a filter other than Git LFS, which does not encrypt.
+    Filtered,
+    /// Those that Git does not expect in the work tree.
+    Skipped,
+}
+
+/// The files of one [`Part`].
 struct Tracked {
     /// The modification time and size of the index when the list was made.
     stamp: Stamp,
@@ -23,16 +33,15 @@ struct Tracked {
 type Stamp = Option<(SystemTime, u64)>;
 
 /// Git runs once per repository, and again only if the index changes, as it does under a language server.
-static TRACKED: LazyLock<Mutex<FxHashMap<OsString, Tracked>>> = LazyLock::new(Mutex::default);
+static TRACKED: LazyLock<Mutex<FxHashMap<(OsString, Part), Tracked>>> =
+    LazyLock::new(Mutex::default);
 
 /// Returns whether the repository around a file tracks it. A file that a Git filter may encrypt does not
 /// count. Returns false if Git is not installed or refuses the repository.
 pub(super) fn is_tracked(path: &Path) -> bool {
     let path = clean(path);
-    let Some(root) = path.parent().and_then(root_of) else { return false };
-    let Some(name) = path.strip_prefix(root).ok().and_then(slashed) else { return false };
-    let mut directories = path.ancestors().skip(1).take_while(|it| it.starts_with(root));
-    lists(root, name.as_bytes()) && !directories.any(has_filter)
+    let may_be_filtered = || path.ancestors().skip(1).any(has_filter);
+    lists(&path, Part::All) && !(may_be_filtered() && lists(&path, Part::Filtered))
 }
 
 /// Returns the root of the repository that contains a directory.
@@ -63,18 +72,25 @@ fn has_filter(directory: &Path) -> bool {
     text.split_whitespace().any(|it| it.starts_with("filter=") && it != "filter=lfs")
 }
 
-fn lists(root: &Path, name: &[u8]) -> bool {
-    with_tracked(root, |paths| paths.binary_search_by(|it| it.as_slice().cmp(name)).is_ok())
+/// Returns whether the repository around an absolute path has it in this `part`.
+fn lists(path: &Path, part: Part) -> bool {
+    let Some(root) = path.parent().and_then(root_of) else { return false };
+    let Some(name) = path.strip_prefix(root).ok().and_then(slashed) else { return false };
+    with_part(root, part, |paths| paths.binary_search(&name.into_bytes()).is_ok())
 }
 
 /// Calls `read` with the sorted paths that a repository tracks. Returns the default if `root` is not
 /// the root of a repository.
 pub(super) fn with_tracked<T: Default>(root: &Path, read: impl FnOnce(&[Vec<u8>]) -> T) -> T {
+    with_part(root, Part::All, read)
+}
+
+fn with_part<T: Default>(root: &Path, part: Part, read: impl FnOnce(&[Vec<u8>]) -> T) -> T {
     let Some(index) = index(root) else { return T::default() };
     let stamp = fs::metadata(&index).and_then(|it| Ok((it.modified()?, it.len()))).ok();
-    let list = || Tracked { stamp, paths: ls_files(root) };
+    let list = || Tracked { stamp, paths: ls_files(root, part) };
     let mut repositories = TRACKED.lock().unwrap_or_else(PoisonError::into_inner);
-    let tracked = repositories.entry(root.into()).or_insert_with(list);
+    let tracked = repositories.entry((root.into(), part)).or_insert_with(list);
     if tracked.stamp != stamp {
         *tracked = list();
     }
@@ -105,21 +121,42 @@ pub(super) fn command(root: &Path) -> Command {
 }
 
 /// Returns the output of a Git command without its last line break, or `None` if the command fails.
-pub(super) fn answer(root: &Path, args: &[&str]) -> Option<String> {
+pub(crate) fn answer(root: &Path, args: &[&str]) -> Option<String> {
     let output = command(root).args(args).output().ok().filter(|it| it.status.success())?;
     Some(String::from_utf8_lossy(&output.stdout).trim_end_matches('\n').to_owned())
 }
 
 /// Returns whether the index of the repository around a file has it, also if a filter stores it.
 pub(crate) fn is_in_index(path: &Path) -> bool {
-    let Some(root) = path.parent().and_then(root_of) else { return false };
-    path.strip_prefix(root).ok().and_then(slashed).is_some_and(|it| lists(root, it.as_bytes()))
+    lists(path, Part::All)
 }
 
-/// Returns whether a file was written after the index of the repository at `root`.
-pub(super) fn is_newer_than_index(root: &Path, path: &Path) -> bool {
-    let time = |it: &Path| fs::metadata(it).and_then(|it| it.modified()).ok();
-    time(path) > index(root).as_deref().and_then(time)
+/// Returns what `git ls-files` says with this option about a path from the root.
+fn describe(root: &Path, option: &str, name: &str) -> String {
+    answer(root, &["--literal-pathspecs", "ls-files", option, "--", name]).unwrap_or_default()
+}
+
+/// Returns whether a file was written since it was added. Comparing its content would run its filter.
+pub(super) fn is_written_since_added(root: &Path, name: &str) -> bool {
+    let Ok(file) = fs::metadata(root.join(name)) else { return false };
+    let time = file.modified().ok().and_then(|it| it.duration_since(SystemTime::UNIX_EPOCH).ok());
+    let (time, entry) = (time.unwrap_or_default(), describe(root, "--debug", name));
+    let is_recorded = |nanos| entry.contains(&format!("mtime: {}:{nanos}\n", time.as_secs()));
+    !is_recorded(time.subsec_nanos()) && !is_recorded(0)
+}
+
+/// Returns whether Git stores LF for CRLF in files without attributes.
+pub(super) fn converts_line_ends(root: &Path) -> bool {
+    answer(root, &["config", "core.autocrlf"]).is_some_and(|it| it != "false")
+}
+
+/// Returns whether Git keeps the CRLF of a tracked file, so that not only this checkout has it.
+pub(crate) fn is_stored_with_cr(root: &Path, name: &str) -> bool {
+    match describe(root, "--eol", name).split_whitespace().collect::<Vec<_>>()[..] {
+        ["i/crlf" | "i/mixed", ..] | [_, _, "attr/-text", ..] => true,
+        [_, _, "attr/", ..] => !converts_line_ends(root),
+        _ => false,
+    }
 }
 
 /// The first bytes of a file that git-crypt has not unlocked.
@@ -132,13 +169,12 @@ pub(super) fn is_withheld(path: &Path) -> bool {
         return fs::File::open(path).and_then(|mut it| it.read_exact(&mut start)).is_ok()
             && start == LOCKED;
     }
-    let Some(root) = path.parent().and_then(root_of) else { return false };
-    let is_sparse = folder(root).is_some_and(|it| it.join("info/sparse-checkout").exists());
-    let name =
-        path.strip_prefix(root).ok().and_then(slashed).filter(|_| is_sparse && !path.exists());
-    let tagged =
-        name.and_then(|it| answer(root, &["--literal-pathspecs", "ls-files", "-t", "--", &it]));
-    tagged.is_some_and(|it| it.starts_with("S "))
+    path.parent().and_then(root_of).is_some_and(is_sparse) && lists(path, Part::Skipped)
+}
+
+/// Returns whether the repository at `root` may have a sparse checkout.
+pub(super) fn is_sparse(root: &Path) -> bool {
+    folder(root).is_some_and(|it| it.join("info/sparse-checkout").exists())
 }
 
 /// Returns whether a Git directory is that of a further work tree, as `git worktree add` creates it.
@@ -146,15 +182,24 @@ pub(super) fn is_of_linked_work_tree(git: &Path) -> bool {
     git.join("commondir").exists()
 }
 
-fn ls_files(root: &Path) -> Vec<Vec<u8>> {
-    let Ok(output) = command(root).args(["ls-files", "-z"]).output() else { return Vec::new() };
-    let mut paths: Vec<_> = output.stdout.split(|it| *it == 0).map(<[u8]>::to_vec).collect();
+fn ls_files(root: &Path, part: Part) -> Vec<Vec<u8>> {
+    const UNFILTERED: [&str; 3] =
+        [":(exclude,attr:!filter)", ":(exclude,attr:-filter)", ":(exclude,attr:filter=lfs)"];
+    let (args, tag): (&[&str], &[u8]) = match (part, stored::tree_of(root)) {
+        (Part::All, Some(tree)) => return tree.paths().map(|it| it.as_bytes().to_vec()).collect(),
+        (Part::All, None) => (&[], b""),
+        (Part::Filtered, _) => (&UNFILTERED, b""),
+        (Part::Skipped, _) => (&["-t"], b"S "),
+    };
+    let output = command(root).args(["ls-files", "-z"]).args(args).output();
+    let lines = output.iter().flat_map(|it| it.stdout.split(|it| *it == 0));
+    let mut paths: Vec<_> = lines.filter_map(|it| Some(it.strip_prefix(tag)?.to_vec())).collect();
     paths.sort_unstable();
     paths
 }
 
 /// Returns a relative path as Git prints it.
-fn slashed(path: &Path) -> Option<String> {
+pub(super) fn slashed(path: &Path) -> Option<String> {
     let parts = path.components().map(|part| match part {
         Component::Normal(name) => name.to_str(),
         _ => None,

@@ -7,7 +7,7 @@ use std::process::Stdio;
 use swarm_plan_core::value::shell;
 
 use crate::repository::disk::git::{answer, command, folder};
-use crate::repository::disk::read_regular;
+use crate::repository::disk::{read_regular, stored};
 use crate::rules;
 
 /// The differences between a commit and the index. Paths start at the root of the repository.
@@ -22,7 +22,7 @@ pub(crate) struct Staged {
 }
 
 impl Staged {
-    /// Compares the index with a commit. This reads no file of the work tree, so it runs no filter.
+    /// Compares the index, or the tree of a hook, with a commit. This runs no filter.
     pub(crate) fn since(root: &Path, commit: &str) -> Self {
         // Git would wait forever for a named pipe.
         let is_special = |it: &&str| root.join(it).metadata().is_ok_and(|it| !it.is_file());
@@ -32,8 +32,13 @@ impl Staged {
         {
             return Self::default();
         }
-        let args = ["diff-index", "--cached", "--raw", "-z", "--find-renames", commit, "--"];
-        let output = answer(root, &args).unwrap_or_default();
+        let sides = match stored::tree_of(root) {
+            Some(tree) => ["diff-tree", commit, &tree.commit],
+            None => ["diff-index", "--cached", commit],
+        };
+        let compare = |how| answer(root, &[&sides[..], &["-r", "-z", how, "--"]].concat());
+        // A partial clone may lack the content that shows a rename.
+        let output = compare("-M").or_else(|| compare("--no-renames")).unwrap_or_default();
         let (mut fields, mut staged) = (output.split('\0'), Self::default());
         // `:100644 100644 <hash> <hash> M`, the path, and the new path of a renamed file.
         while let Some((head, path)) = fields.next().zip(fields.next()) {
@@ -71,6 +76,13 @@ pub(crate) fn parents(root: &Path) -> Vec<String> {
     let merged = listed.lines().map(str::to_owned).chain(exported);
     let merged: BTreeSet<_> = merged.filter_map(|it| commit_of(root, &it)).collect();
     ["HEAD".to_owned()].into_iter().chain(merged).collect()
+}
+
+/// Returns the parents of `HEAD`, also in a shallow clone.
+pub(crate) fn parents_of_head(root: &Path) -> Vec<String> {
+    let head = answer(root, &["cat-file", "commit", "HEAD"]).unwrap_or_default();
+    let header = head.lines().take_while(|it| !it.is_empty());
+    header.filter_map(|it| Some(it.strip_prefix("parent ")?.to_owned())).collect()
 }
 
 /// Splits a range such as `main...HEAD` or `main..` into its start and its end. A revision ends at `HEAD`.
@@ -128,23 +140,23 @@ pub(crate) fn merge_bases(root: &Path, name: &str) -> Result<Vec<String>, String
     let name = start_of_range(root, name)?;
     let commit = commit_of(root, name).ok_or_else(|| why_unknown(root, name))?;
     // A shallow clone hides the parents of `HEAD` from `git merge-base`, even if it has fetched them.
-    let is_parent = || {
-        let head = answer(root, &["cat-file", "commit", "HEAD"]).unwrap_or_default();
-        head.lines()
-            .take_while(|it| !it.is_empty())
-            .any(|it| it.strip_prefix("parent ") == Some(&commit))
-    };
+    let is_parent = || parents_of_head(root).contains(&commit);
     let parents = parents(root);
     if name == "HEAD" {
         return Ok(parents);
     }
-    let mut args = vec!["merge-base", "--all", &commit];
-    args.extend(parents.iter().map(String::as_str));
-    let shared = answer(root, &args).map(|it| it.lines().map(str::to_owned).collect());
+    let commits: Vec<_> = [&commit].into_iter().chain(&parents).map(String::as_str).collect();
+    let shared = shared_commits(root, &commits);
     shared.or_else(|| is_parent().then(|| vec![commit.clone()])).ok_or_else(|| {
         let start = format!("`{name}` and `HEAD` have no commit in common");
         if is_shallow(root) { format!("{start} in this shallow clone; {UNSHALLOW}") } else { start }
     })
+}
+
+/// Returns the last commits that the first of these shares with any other, if there are some.
+pub(crate) fn shared_commits(root: &Path, commits: &[&str]) -> Option<Vec<String>> {
+    let shared = answer(root, &[&["merge-base", "--all"], commits].concat())?;
+    Some(shared.lines().map(str::to_owned).collect())
 }
 
 /// Returns whether Git can read the repository at `root`, and it has no commit yet.
@@ -154,7 +166,8 @@ pub(crate) fn is_unborn(root: &Path) -> bool {
 
 const UNSHALLOW: &str = "run `git fetch --unshallow`";
 
-fn is_shallow(root: &Path) -> bool {
+/// Returns whether the clone lacks older commits.
+pub(crate) fn is_shallow(root: &Path) -> bool {
     answer(root, &["rev-parse", "--is-shallow-repository"]).is_some_and(|it| it == "true")
 }
 

@@ -17,6 +17,7 @@ mod path;
 mod recorded;
 mod remembered;
 pub mod revision;
+pub(crate) mod stored;
 pub(crate) mod touched;
 pub mod walk;
 
@@ -28,14 +29,14 @@ use swarm_plan_core::source::Files;
 
 use crate::secrecy::escape::escaped;
 pub(crate) use ahead::ReadAhead;
-pub(crate) use git::is_in_index;
+pub(crate) use git::{answer as ask_git, is_in_index, is_stored_with_cr};
 pub use head::Head;
 pub(crate) use path::{absolute, below, is_tidy};
 pub(crate) use recorded::{Question, Record, Recorded};
 pub use remembered::Remembered;
 pub use swarm_plan_core::source::clean;
 
-/// Reads files from the real file system.
+/// Reads files from the real file system. In the hook of the program, tracked files are as the commit has them.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Disk;
 
@@ -50,6 +51,29 @@ const MAX_LISTED: usize = 10_000;
 
 impl Files for Disk {
     fn file_names(&self, directory: &Path) -> Vec<String> {
+        let tree = git::root_of(directory).and_then(stored::tree_of);
+        tree.map_or_else(|| present_names(directory), |it| it.file_names(directory))
+    }
+
+    fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
+        stored::holder(path).map_or_else(|| read_present(path), |(tree, path)| tree.read(&path))
+    }
+
+    fn size(&self, path: &Path) -> io::Result<u64> {
+        stored::holder(path).map_or_else(|| present_size(path), |(tree, path)| tree.size(&path))
+    }
+
+    fn is_tracked(&self, path: &Path) -> bool {
+        git::is_tracked(path) && !git::is_withheld(path)
+    }
+
+    fn is_ignored(&self, path: &Path) -> bool {
+        ignores::is_ignored(path) || git::is_withheld(path)
+    }
+}
+
+/// Like [`Disk::file_names`], but always for the work tree.
+fn present_names(directory: &Path) -> Vec<String> {
         let entries = fs::read_dir(directory).into_iter().flatten().flatten().take(MAX_LISTED);
         let name = |entry: fs::DirEntry| {
             let name = entry.file_name().into_string().ok()?;
@@ -62,39 +86,28 @@ impl Files for Disk {
         let mut names: Vec<String> = entries.filter_map(name).collect();
         names.sort_unstable();
         names
-    }
+}
 
-    fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
-        let content = read_regular(path)?;
-        if content.starts_with(git::LOCKED) {
-            return Err(io::Error::new(
-                ErrorKind::NotFound,
-                "git-crypt has locked it; run `git-crypt unlock`",
-            ));
-        }
-        boundary::observe(path, &content);
-        Ok(content)
+fn read_present(path: &Path) -> io::Result<Vec<u8>> {
+    let content = read_regular(path)?;
+    if content.starts_with(git::LOCKED) {
+        let text = "git-crypt has locked it; run `git-crypt unlock`";
+        return Err(io::Error::new(ErrorKind::NotFound, text));
     }
+    boundary::observe(path, &content);
+    Ok(content)
+}
 
-    fn size(&self, path: &Path) -> io::Result<u64> {
-        let metadata = fs::metadata(path)?;
-        if metadata.is_dir() {
-            return Err(ErrorKind::IsADirectory.into());
-        }
-        if !metadata.is_file() && path != Path::new(DEV_NULL) {
-            // Opening a named pipe blocks until it has a writer.
-            return Err(io::Error::new(ErrorKind::Unsupported, "not a regular file"));
-        }
-        Ok(metadata.len())
+fn present_size(path: &Path) -> io::Result<u64> {
+    let metadata = fs::metadata(path)?;
+    if metadata.is_dir() {
+        return Err(ErrorKind::IsADirectory.into());
     }
-
-    fn is_tracked(&self, path: &Path) -> bool {
-        git::is_tracked(path) && !git::is_withheld(path)
+    if !metadata.is_file() && path != Path::new(DEV_NULL) {
+        // Opening a named pipe blocks until it has a writer.
+        return Err(io::Error::new(ErrorKind::Unsupported, "not a regular file"));
     }
-
-    fn is_ignored(&self, path: &Path) -> bool {
-        ignores::is_ignored(path) || git::is_withheld(path)
-    }
+    Ok(metadata.len())
 }
 
 /// Returns whether a path has the extension of a YAML file.
@@ -104,7 +117,7 @@ pub(crate) fn is_yaml(path: &Path) -> bool {
 
 /// Reads a regular file of at most [`LARGEST`] bytes. Use it directly only for content that is never printed.
 fn read_regular(path: &Path) -> io::Result<Vec<u8>> {
-    let size = Disk.size(path)?;
+    let size = present_size(path)?;
     if path == Path::new(DEV_NULL) {
         return Ok(Vec::new());
     }

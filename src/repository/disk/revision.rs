@@ -15,7 +15,7 @@ use swarm_plan_core::source::Files;
 
 use crate::repository::disk::git::{self, command as git};
 use crate::repository::disk::history::Staged;
-use crate::repository::disk::{Disk, clean, ignores, read_regular};
+use crate::repository::disk::{Disk, clean, ignores, present_names, read_present, read_regular};
 
 /// The most symbolic links that one path can lead through, as on Linux.
 const MAX_LINKS: usize = 40;
@@ -27,9 +27,13 @@ const MAX_KEPT_IN_TOTAL: usize = 64 << 20;
 /// A revision of a repository.
 pub struct Revision {
     /// The absolute path of the root of the repository.
-    root: PathBuf,
-    /// The full hash of the commit.
-    commit: String,
+    pub(super) root: PathBuf,
+    /// The full hash of the commit, or of the tree that is being committed.
+    pub(super) commit: String,
+    /// Whether [`Disk`] shows it in place of the work tree.
+    is_shown: bool,
+    /// The path of the first file that matters, and whose content Git could not give.
+    pub(crate) lost: OnceLock<String>,
     /// The entries of the commit, by their paths from the root. Listed on first use.
     entries: OnceLock<BTreeMap<String, Entry>>,
     /// The content of files that were read and are the same on disk, by their paths from the root.
@@ -147,9 +151,27 @@ impl Revision {
     ///
     /// Git cannot be run.
     pub fn open(root: &Path, name: &str) -> io::Result<Option<Self>> {
-        let mut revision = Self {
+        let mut revision = Self::start(root, String::new(), false)?;
+        let git = revision.blobs.get_mut().unwrap_or_else(PoisonError::into_inner);
+        // Git exits at once if it refuses the repository.
+        let Ok(commit) = git.object(&format!("{name}^{{commit}}")) else { return Ok(None) };
+        revision.commit = commit.hash;
+        Ok(Some(revision))
+    }
+
+    /// Opens the commit or tree with this hash for [`Disk`] to show. Fails if Git cannot list it.
+    pub(super) fn as_work_tree(root: &Path, hash: String) -> io::Result<Self> {
+        let tree = Self::start(root, hash, true)?;
+        tree.entries()?;
+        Ok(tree)
+    }
+
+    fn start(root: &Path, commit: String, is_shown: bool) -> io::Result<Self> {
+        Ok(Self {
             root: root.to_owned(),
-            commit: String::new(),
+            commit,
+            is_shown,
+            lost: OnceLock::new(),
             entries: OnceLock::new(),
             unchanged: Mutex::default(),
             changed: Mutex::default(),
@@ -158,12 +180,25 @@ impl Revision {
             attributes: OnceLock::new(),
             staged: OnceLock::new(),
             unversioned: BTreeSet::new(),
-        };
-        let git = revision.blobs.get_mut().unwrap_or_else(PoisonError::into_inner);
-        // Git exits at once if it refuses the repository.
-        let Ok(commit) = git.object(&format!("{name}^{{commit}}")) else { return Ok(None) };
-        revision.commit = commit.hash;
-        Ok(Some(revision))
+        })
+    }
+
+    /// Reads a file as it is today. The tree that [`Disk`] shows cannot ask that.
+    fn today(&self, path: &Path) -> io::Result<Vec<u8>> {
+        if self.is_shown { read_present(path) } else { Disk.read(path) }
+    }
+
+    /// Returns the sorted paths of the files, links and submodules.
+    pub(super) fn paths(&self) -> impl Iterator<Item = &String> {
+        self.entries().into_iter().flat_map(BTreeMap::keys)
+    }
+
+    /// Whether the shown tree lacks a file that `HEAD` and the work tree have, without ignoring it.
+    pub(super) fn removes(&self, path: &Path) -> bool {
+        let name = clean(path).strip_prefix(&self.root).ok().and_then(git::slashed);
+        path.is_file()
+            && name.is_some_and(|it| self.staged().changed.contains(&it))
+            && matches!(self.origin(path), Ok(Origin::Missing))
     }
 
     /// Takes the files at these absolute paths from the disk if the commit lacks them.
@@ -183,9 +218,12 @@ impl Revision {
         Ok(files.map(|it| it.0.clone()).collect())
     }
 
-    /// Like [`Self::files`], with the files of the submodules that are checked out.
+    /// Like [`Self::files`], for what is checked out: with submodules, and within a sparse checkout.
     pub(crate) fn files_with_submodules(&self) -> io::Result<Vec<String>> {
         let mut files = self.files()?;
+        if git::is_sparse(&self.root) {
+            files.retain(|it| !git::is_withheld(&self.root.join(it)));
+        }
         for (path, entry) in self.entries()? {
             let inner = self.submodule(path, entry).map(Self::files_with_submodules).transpose()?;
             files.extend(inner.into_iter().flatten().map(|it| format!("{path}/{it}")));
@@ -200,14 +238,17 @@ impl Revision {
         let open = || {
             let root = self.root.join(path);
             git::folder(&root)?;
-            Self::open(&root, commit).ok()?.map(Box::new)
+            let mut submodule = Box::new(Self::open(&root, commit).ok()??);
+            submodule.is_shown = self.is_shown;
+            Some(submodule)
         };
         opened.get_or_init(open).as_deref()
     }
 
-    /// Returns the differences between this revision and the index.
+    /// Returns the differences between this revision and the index, or between `HEAD` and the shown tree.
     pub(crate) fn staged(&self) -> &Staged {
-        self.staged.get_or_init(|| Staged::since(&self.root, &self.commit))
+        let base = if self.is_shown { "HEAD" } else { &self.commit };
+        self.staged.get_or_init(|| Staged::since(&self.root, base))
     }
 
     /// Whether the file at an absolute path has another content in the work tree, or only one side has it.
@@ -221,6 +262,9 @@ impl Revision {
         }
         let output =
             git(&self.root).args(["ls-tree", "-r", "-z", "--full-tree", &self.commit]).output()?;
+        if !output.status.success() {
+            return Err(self.lacks("the list of files"));
+        }
         let lines = output.stdout.split(|it| *it == 0).filter_map(|it| str::from_utf8(it).ok());
         // `100644 blob <hash>\tpath`
         let entries = lines.filter_map(|line| {
@@ -233,6 +277,12 @@ impl Revision {
             Some((path.to_owned(), entry))
         });
         Ok(self.entries.get_or_init(|| entries.collect()))
+    }
+
+    /// Returns the error for something that the commit has, and that Git cannot give.
+    pub(crate) fn lacks(&self, what: &str) -> io::Error {
+        let advice = "in a partial clone, the remote must be reachable";
+        io::Error::other(format!("git cannot read {what} of {:.8}; {advice}", self.commit))
     }
 
     /// Follows the symbolic links of the commit in an absolute path.
@@ -261,7 +311,7 @@ impl Revision {
                         None => Origin::Disk(path),
                     });
                 }
-                None if Disk.size(&path).is_ok()
+                None if path.is_file()
                     && (self.unversioned.contains(&path) || Disk.is_ignored(&path)) =>
                 {
                     return Ok(Origin::Disk(path));
@@ -338,7 +388,7 @@ impl Revision {
         if let Some(content) = self.unchanged().get(path) {
             return Ok(content.clone());
         }
-        let today = Disk.read(&self.root.join(path));
+        let today = self.today(&self.root.join(path));
         // Most files are unchanged, and hashing one is faster than asking Git for it.
         if let (Some(Entry::File(hash)), Ok(content)) = (self.entries()?.get(path), &today)
             && has_hash(content, hash)
@@ -351,12 +401,17 @@ impl Revision {
         if today.is_err() && git::is_withheld(&self.root.join(path)) {
             return today;
         }
-        let (blob, conversion) = self.stored(path)?;
+        let Ok((blob, conversion)) = self.stored(path) else {
+            if today.is_ok() || self.staged().changed.contains(path) {
+                self.lost.get_or_init(|| path.to_owned());
+            }
+            return Err(self.lacks(path));
+        };
+        if self.is_shown && !conversion.is_filtered && !conversion.is_converted {
+            return Ok(blob);
+        }
         let is_normalized = |content: &Vec<u8>| {
-            let converts = || {
-                git::answer(&self.root, &["config", "core.autocrlf"])
-                    .is_some_and(|it| it != "false")
-            };
+            let converts = || git::converts_line_ends(&self.root);
             let kept =
                 content.iter().enumerate().filter(|(at, _)| !content[*at..].starts_with(b"\r\n"));
             kept.map(|it| it.1).eq(&blob) && conversion.normalizes.unwrap_or_else(converts)
@@ -426,7 +481,7 @@ impl Files for Revision {
         // A checkout also has links, and the files that Git ignores.
         let is_there =
             |it: &String| !matches!(self.origin(&directory.join(it)), Ok(Origin::Missing));
-        names.extend(Disk.file_names(directory).into_iter().filter(is_there));
+        names.extend(present_names(directory).into_iter().filter(is_there));
         names.into_iter().collect()
     }
 
@@ -444,7 +499,7 @@ impl Files for Revision {
     fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
         match self.origin(path)? {
             Origin::Commit(name) => self.check_out(&name),
-            Origin::Disk(path) => Disk.read(&path),
+            Origin::Disk(path) => self.today(&path),
             Origin::Submodule(submodule, path) => submodule.read(&path),
             Origin::Missing => Err(ErrorKind::NotFound.into()),
         }
@@ -462,7 +517,8 @@ impl Files for Revision {
         let Ok(Origin::Commit(name)) = self.origin(path) else { return false };
         !self.is_known_unchanged(&name)
             && self.conversion(&name).is_ok_and(|it| it.is_filtered)
-            && (self.staged().changed.contains(&name) || git::is_newer_than_index(&self.root, path))
+            && (self.staged().changed.contains(&name)
+                || git::is_written_since_added(&self.root, &name))
     }
 
     fn is_tracked(&self, path: &Path) -> bool {

@@ -1,0 +1,138 @@
+//! `swarm-plan ci-base`: chooses and fetches the commit that the action and the GitLab job compare with.
+//!
+//! It reads no file of the checkout, so it can have the variables of the job, which Git needs to fetch.
+
+mod event;
+
+use std::path::PathBuf;
+
+use clap::{Args, ValueEnum};
+
+use crate::cli::ci_base::event::Event;
+use crate::cli::error::Error;
+use crate::cli::outcome::Outcome;
+use crate::cli::terminal::{self, Terminal};
+use crate::deploy;
+use crate::repository::disk::{Disk, ask_git, history};
+use crate::repository::project::root_of;
+
+#[derive(Debug, Args)]
+pub(super) struct Arguments {
+    /// The system that runs the job
+    system: System,
+}
+
+#[derive(Clone, Copy, Debug, ValueEnum)]
+enum System {
+    Github,
+    Gitlab,
+}
+
+/// Prints the hash of the base, or nothing if there is none. Standard error says which commit that is.
+pub(super) fn run(args: &Arguments, terminal: &mut Terminal) -> Result<Outcome, Error> {
+    let event = match args.system {
+        System::Github => Event::of_github(),
+        System::Gitlab => Event::of_gitlab(),
+    };
+    let checkout = Checkout::at(root_of(&deploy::directory_of(None)?, &Disk));
+    let has = |commit: &String| *commit == checkout.head || checkout.parents.contains(commit);
+    if event.checks_out_target && !event.head.as_ref().is_some_and(has) {
+        return Err(Error::usage(
+            "the pull request was not checked, because `pull_request_target` checks out the base branch; \
+             use `on: pull_request`, or check out the head of the pull request",
+        ));
+    }
+    match checkout.base(&event) {
+        (Some(commit), what) => {
+            terminal::complain(&format!("comparing with {commit:.8}, {what}"));
+            writeln!(terminal.out(), "{commit}")?;
+        }
+        (None, what) => terminal::complain(&format!("cannot find {what}")),
+    }
+    Ok(Outcome::Clean)
+}
+
+/// A clone, which may be shallow.
+struct Checkout {
+    root: PathBuf,
+    head: String,
+    /// The parents of `head`, also those that the clone lacks.
+    parents: Vec<String>,
+}
+
+impl Checkout {
+    fn at(root: PathBuf) -> Self {
+        let head = history::commit_of(&root, "HEAD").unwrap_or_default();
+        Self { parents: history::parents_of_head(&root), head, root }
+    }
+
+    /// Returns the commit that the change of an event starts from, and describes it.
+    fn base(&self, event: &Event) -> (Option<String>, &'static str) {
+        if let Some(target) = &event.target {
+            let is_of_system = event.commit.as_ref() == Some(&self.head)
+                && event.head.as_ref().is_some_and(|it| *it != self.head);
+            let target = match &self.parents[..] {
+                // A trial merge can have a newer tip of the target than the event names.
+                [tip, merged] if is_of_system || event.head.as_ref() == Some(merged) => tip,
+                _ => target,
+            };
+            return (self.shared_with(target), "the base of the merge");
+        }
+        let before_push = || {
+            (
+                event.before.as_ref().and_then(|it| self.shared_with(it)),
+                "the commit before the push",
+            )
+        };
+        let is_default = event.branch.is_some() && event.branch == event.default_branch;
+        if is_default && event.is_push
+            || (is_default || event.is_protected) && event.before.is_some()
+        {
+            return before_push();
+        }
+        let fork = if is_default { Some(self.head.clone()) } else { self.fork(event) };
+        let tree =
+            |commit: &str| ask_git(&self.root, &["rev-parse", &format!("{commit}^{{tree}}")]);
+        // A branch that only follows the default branch has no change of its own.
+        if event.before.is_some() && fork.as_ref().is_none_or(|it| tree(it) == tree(&self.head)) {
+            before_push()
+        } else if fork.as_ref() == Some(&self.head) {
+            (fork, "this commit itself: the default branch has it, so nothing is new")
+        } else {
+            (fork, "the last commit shared with the default branch")
+        }
+    }
+
+    /// Returns the commit at which the checkout left the default branch.
+    fn fork(&self, event: &Event) -> Option<String> {
+        let branch = event.default_branch.as_deref();
+        let tip = if self
+            .fetch(&["origin", &branch.map_or("HEAD".to_owned(), |it| format!("refs/heads/{it}"))])
+        {
+            "FETCH_HEAD".to_owned()
+        } else {
+            format!("refs/remotes/origin/{}", branch.unwrap_or("HEAD"))
+        };
+        self.shared_with(&history::commit_of(&self.root, &tip)?)
+    }
+
+    /// Returns the last commit that the checkout shares with another one, and fetches what is missing for that.
+    fn shared_with(&self, commit: &String) -> Option<String> {
+        let known = history::commit_of(&self.root, commit);
+        if self.parents.contains(commit) || known.as_ref() == Some(&self.head) {
+            return known
+                .or_else(|| self.fetch(&["--depth=1", "origin", commit]).then(|| commit.clone()));
+        }
+        if history::is_shallow(&self.root) {
+            self.fetch(&["--unshallow", "origin", commit, &self.head]);
+        } else if known.is_none() {
+            self.fetch(&["origin", commit]);
+        }
+        history::shared_commits(&self.root, &[commit, &self.head])?.into_iter().next()
+    }
+
+    /// Runs `git fetch`, and returns whether it succeeds.
+    fn fetch(&self, args: &[&str]) -> bool {
+        ask_git(&self.root, &[&["fetch", "--quiet", "--no-tags"], args].concat()).is_some()
+    }
+}
