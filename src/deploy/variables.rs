@@ -83,7 +83,10 @@ fn misread_files(
     let is_relative = deploy.files.first().is_some_and(|it| it.is_relative());
     MisreadFile::among(&deploy.method.loaded, environment, |file| {
         let path = deploy.root.join(file);
-        let text = text(&path, disk).ok()?;
+        let bytes = bytes(&path, disk).ok()?;
+        // Decoding UTF-16 drops the mark, which a shell sees.
+        let mark = if matches!(bytes[..], [0xfe | 0xff, ..]) { "\u{feff}" } else { "" };
+        let text = mark.to_owned() + &decode(bytes).ok()?;
         Some((if is_relative { relative(path) } else { path }.display().to_string(), text))
     })
 }
@@ -289,8 +292,9 @@ impl Reader<'_> {
             };
             given_up.extend(file.unread_line.map(|it| at(it, "this command may set any variable")));
             if let Some(lost) = lost_to_encoding(file, &path, &*workspace.files) {
-                given_up
-                    .push(at(1, "a shell misreads its byte order mark; save it as plain UTF-8"));
+                let reason =
+                    "a shell takes its byte order mark for a command; save it as plain UTF-8";
+                given_up.extend(lost.is_empty().then(|| at(1, reason)));
                 let is_own =
                     |it: &String| loaded.values.get(it).is_some_and(|it| it.0 == file.path);
                 self.variables.retain(|name, _| !(lost.contains(name) && is_own(name)));
@@ -324,10 +328,7 @@ impl Reader<'_> {
 /// If a sourced file starts with a byte order mark, returns the variables of its first line. A shell takes that line
 /// for a command.
 fn lost_to_encoding(file: &LoadedFile, path: &Path, files: &dyn Files) -> Option<Vec<String>> {
-    if file.syntax != Syntax::Shell
-        || !file.keeps_cr
-        || path.extension().is_some_and(|it| it == "ps1")
-    {
+    if !file.is_sourced() {
         return None;
     }
     let bytes = files.read(path).ok()?;

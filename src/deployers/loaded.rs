@@ -65,6 +65,11 @@ impl Loaded {
 }
 
 impl LoadedFile {
+    /// Whether a POSIX shell runs its bytes as they are.
+    pub(crate) fn is_sourced(&self) -> bool {
+        self.syntax == Syntax::Shell && self.keeps_cr && self.path.rsplit('.').next() != Some("ps1")
+    }
+
     /// Describes a file that is read completely, and without its CRs.
     pub(crate) fn new(path: &str, syntax: Syntax) -> Self {
         Self { path: path.to_owned(), syntax, keeps_cr: false, unread_line: None }

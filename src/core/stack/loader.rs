@@ -166,4 +166,6 @@ pub enum Misreading {
     QuotesKept,
     /// A reference to another variable stays as it is.
     NotExpanded,
+    /// A shell takes a line that starts with a byte order mark for a command.
+    ByteOrderMark,
 }

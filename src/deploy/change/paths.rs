@@ -101,6 +101,9 @@ impl ChangedPaths {
         deploys: &mut [StackDeploy],
     ) -> BTreeSet<PathBuf> {
         let Some(base) = &self.base else { return BTreeSet::new() };
+        if self.is_only_prose() {
+            return BTreeSet::new();
+        }
         let mut changed = base.staged().changed.clone();
         match &self.given {
             Some(given) if !given.iter().any(|it| it.is_dir()) => changed.extend(
@@ -114,6 +117,10 @@ impl ChangedPaths {
             deploy.reach.clone_from(&reach);
         }
         reach.map(|it| it.of_gaps(project)).unwrap_or_default()
+    }
+
+    fn is_only_prose(&self) -> bool {
+        self.given.as_ref() == Some(&self.prose)
     }
 
     /// Whether a given path is in a directory.
@@ -198,10 +205,11 @@ impl ChangedPaths {
         let old = self.base.as_deref().map(|it| it as &dyn Files);
         let mut mounts = inputs.mounted(stack, old, &|_| false).into_iter();
         mounts.any(|it| it.starts_with(&self.root) && self.is_given_below(&it))
-            || self.given.as_ref() != Some(&self.prose) && self.base.as_deref().is_some_and(|base| {
-                let changed = inputs.unfollowed_changes(stack, base, &|_| is_given);
-                changed.iter().any(|it| !is_given || self.has(Path::new(it)))
-                    || !inputs.large_mounts(stack, base, &|_| is_given).is_empty()
-            })
+            || !self.is_only_prose()
+                && self.base.as_deref().is_some_and(|base| {
+                    let changed = inputs.unfollowed_changes(stack, base, &|_| is_given);
+                    changed.iter().any(|it| !is_given || self.has(Path::new(it)))
+                        || !inputs.large_mounts(stack, base, &|_| is_given).is_empty()
+                })
     }
 }

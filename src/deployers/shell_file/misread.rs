@@ -19,6 +19,8 @@ pub(crate) struct MisreadFile {
     pub(crate) name: String,
     pub(crate) text: String,
     pub(crate) syntax: Syntax,
+    /// Whether a shell gets it with a byte order mark.
+    has_mark: bool,
     /// The credentials of which only the start arrives. That can be too short to be recognized and hidden.
     pub(crate) cut_secrets: BTreeSet<String>,
 }
@@ -33,7 +35,9 @@ impl MisreadFile {
     ) -> Vec<Self> {
         let files = loaded.files.iter().filter_map(|it| {
             let (name, text) = read(&it.path)?;
-            let file = Self { name, text, syntax: it.syntax, cut_secrets: BTreeSet::new() };
+            let has_mark = it.is_sourced() && text.starts_with('\u{feff}');
+            let file =
+                Self { name, text, has_mark, syntax: it.syntax, cut_secrets: BTreeSet::new() };
             let lines: Vec<_> = file.misread(&file.text, environment).collect();
             let cut = lines.iter().filter(|(line, cause)| {
                 matches!(cause, Misreading::Space | Misreading::Operator(_) | Misreading::Split)
@@ -64,7 +68,8 @@ impl MisreadFile {
             .collect();
         for (line, cause) in self.misread(text, environment) {
             let name = text[line.name.clone()].trim_end();
-            let edits = if self.syntax == Syntax::Shell { repair(&line, text) } else { Vec::new() };
+            let is_of_value = self.syntax == Syntax::Shell && cause != Misreading::ByteOrderMark;
+            let edits = if is_of_value { repair(&line, text) } else { Vec::new() };
             tool.misread_lines.push(MisreadLine {
                 name: name.to_owned(),
                 span: span(line.name.start..line.name.start + name.len()),
@@ -88,6 +93,9 @@ impl MisreadFile {
         let settings = settings.flatten().filter(|it| is_name(text[it.name.clone()].trim_end()));
         settings.filter_map(move |line| {
             let cause = match self.syntax {
+                Syntax::Shell if self.has_mark && !text[..line.name.start].contains('\n') => {
+                    Some(Misreading::ByteOrderMark)
+                }
                 Syntax::Shell => line.misreading.filter(|_| !is_indented(&line, text)),
                 Syntax::Words if self.cut_secrets.contains(&text[line.name.clone()]) => {
                     Some(Misreading::Split)

@@ -131,20 +131,6 @@ pub(crate) fn is_in_index(path: &Path) -> bool {
     lists(path, Part::All)
 }
 
-/// Returns what `git ls-files` says with this option about a path from the root.
-fn describe(root: &Path, option: &str, name: &str) -> String {
-    answer(root, &["--literal-pathspecs", "ls-files", option, "--", name]).unwrap_or_default()
-}
-
-/// Returns whether a file was written since it was added. Comparing its content would run its filter.
-pub(super) fn is_written_since_added(root: &Path, name: &str) -> bool {
-    let Ok(file) = fs::metadata(root.join(name)) else { return false };
-    let time = file.modified().ok().and_then(|it| it.duration_since(SystemTime::UNIX_EPOCH).ok());
-    let (time, entry) = (time.unwrap_or_default(), describe(root, "--debug", name));
-    let is_recorded = |nanos| entry.contains(&format!("mtime: {}:{nanos}\n", time.as_secs()));
-    !is_recorded(time.subsec_nanos()) && !is_recorded(0)
-}
-
 /// Returns whether Git stores LF for CRLF in files without attributes.
 pub(super) fn converts_line_ends(root: &Path) -> bool {
     answer(root, &["config", "core.autocrlf"]).is_some_and(|it| it != "false")
@@ -152,7 +138,8 @@ pub(super) fn converts_line_ends(root: &Path) -> bool {
 
 /// Returns whether Git keeps the CRLF of a tracked file, so that not only this checkout has it.
 pub(crate) fn is_stored_with_cr(root: &Path, name: &str) -> bool {
-    match describe(root, "--eol", name).split_whitespace().collect::<Vec<_>>()[..] {
+    let line = answer(root, &["--literal-pathspecs", "ls-files", "--eol", "--", name]);
+    match line.unwrap_or_default().split_whitespace().collect::<Vec<_>>()[..] {
         ["i/crlf" | "i/mixed", ..] | [_, _, "attr/-text", ..] => true,
         [_, _, "attr/", ..] => !converts_line_ends(root),
         _ => false,
@@ -169,6 +156,11 @@ pub(super) fn is_withheld(path: &Path) -> bool {
         return fs::File::open(path).and_then(|mut it| it.read_exact(&mut start)).is_ok()
             && start == LOCKED;
     }
+    is_left_out(path)
+}
+
+/// Returns whether a sparse checkout leaves out the file at an absolute path.
+pub(crate) fn is_left_out(path: &Path) -> bool {
     path.parent().and_then(root_of).is_some_and(is_sparse) && lists(path, Part::Skipped)
 }
 

@@ -29,7 +29,7 @@ use swarm_plan_core::source::Files;
 
 use crate::secrecy::escape::escaped;
 pub(crate) use ahead::ReadAhead;
-pub(crate) use git::{answer as ask_git, is_in_index, is_stored_with_cr};
+pub(crate) use git::{answer as ask_git, is_in_index, is_left_out, is_stored_with_cr};
 pub use head::Head;
 pub(crate) use path::{absolute, below, is_tidy};
 pub(crate) use recorded::{Question, Record, Recorded};
@@ -74,18 +74,18 @@ impl Files for Disk {
 
 /// Like [`Disk::file_names`], but always for the work tree.
 fn present_names(directory: &Path) -> Vec<String> {
-        let entries = fs::read_dir(directory).into_iter().flatten().flatten().take(MAX_LISTED);
-        let name = |entry: fs::DirEntry| {
-            let name = entry.file_name().into_string().ok()?;
-            if entry.file_type().ok()?.is_dir() {
-                Some(name + "/")
-            } else {
-                entry.path().is_file().then_some(name)
-            }
-        };
-        let mut names: Vec<String> = entries.filter_map(name).collect();
-        names.sort_unstable();
-        names
+    let entries = fs::read_dir(directory).into_iter().flatten().flatten().take(MAX_LISTED);
+    let name = |entry: fs::DirEntry| {
+        let name = entry.file_name().into_string().ok()?;
+        if entry.file_type().ok()?.is_dir() {
+            Some(name + "/")
+        } else {
+            entry.path().is_file().then_some(name)
+        }
+    };
+    let mut names: Vec<String> = entries.filter_map(name).collect();
+    names.sort_unstable();
+    names
 }
 
 fn read_present(path: &Path) -> io::Result<Vec<u8>> {

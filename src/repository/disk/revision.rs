@@ -518,7 +518,7 @@ impl Files for Revision {
         !self.is_known_unchanged(&name)
             && self.conversion(&name).is_ok_and(|it| it.is_filtered)
             && (self.staged().changed.contains(&name)
-                || git::is_written_since_added(&self.root, &name))
+                || !super::touched::below(&self.root, &name, &[]).is_empty())
     }
 
     fn is_tracked(&self, path: &Path) -> bool {

@@ -10,7 +10,13 @@ use crate::repository::disk::git;
 /// Returns those of `files` that the index lacks, and the files of the index that were written or removed since they
 /// were added. Paths are relative to `root`. `git status` would tell too, but it can run the filters of the repository.
 pub(crate) fn since_index(root: &Path, files: &[String]) -> Vec<String> {
-    let listing = git::answer(root, &["ls-files", "--debug", "-z"]).unwrap_or_default();
+    below(root, ".", files)
+}
+
+/// Like [`since_index`], for one file or directory of the index.
+pub(super) fn below(root: &Path, path: &str, files: &[String]) -> Vec<String> {
+    let args = ["--literal-pathspecs", "ls-files", "--debug", "-z", "--", path];
+    let listing = git::answer(root, &args).unwrap_or_default();
     let (mut rest, mut known) = (listing.as_str(), FxHashMap::default());
     // Five lines follow each path. The second has its time, and the last its size.
     while let Some((path, after)) = rest.split_once('\0') {

@@ -8,6 +8,7 @@ use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 use regex::Regex;
 
+use crate::repository::disk;
 use crate::repository::project::path;
 use crate::repository::project::pattern::compiled;
 use crate::repository::project::placeholder::{self, Part};
@@ -307,6 +308,9 @@ impl<'t> World<'t> {
     /// `web/stack.yml` before `stack.yml`.
     fn by_end(&self, folders: &[String], wanted: &str, among: Among) -> Vec<Match> {
         let joined = path::join(folders.first().map_or("", String::as_str), wanted);
+        if disk::is_left_out(&self.tree.path(&joined)) {
+            return Vec::new();
+        }
         let parts: Vec<&str> =
             joined.split('/').filter(|it| !it.is_empty() && *it != "..").collect();
         for start in 0..parts.len() {

@@ -118,6 +118,10 @@ fn describe(line: &MisreadLine) -> (String, &'static str) {
             format!("the shell removes the quotes inside the value of {name}"),
             "put the value in single quotes",
         ),
+        Misreading::ByteOrderMark => (
+            format!("the shell does not set {name}, because a byte order mark precedes it"),
+            "save the file as UTF-8 without that mark",
+        ),
         Misreading::Split => {
             (format!("the deploy cuts the value of {name} at its first space"), SOURCE)
         }
