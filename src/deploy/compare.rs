@@ -129,6 +129,9 @@ fn observe(inputs: &Inputs, old: &OldState, prepared: &Prepared, diff: &Diff) ->
         let started = started_services(diff);
         facts.unfollowed = inputs.unfollowed_changes(stack, files, &|it| started.contains(it));
     }
+    if let Some(old) = old.stack.as_ref().and_then(|it| it.inputs.as_ref()) {
+        facts.overridden = inputs.overridden_edits(stack, old).into_iter().cloned().collect();
+    }
     ChangeFacts {
         is_asked: true,
         is_inventory_half_read: prepared.context.is_inventory_half_read,

@@ -49,7 +49,7 @@ pub(crate) struct OldStack {
     specs: Specs,
     facts: SpecFacts,
     /// `None` if the stack did not exist.
-    inputs: Option<Inputs>,
+    pub(super) inputs: Option<Inputs>,
     /// The findings of `inputs`, analyzed on first use.
     findings: OnceLock<Tally<'static>>,
 }
@@ -179,6 +179,9 @@ impl OldState {
                 cluster = swarm::before_deploy(specs, inputs.deploy.in_swarm.as_ref(), cluster);
             }
             let mut running = self.running.clone();
+            if let Some(old) = self.stack.as_ref().and_then(|it| it.inputs.as_ref()) {
+                old.rename_earlier_versions(&mut running, inputs);
+            }
             for service in inputs.deploy.departed.iter().flat_map(|it| it.services()) {
                 running
                     .services

@@ -8,12 +8,13 @@ use memchr::memmem;
 use swarm_plan_core::source::Files;
 
 use crate::analysis::not_checked::{Kind, NotChecked};
+use crate::deploy::change::prose::is_document;
 use crate::deploy::earlier::EarlierProject;
 use crate::deploy::report::StackReport;
 use crate::deploy::{StackDeploy, full_path, relative};
 use crate::repository::disk::revision::Revision;
-use crate::repository::disk::{Disk, ReadAhead, is_in_index};
-use crate::repository::project::{AbsentFile, Origin, Project, deployed_by};
+use crate::repository::disk::{Disk, ReadAhead, is_in_index, stored};
+use crate::repository::project::{AbsentFile, Project};
 use crate::rules::framework::change::LostInput;
 
 fn shown(path: &Path) -> String {
@@ -24,17 +25,18 @@ fn shown(path: &Path) -> String {
 fn is_missing(root: &Path, path: &Path) -> bool {
     path.starts_with(root)
         && !path.starts_with(root.join("~"))
-        && !path.exists()
+        && !stored::has(path)
         && !Disk.is_ignored(path)
 }
 
 /// Returns the files that a stack needs, and that Git neither has nor ignores. No clone can deploy it.
 pub(super) fn untracked_files(stack: &StackReport, root: &Path) -> Vec<LostInput> {
-    let files = stack.files.iter().filter(|it| it.starts_with(root) && it.is_file());
+    let files = stack.files.iter().filter(|it| it.starts_with(root) && Disk.size(it).is_ok());
     let (added, others): (Vec<_>, Vec<_>) =
         files.partition(|it| is_in_index(it) || it.canonicalize().is_ok_and(|it| is_in_index(&it)));
-    // If none of its files is tracked, the stack is not part of the commit.
-    let others = others.into_iter().filter(|it| !added.is_empty() && !Disk.is_ignored(it));
+    // A stack without a tracked file is part of the commit only if it was found there.
+    let is_part = !added.is_empty() || stored::tree_of(root).is_some();
+    let others = others.into_iter().filter(|it| is_part && !Disk.is_ignored(it));
     others.map(|it| LostInput::Untracked(shown(it))).collect()
 }
 
@@ -128,11 +130,11 @@ pub(super) fn inputs(
         let name = path.strip_prefix(root).unwrap_or(path).to_string_lossy();
         Disk.read(by).is_ok_and(|text| names(&text, &name))
     };
-    let script = old.script().map(|it| root.join(it)).filter(|it| !it.exists());
+    let script = old.script().map(|it| root.join(it)).filter(|it| !stored::has(it));
     files.extend(
         script.filter(|it| searched.paths().iter().any(|by| !is_document(by) && is_named(it, by))),
     );
-    let env_files = old.all_env_files().map(|it| full_path(it)).filter(|it| !it.exists());
+    let env_files = old.all_env_files().map(|it| full_path(it)).filter(|it| !stored::has(it));
     files
         .extend(env_files.filter(|it| new.script().is_some_and(|by| is_named(it, &root.join(by)))));
     files.retain(|it| is_missing(root, it));
@@ -150,11 +152,6 @@ pub(super) fn inputs(
             .map(LostInput::Variable)
             .collect()
     }
-}
-
-/// Whether the commands in a file are only examples.
-fn is_document(path: &Path) -> bool {
-    deployed_by(&Origin::Deployed { path: path.display().to_string(), line: 1 }).is_none()
 }
 
 /// Whether a script has a path as a word of its own, outside a comment.

@@ -10,9 +10,10 @@ mod difference;
 mod excuses;
 mod loose;
 mod lost;
+mod outside_git;
 mod paths;
-mod routes;
 mod prose;
+mod routes;
 
 pub(crate) use consequences::{Consequences, consequences};
 pub(crate) use difference::Effect;

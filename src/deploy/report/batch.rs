@@ -101,7 +101,10 @@ fn finish(stack: &mut LoadedStack, mut analysis: Analyzed, options: Options) -> 
         Clues::of(&analysis.stack, &stack.inputs.environment)
     };
     let sources = std::mem::take(&mut stack.sources);
-    let checked = StackReport::new(stack.index, &stack.inputs, sources, &mut analysis, clues);
+    let mut checked = StackReport::new(stack.index, &stack.inputs, sources, &mut analysis, clues);
+    if options.is_compared {
+        checked.drop_unproven(&stack.inputs.deploy, &*stack.inputs.disk.0);
+    }
     if stack.is_peak && options.is_last {
         // Exiting frees a tree faster than dropping it node by node.
         std::mem::forget(analysis.stack);

@@ -1,5 +1,7 @@
 //! What a change does to a deploy beyond its specs. The rules that compare two states report it.
 
+use swarm_plan_core::stack::VariableUse;
+
 use crate::rules::traefik::route_change::RouteChange;
 
 /// The facts about the change of one stack that its [`Diff`](swarm_plan_core::plan::diff::Diff) cannot show.
@@ -12,6 +14,8 @@ pub(crate) struct ChangeFacts {
     pub lost: Vec<LostInput>,
     /// The paths of the changed files that may reach the stack in a way that is not known.
     pub unfollowed: Vec<String>,
+    /// A use of each variable whose edit has no effect here, because the caller sets it.
+    pub overridden: Vec<VariableUse>,
     pub destination: Option<NewDestination>,
     /// Whether the deploy has only now begun to remove the stack first.
     pub adds_removal: bool,

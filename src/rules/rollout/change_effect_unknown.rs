@@ -3,7 +3,8 @@
 //! ## Why
 //!
 //! swarm-plan compares what Docker gets. It cannot do that if a program that it does not know makes a value or a stack file, or
-//! if a container reads the changed file through a mount. Such a change is not checked, so it gets no tick.
+//! if a container reads the changed file through a mount. A variable of your shell also hides an edit of its value.
+//! Such a change is not checked, so it gets no tick.
 //!
 //! ## Example
 //!
@@ -84,6 +85,16 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
                 has_changed(&change.unfollowed),
             )
             .help(BY_HAND);
+    }
+    for used in &change.overridden {
+        let message = format!(
+            "the edit of {} is not checked, because your own value overrides it",
+            code(&used.name)
+        );
+        let draft = found.draft().about(Subject::named(&used.name));
+        draft
+            .report_known_part(used.span, message)
+            .help("run again without that variable in the shell or in `--env-file`");
     }
     if change.is_inventory_half_read && !diff.is_empty() {
         found
