@@ -7,7 +7,7 @@
   stages: [pre-commit, pre-merge-commit, pre-push, manual]
   minimum_pre_commit_version: "3.2.0"
   always_run: true
-  # One run gets all files, so that each stack is checked once.
+  # A run gets as many files as fit on a command line, so that a stack is rarely checked twice.
   require_serial: true
   # Without this, pre-commit hides the warnings of a hook that passes.
   verbose: true

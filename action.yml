@@ -10,7 +10,7 @@ inputs:
     description: "The lowest severity that makes the job fail: hint, info, warning or error"
     default: ""
   only-new:
-    description: Whether only the findings that a pull request or a push adds are shown, and fail the job
+    description: Whether only the findings that the change adds are shown, and fail the job
     default: "false"
   variables:
     description: "The variables of the stack, one per line: `NAME=value`, or `NAME` to take the value from the job. swarm-plan sees no other variables of the job"
@@ -46,7 +46,7 @@ runs:
       run: |
         python=$(command -v python3 || command -v python) || { echo "::error::the swarm-plan action needs Python 3"; exit 2; }
         version=$(sed -n 's/^version = "\(.*\)"\r\{0,1\}$/\1/p' Cargo.toml)
-        is_current() { [ "$("$1" --version 2> /dev/null)" = "swarm-plan $version" ]; }
+        is_current() { [ "$("$1" --version 2> /dev/null)" = "swarm-plan $version" ] && "$1" ci-base --help > /dev/null 2>&1; }
         if is_current "$TARGET/bin/swarm-plan"; then
           exit 0
         elif is_current swarm-plan; then
@@ -70,35 +70,29 @@ runs:
         SWARM_PLAN_IMAGES: ${{ inputs.images }}
         SWARM_PLAN_ONLY_NEW: ${{ inputs.only-new }}
         SWARM_PLAN_PROGRAM: ${{ runner.temp }}/swarm-plan/bin/swarm-plan
+        SWARM_PLAN_REPORTS: ${{ runner.temp }}/swarm-plan-reports
         SWARM_PLAN_SARIF: ${{ inputs.sarif-file }}
         SWARM_PLAN_SOURCE: ${{ github.action_path }}
         SWARM_PLAN_VARIABLES: ${{ inputs.variables }}
       run: |
         python=$(command -v python3 || command -v python)
         check() { "$python" "$SWARM_PLAN_SOURCE/.github/isolated.py" "$SWARM_PLAN_PROGRAM" check "$@"; }
+        rm -rf "$SWARM_PLAN_REPORTS"
+        base=$("$SWARM_PLAN_PROGRAM" ci-base github)
+        [ -n "$base" ] || echo "::warning::swarm-plan has no commit to compare with, so it reports all findings and no changes"
+        mkdir "$SWARM_PLAN_REPORTS"
         code=0
-        "$python" -B "$SWARM_PLAN_SOURCE/.github/changes.py" --annotate "$SWARM_PLAN_PROGRAM" || code=$?
+        check --gate="$SWARM_PLAN_REPORTS" --gate-base="$base" --gate-only-new="$SWARM_PLAN_ONLY_NEW" || code=$?
+        if [ -f "$SWARM_PLAN_REPORTS/comment.md" ]; then
+          cat "$SWARM_PLAN_REPORTS/annotations.txt"
+          cat "$SWARM_PLAN_REPORTS/comment.md" >> "${GITHUB_STEP_SUMMARY:-/dev/null}"
+        fi
         if [ -n "$SWARM_PLAN_SARIF" ] && [ "$code" -lt 2 ]; then
           # The checkout can have a link with this name.
           rm -f "$SWARM_PLAN_SARIF"
           check --format sarif > "$SWARM_PLAN_SARIF" || [ $? -eq 1 ]
         fi
         exit "$code"
-    - name: Compare with the base of the pull request
-      if: always()
-      shell: bash
-      working-directory: ${{ inputs.working-directory }}
-      env:
-        SWARM_PLAN_ARGS: ${{ inputs.args }}
-        SWARM_PLAN_IMAGES: ${{ inputs.images }}
-        SWARM_PLAN_ONLY_NEW: ${{ inputs.only-new }}
-        SWARM_PLAN_PROGRAM: ${{ runner.temp }}/swarm-plan/bin/swarm-plan
-        SWARM_PLAN_SOURCE: ${{ github.action_path }}
-        SWARM_PLAN_VARIABLES: ${{ inputs.variables }}
-      run: |
-        [ -x "$SWARM_PLAN_PROGRAM" ] || exit 0
-        python=$(command -v python3 || command -v python)
-        "$python" -B "$SWARM_PLAN_SOURCE/.github/changes.py" "$SWARM_PLAN_PROGRAM"
     - name: Comment on the pull request
       if: always() && inputs.comment == 'true'
       shell: bash
@@ -106,16 +100,12 @@ runs:
       env:
         SWARM_PLAN_ARGS: ${{ inputs.args }}
         SWARM_PLAN_COMMENT: ${{ inputs.comment }}
-        SWARM_PLAN_FAIL_ON: ${{ inputs.fail-on }}
         SWARM_PLAN_FOLDER: ${{ inputs.working-directory }}
-        SWARM_PLAN_IMAGES: ${{ inputs.images }}
         SWARM_PLAN_MATRIX: ${{ toJSON(matrix) }}
-        SWARM_PLAN_ONLY_NEW: ${{ inputs.only-new }}
-        SWARM_PLAN_PROGRAM: ${{ runner.temp }}/swarm-plan/bin/swarm-plan
+        SWARM_PLAN_REPORTS: ${{ runner.temp }}/swarm-plan-reports
         SWARM_PLAN_SOURCE: ${{ github.action_path }}
-        SWARM_PLAN_VARIABLES: ${{ inputs.variables }}
         TOKEN: ${{ inputs.token }}
       run: |
-        [ "$SWARM_PLAN_COMMENT" = true ] && [ -x "$SWARM_PLAN_PROGRAM" ] || exit 0
+        [ "$SWARM_PLAN_COMMENT" = true ] && [ -d "$SWARM_PLAN_REPORTS" ] || exit 0
         python=$(command -v python3 || command -v python)
-        "$python" -B "$SWARM_PLAN_SOURCE/.github/comment.py" "$SWARM_PLAN_PROGRAM" "$SWARM_PLAN_FOLDER"
+        "$python" -B "$SWARM_PLAN_SOURCE/.github/comment.py" "$SWARM_PLAN_REPORTS" "$SWARM_PLAN_FOLDER"

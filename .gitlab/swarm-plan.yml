@@ -2,9 +2,9 @@
 variables:
   # More arguments of `swarm-plan check`, such as paths or `--nodes nodes.yml`.
   SWARM_PLAN_ARGS: ""
-  # More arguments of `swarm-plan diff`, which compares a merge request or a branch with its base.
+  # The arguments of `swarm-plan diff`, which compares with the base, if they are not those above.
   SWARM_PLAN_DIFF_ARGS: ""
-  # "true" reports and fails only for the findings that a merge request or a branch adds.
+  # "true" reports and fails only for the findings that the change adds.
   SWARM_PLAN_ONLY_NEW: "false"
   # The names of the variables of the stack, separated by spaces. swarm-plan sees no other variables of the job.
   SWARM_PLAN_VARIABLES: ""
@@ -34,7 +34,13 @@ swarm-plan:
     when: always
   before_script:
     - export PATH="$PATH:$PWD/.swarm-plan/bin"
-    - command -v swarm-plan || $SWARM_PLAN_INSTALL
+    - |
+      # Two commits of swarm-plan can have one version, so the cache holds only for the same command.
+      [ "$(cat .swarm-plan/command 2> /dev/null)" = "${SWARM_PLAN_INSTALL:-}" ] || rm -rf .swarm-plan
+      if ! command -v swarm-plan; then
+        $SWARM_PLAN_INSTALL
+        [ ! -d .swarm-plan ] || printf %s "$SWARM_PLAN_INSTALL" > .swarm-plan/command
+      fi
     - |
       # Runs swarm-plan without the tokens of the job, which a merge request could put into a stack file.
       isolated() {
@@ -49,29 +55,12 @@ swarm-plan:
   script:
     - images="--images=${SWARM_PLAN_CHECK_IMAGES:-false}"
     - case " $SWARM_PLAN_ARGS" in *" --images"*) ;; *) SWARM_PLAN_ARGS="$SWARM_PLAN_ARGS $images" ;; esac
-    - |
-      # The base is that of the merge request, where the branch left the default branch, or the commit before the push.
-      base="${CI_MERGE_REQUEST_DIFF_BASE_SHA:-}" start=
-      if [ -z "$base" ] && [ -n "${CI_COMMIT_BRANCH:-}" ]; then
-        if [ "$CI_COMMIT_BRANCH" != "${CI_DEFAULT_BRANCH:-}" ]; then start="${CI_DEFAULT_BRANCH:-}"
-        else case "${CI_COMMIT_BEFORE_SHA:-}" in *[1-9a-f]*) start="$CI_COMMIT_BEFORE_SHA" ;; esac; fi
-      fi
-      if [ -n "$base$start" ]; then
-        [ "$(git rev-parse --is-shallow-repository)" != true ] || git fetch --quiet --no-tags --unshallow origin "$(git rev-parse HEAD)" || true
-        if [ -n "$base" ]; then git cat-file -e "$base" 2> /dev/null || git fetch --quiet --no-tags origin "$base"
-        elif git fetch --quiet --no-tags origin "$start"; then base=$(git merge-base FETCH_HEAD HEAD) || base=; fi
-        [ -n "$base" ] || echo "swarm-plan has no commit to compare with, so all findings count, and the changes are not checked"
-      fi
-      new=
-      if [ -n "$base" ] && [ "${SWARM_PLAN_ONLY_NEW:-}" = true ]; then new="--new=$base"; fi
-    - isolated check $new $SWARM_PLAN_ARGS --format gitlab > gl-code-quality-report.json || code=$?
-    - isolated check $new $SWARM_PLAN_ARGS --format junit > swarm-plan.xml || true
-    - isolated check $new $SWARM_PLAN_ARGS || true
-    - |
-      if [ -n "$base" ]; then
-        isolated diff --git "$base" --changed ${new:+--new} "$images" $SWARM_PLAN_DIFF_ARGS || failure=$?
-        code=${code:-${failure:-}}
-      fi
+    - base=$(swarm-plan ci-base gitlab)
+    - reports=$(mktemp -d)
+    - >-
+      isolated check $SWARM_PLAN_ARGS --gate="$reports" --gate-base="$base" --gate-only-new="${SWARM_PLAN_ONLY_NEW:-}"
+      --gate-diff="$(printf '%s ' ${SWARM_PLAN_DIFF_ARGS:-})" || code=$?
+    - mv "$reports/gl-code-quality-report.json" "$reports/swarm-plan.xml" . || true
     - exit ${code:-0}
   artifacts:
     when: always

@@ -4,7 +4,7 @@ use std::fs;
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::{TcpListener, TcpStream};
 use std::path::Path;
-use std::process::{Command, Output, Stdio};
+use std::process::{Command, Stdio};
 use std::sync::{Arc, Mutex};
 use std::thread;
 
@@ -114,7 +114,7 @@ impl Job {
         self.folder.path().join(name).display().to_string()
     }
 
-    fn run(&self) -> Output {
+    fn run(&self) -> (i32, String) {
         self.run_with(&[])
     }
 
@@ -138,37 +138,41 @@ impl Job {
         fs::write(self.path(".git/event.json"), event.to_string()).unwrap();
     }
 
-    /// Runs the comparison with the base in a directory, and returns its exit code and its output.
-    fn compare(&self, folder: &str, variables: &[(&str, &str)]) -> (i32, String) {
-        let mut python = Command::new("python3");
-        python.arg("-B").arg(root().join(".github/changes.py"));
-        python.arg(env!("CARGO_BIN_EXE_swarm-plan")).current_dir(self.path(folder));
-        python.env("GITHUB_EVENT_PATH", self.path(".git/event.json"));
-        let done = python.envs(variables.iter().copied()).output().unwrap();
+    /// Runs a script of a job in a directory, with the variables that GitHub and the action set.
+    fn shell(
+        &self,
+        shell: &str,
+        script: &str,
+        folder: &str,
+        variables: &[(&str, &str)],
+    ) -> (i32, String) {
+        let program = Path::new(env!("CARGO_BIN_EXE_swarm-plan"));
+        let path =
+            format!("{}:{}", program.parent().unwrap().display(), std::env::var("PATH").unwrap());
+        let mut command = Command::new(shell);
+        command.args(["-ec", &format!("exec 2>&1\n{script}")]).current_dir(self.path(folder));
+        command.env_clear().env("PATH", path).envs(VARIABLES).env("TMPDIR", self.path(".git"));
+        command.env("SWARM_PLAN_PROGRAM", program).env("SWARM_PLAN_SOURCE", root());
+        command.env("SWARM_PLAN_REPORTS", self.path(".git/reports"));
+        command.env("GITHUB_API_URL", &self.address).env("GITHUB_REPOSITORY", "shop/deploy");
+        command.env("GITHUB_EVENT_PATH", self.path(".git/event.json"));
+        command.env("GITHUB_STEP_SUMMARY", self.path(".git/summary.md"));
+        let done = command.envs(variables.iter().copied()).stdin(Stdio::null()).output().unwrap();
         (done.status.code().unwrap(), String::from_utf8(done.stdout).unwrap())
     }
 
-    fn run_with(&self, variables: &[(&str, &str)]) -> Output {
-        let program = Path::new(env!("CARGO_BIN_EXE_swarm-plan"));
-        let mut python = Command::new("python3");
-        python.arg("-B").envs(VARIABLES);
-        python.arg(root().join(".github/comment.py")).arg(program).arg("infra");
-        python
-            .current_dir(self.folder.path())
-            .env("TOKEN", "a")
-            .env("GITHUB_API_URL", &self.address);
-        python.env("GITHUB_REPOSITORY", "shop/deploy").env("GITHUB_SHA", "");
-        python.env("GITHUB_EVENT_PATH", self.path(".git/event.json"));
-        python.env("GITHUB_STEP_SUMMARY", self.path(".git/summary.md"));
-        for name in
-            ["http_proxy", "HTTP_PROXY", "all_proxy", "ALL_PROXY", "GITHUB_WORKFLOW", "GITHUB_JOB"]
-        {
-            python.env_remove(name);
-        }
-        python.envs(variables.iter().copied());
-        let done = python.stdin(Stdio::null()).output().unwrap();
-        assert!(done.status.success(), "{}", String::from_utf8_lossy(&done.stderr));
-        done
+    /// Runs the action's gate in a directory, and returns its exit code and its output.
+    fn compare(&self, folder: &str, variables: &[(&str, &str)]) -> (i32, String) {
+        self.shell("bash", &action_step(1), folder, variables)
+    }
+
+    /// Like [`Self::compare`], and also posts the comment.
+    fn run_with(&self, variables: &[(&str, &str)]) -> (i32, String) {
+        let gate = self.compare(".", variables);
+        let own = [("TOKEN", "a"), ("SWARM_PLAN_COMMENT", "true"), ("SWARM_PLAN_FOLDER", "infra")];
+        let (code, output) = self.shell("bash", &action_step(2), ".", &[&own, variables].concat());
+        assert_eq!(code, 0, "{output}");
+        gate
     }
 
     fn comments(&self) -> Vec<String> {
@@ -185,7 +189,7 @@ fn updates_its_pull_request_comment_instead_of_adding_another() {
     let first = job.comments();
     assert_eq!(first.len(), 2, "{first:?}");
     assert!(first[1].starts_with("<!-- swarm-plan infra -->\n"), "{}", first[1]);
-    assert!(first[1].contains("1 service restarts"), "{}", first[1]);
+    assert!(first[1].contains("web restarts"), "{}", first[1]);
     job.run();
     assert_eq!(job.comments(), first);
     fs::write(job.path("stack.yml"), STACK.replace("1.26", "1.27").replace("api:1", "api:2"))
@@ -193,7 +197,7 @@ fn updates_its_pull_request_comment_instead_of_adding_another() {
     job.run();
     let last = job.comments();
     assert_eq!((last.len(), &last[0]), (2, &first[0]));
-    assert!(last[1].contains("2 services restart"), "{}", last[1]);
+    assert!(last[1].contains("api and web restart"), "{}", last[1]);
     let requests = job.github.lock().unwrap().requests.join(" ");
     assert_eq!(requests, "GET POST GET GET PATCH");
 }
@@ -250,7 +254,7 @@ fn a_merge_request_gets_a_note() {
     let done = shell.output().unwrap();
     assert!(done.status.success(), "{}", String::from_utf8_lossy(&done.stderr));
     let notes = job.comments();
-    assert!(notes.len() == 1 && notes[0].contains("1 service restarts"), "{notes:?}");
+    assert!(notes.len() == 1 && notes[0].contains("web restarts"), "{notes:?}");
 }
 
 #[test]
@@ -271,16 +275,23 @@ fn ci_file(name: &str) -> Node {
     yaml::parse(SourceId::default(), &fs::read_to_string(root().join(name)).unwrap()).root
 }
 
-/// Runs a CI script with a fake `swarm-plan`, and returns the arguments and variables it received.
+fn action_step(index: usize) -> String {
+    let action = ci_file("action.yml");
+    let steps = action.get("runs").and_then(|it| it.get("steps")?.as_list()).unwrap();
+    script(steps[index].get("run").unwrap())
+}
+
+/// Runs a CI script with a fake `swarm-plan`, and returns the arguments and variables of its `check`.
 fn calls(shell: &str, script: &str, variables: &[(&str, &str)]) -> String {
     let folder = tempfile::tempdir().unwrap();
     let (program, log) = (folder.path().join("swarm-plan"), folder.path().join("calls"));
     let create = r#"echo '#!/bin/sh
-{ echo "$*"; env; } >> calls' > swarm-plan; chmod +x swarm-plan"#;
+[ "$1" != check ] || { echo "$*"; env; } >> calls' > swarm-plan; chmod +x swarm-plan"#;
     let mut command = Command::new(shell);
     command.args(["-ec", &format!("{create}\n{script}")]).current_dir(folder.path()).env_clear();
     command.env("PATH", format!("{}:{}", folder.path().display(), std::env::var("PATH").unwrap()));
     command.env("SWARM_PLAN_PROGRAM", program).env("SWARM_PLAN_SOURCE", root());
+    command.env("SWARM_PLAN_REPORTS", "reports").env("TMPDIR", folder.path());
     let done = command.envs(VARIABLES).envs(variables.iter().copied()).output().unwrap();
     assert!(done.status.success(), "{}", String::from_utf8_lossy(&done.stderr));
     fs::read_to_string(log).unwrap()
@@ -288,11 +299,9 @@ fn calls(shell: &str, script: &str, variables: &[(&str, &str)]) -> String {
 
 #[test]
 fn the_action_passes_only_its_inputs() {
-    let action = ci_file("action.yml");
-    let steps = action.get("runs").and_then(|it| it.get("steps")?.as_list()).unwrap();
     let inputs = [("SWARM_PLAN_IMAGES", "true"), ("SWARM_PLAN_VARIABLES", "TAG\n NAME=a b=c\n")];
-    let calls = calls("bash", &script(steps[1].get("run").unwrap()), &inputs);
-    assert!(calls.starts_with("check --images=true --format github\n"), "{calls}");
+    let calls = calls("bash", &action_step(1), &inputs);
+    assert!(calls.starts_with("check --images=true --gate="), "{calls}");
     assert!(calls.contains("TAG=1.27\n") && calls.contains("NAME=a b=c\n"), "{calls}");
     assert!(!calls.contains("DEPLOY_HOST"), "{calls}");
 }
@@ -304,16 +313,14 @@ fn the_gitlab_job_passes_only_its_variables_and_starts_no_pipeline() {
     assert!(job.get("rules").is_none() && file.get("workflow").is_none());
     let lines = ["before_script", "script"].map(|it| script(job.get(it).unwrap())).concat();
     let calls = calls("sh", &lines, &[("SWARM_PLAN_CHECK_IMAGES", "true"), ("CI_JOB_TOKEN", "a")]);
-    assert!(calls.starts_with("check --images=true --format gitlab\n"), "{calls}");
+    assert!(calls.starts_with("check --images=true --gate="), "{calls}");
     assert!(calls.contains("TAG=1.27\n"), "{calls}");
     assert!(!calls.contains("DEPLOY_HOST") && !calls.contains("CI_JOB_TOKEN"), "{calls}");
 }
 
 #[test]
 fn only_the_workflow_lets_registries_be_asked() {
-    let action = ci_file("action.yml");
-    let steps = action.get("runs").and_then(|it| it.get("steps")?.as_list()).unwrap();
-    let of_action = calls("bash", &script(steps[1].get("run").unwrap()), &[]);
+    let of_action = calls("bash", &action_step(1), &[]);
     assert!(of_action.starts_with("check --images=false "), "{of_action}");
     let of_job = calls("sh", &gitlab_script(), &[]);
     assert!(of_job.starts_with("check --images=false "), "{of_job}");
@@ -327,16 +334,14 @@ fn gitlab_script() -> String {
 
 /// Returns the exit codes of the action's comparison and of the GitLab job.
 fn gates(job: &Job) -> [i32; 2] {
-    let program = Path::new(env!("CARGO_BIN_EXE_swarm-plan"));
-    let mut action = Command::new("python3");
-    action.arg("-B").arg(root().join(".github/changes.py")).arg(program);
-    action.args(["--fail-on", "warning", "--images=false", "."]);
-    action.env("GITHUB_EVENT_PATH", job.path(".git/event.json"));
-    let mut gitlab = Command::new("sh");
-    gitlab.args(["-ec", &gitlab_script()]).env("CI_MERGE_REQUEST_DIFF_BASE_SHA", "HEAD");
-    gitlab.env("PATH", format!("{}:/usr/bin:/bin", program.parent().unwrap().display()));
-    [action, gitlab]
-        .map(|mut it| it.current_dir(job.folder.path()).output().unwrap().status.code().unwrap())
+    let variables =
+        [("SWARM_PLAN_ARGS", "--fail-on warning ."), ("CI_MERGE_REQUEST_DIFF_BASE_SHA", "HEAD")];
+    both_jobs(job, ".", &variables).map(|(code, _)| code)
+}
+
+/// Returns the exit code and the output of the action and of the GitLab job.
+fn both_jobs(job: &Job, folder: &str, variables: &[(&str, &str)]) -> [(i32, String); 2] {
+    [job.compare(folder, variables), job.shell("sh", &gitlab_script(), folder, variables)]
 }
 
 #[test]
@@ -351,7 +356,7 @@ fn a_change_that_docker_refuses_fails_the_job_and_opens_the_comment() {
     job.run();
     let comment = job.comments().remove(0);
     assert!(comment.lines().nth(1).unwrap().starts_with("### ❌"), "{comment}");
-    assert!(comment.contains("**Check:** ") && !comment.contains('✅'), "{comment}");
+    assert!(!comment.contains('✅'), "{comment}");
 }
 
 #[test]
@@ -389,7 +394,7 @@ fn changes_of_the_base_branch_are_not_those_of_the_pull_request() {
     job.git("git clone -q --depth 1 --branch docs \"file://$PWD\" .git/shallow");
     for folder in [".", ".git/shallow"] {
         let (code, output) = job.compare(folder, &[]);
-        assert!(code == 0 && output.contains("::stop-commands::"), "{folder}: {output}");
+        assert!(code == 0 && output.contains("comparing with"), "{folder}: {output}");
     }
     fs::write(job.path("stack.yml"), STACK.replace("api:1\"", "api:1\", deploy: {mode: global}"))
         .unwrap();
@@ -406,7 +411,7 @@ fn pull_request_target_is_refused_unless_the_pull_request_is_checked_out() {
     let tip = job.git("git rev-parse base");
     let event = [("GITHUB_EVENT_NAME", "pull_request_target"), ("GITHUB_SHA", &tip)];
     let (code, output) = job.compare(".", &event);
-    assert!(code == 2 && output.starts_with("::error::swarm-plan has not checked"), "{output}");
+    assert!(code == 2 && output.contains("the pull request was not checked"), "{output}");
     job.run_with(&event);
     assert!(job.comments().is_empty());
     for checkout in
@@ -414,15 +419,13 @@ fn pull_request_target_is_refused_unless_the_pull_request_is_checked_out() {
     {
         job.git(checkout);
         let (code, output) = job.compare(".", &event);
-        assert!(code == 0 && output.contains("::stop-commands::"), "{checkout}: {output}");
+        assert!(code == 0 && output.contains("comparing with"), "{checkout}: {output}");
     }
 }
 
 #[test]
 fn arguments_can_have_quotes_and_patterns() {
-    let action = ci_file("action.yml");
-    let steps = action.get("runs").and_then(|it| it.get("steps")?.as_list()).unwrap();
-    let script = format!("touch a.yml ./--fix.yml\n{}", script(steps[1].get("run").unwrap()));
+    let script = format!("touch a.yml ./--fix.yml\n{}", action_step(1));
     let calls = calls("bash", &script, &[("SWARM_PLAN_ARGS", "*.yml\n-s 'shop'")]);
     assert!(calls.starts_with("check ./--fix.yml a.yml -s shop --images=false "), "{calls}");
 
@@ -430,7 +433,7 @@ fn arguments_can_have_quotes_and_patterns() {
     fs::write(job.path("my nodes.yml"), "nodes: {m1: {role: manager}}\n").unwrap();
     fs::write(job.path("stack.yml"), STACK.replace("1.26", "1.27")).unwrap();
     job.run_with(&[("SWARM_PLAN_ARGS", "st*.yml --nodes \"my nodes.yml\"")]);
-    assert!(job.comments()[0].contains("1 service restarts"), "{:?}", job.comments());
+    assert!(job.comments()[0].contains("web restarts"), "{:?}", job.comments());
     let (code, output) = job.compare(".", &[("SWARM_PLAN_ARGS", "'stack.yml")]);
     assert!(code == 2 && output.contains("no closing quotation"), "{output}");
 }
@@ -464,27 +467,12 @@ fn a_tick_does_not_outlive_a_run_that_fails_or_cannot_compare() {
 
 /// Returns the exit codes of the action's steps and of the GitLab job in a pipeline of the branch `work`.
 fn gates_for_what_is_new(job: &Job, only_new: &str) -> [i32; 2] {
-    let program = Path::new(env!("CARGO_BIN_EXE_swarm-plan"));
-    let action = ci_file("action.yml");
-    let steps = action.get("runs").and_then(|it| it.get("steps")?.as_list()).unwrap();
-    let [check, compare] = [1, 2].map(|at| script(steps[at].get("run").unwrap()));
-    [("bash", format!("(\n{check})\n{compare}")), ("sh", gitlab_script())].map(|(shell, script)| {
-        let mut command = Command::new(shell);
-        command.args(["-ec", &script]).current_dir(job.folder.path());
-        command.env(
-            "PATH",
-            format!("{}:{}", program.parent().unwrap().display(), std::env::var("PATH").unwrap()),
-        );
-        command
-            .env("SWARM_PLAN_PROGRAM", program)
-            .env("SWARM_PLAN_SOURCE", root())
-            .env("SWARM_PLAN_ONLY_NEW", only_new);
-        command
-            .env("GITHUB_EVENT_PATH", job.path(".git/event.json"))
-            .env("GITHUB_EVENT_NAME", "pull_request");
-        command.env("CI_COMMIT_BRANCH", "work").env("CI_DEFAULT_BRANCH", "base");
-        command.output().unwrap().status.code().unwrap()
-    })
+    let variables = [
+        ("SWARM_PLAN_ONLY_NEW", only_new),
+        ("CI_COMMIT_BRANCH", "work"),
+        ("CI_DEFAULT_BRANCH", "base"),
+    ];
+    both_jobs(job, ".", &variables).map(|(code, _)| code)
 }
 
 #[test]
@@ -496,12 +484,9 @@ fn the_annotations_start_with_what_the_pull_request_adds() {
     job.set_event("base", "work");
     fs::write(job.path("stack.yml"), format!("{old}  api: {{image: 'nginx:1.26', prots: []}}\n"))
         .unwrap();
-    let mut python = Command::new("python3");
-    python.arg("-B").arg(root().join(".github/changes.py"));
-    python.args(["--annotate", env!("CARGO_BIN_EXE_swarm-plan")]).current_dir(job.folder.path());
-    let done = python.env("GITHUB_EVENT_PATH", job.path(".git/event.json")).output().unwrap();
-    let out = String::from_utf8(done.stdout).unwrap();
-    assert_eq!(done.status.code(), Some(1));
+    let (code, log) = job.compare(".", &[]);
+    let out = &log[log.find("::error").unwrap()..];
+    assert_eq!(code, 1);
     assert!(out.find("`prots`").unwrap() < out.find("`restrat`").unwrap(), "{out}");
 }
 
@@ -517,4 +502,151 @@ fn the_jobs_can_fail_only_for_what_is_new() {
     assert_eq!(gates_for_what_is_new(&job, "true"), [0, 0]);
     fs::write(job.path("stack.yml"), old.replace("restrat", "prots: [], restrat")).unwrap();
     assert_eq!(gates_for_what_is_new(&job, "true"), [1, 1]);
+}
+
+/// A database that keeps its data, and a service with a password, which is an error.
+const WITH_DATABASE: &str = "\
+services:
+  db:
+    image: postgres:16
+    environment: {POSTGRES_PASSWORD_FILE: /run/secrets/password}
+    secrets: [password]
+    volumes: ['data:/var/lib/postgresql/data']
+  web:
+    image: nginx:1.26
+    environment: {MAIL_PASSWORD: Jd6-made-Up27w}
+secrets: {password: {external: true}}
+volumes: {data: {}}
+";
+
+fn with_database() -> Job {
+    let job = Job::new();
+    fs::write(job.path("stack.yml"), WITH_DATABASE).unwrap();
+    job.git("git commit -qam old; git branch -M main; git tag old");
+    job.set_event("old", "old");
+    job
+}
+
+/// Runs both jobs with `only-new` on shallow clones, after two commits of which the first has an `edit` for `sed`.
+fn jobs_for(event: &str, reference: &str, edit: &str) -> [(i32, String); 2] {
+    let job = with_database();
+    let name = reference.rsplit('/').next().unwrap();
+    job.git(&format!(
+        "git checkout -q --detach; sed -i.old '{edit}' stack.yml; git commit -qam edit
+         git commit -q --allow-empty -m more; git update-ref {reference} HEAD
+         [ {name} != production ] || git update-ref refs/heads/main HEAD
+         for it in github gitlab; do git clone -q --depth 1 --branch {name} \"file://$PWD\" .git/$it; done"
+    ));
+    let [old, head] = ["old", "HEAD"].map(|it| job.git(&format!("git rev-parse {it}")));
+    let before = if event == "push" { old.clone() } else { "0".repeat(40) };
+    let (mut json, source, target) = match event {
+        "pull_request" => {
+            let pull = json!({ "base": { "sha": old }, "head": { "sha": head } });
+            (json!({ "pull_request": pull }), "merge_request_event", Some("DIFF_BASE"))
+        }
+        "merge_group" => (
+            json!({ "merge_group": { "base_sha": old } }),
+            "merge_request_event",
+            Some("TARGET_BRANCH"),
+        ),
+        "workflow_dispatch" => (json!({}), "web", None),
+        _ => (json!({ "before": before }), "push", None),
+    };
+    json["repository"] = json!({ "default_branch": "main" });
+    fs::write(job.path(".git/event.json"), json.to_string()).unwrap();
+    let target = target.map(|it| format!("CI_MERGE_REQUEST_{it}_SHA"));
+    let mut variables = vec![
+        ("SWARM_PLAN_ONLY_NEW", "true"),
+        ("GITHUB_EVENT_NAME", event.trim_start_matches("first ")),
+        ("GITHUB_REF", reference),
+        ("GITHUB_SHA", &head),
+        ("CI_PIPELINE_SOURCE", source),
+        ("CI_DEFAULT_BRANCH", "main"),
+        ("CI_COMMIT_BEFORE_SHA", &before),
+    ];
+    match &target {
+        Some(name) => variables.push((name, &old)),
+        None => variables
+            .extend(reference.strip_prefix("refs/heads/").map(|it| ("CI_COMMIT_BRANCH", it))),
+    }
+    [
+        job.compare(".git/github", &variables),
+        job.shell("sh", &gitlab_script(), ".git/gitlab", &variables),
+    ]
+}
+
+#[test]
+fn both_jobs_give_one_verdict_for_every_event() {
+    for (event, reference, base, has_change) in [
+        ("pull_request", "refs/heads/topic", "the base of the merge", true),
+        ("merge_group", "refs/heads/queue", "the base of the merge", true),
+        ("push", "refs/heads/main", "before the push", true),
+        ("push", "refs/heads/production", "before the push", true),
+        ("push", "refs/heads/topic", "shared with the default branch", true),
+        ("first push", "refs/heads/topic", "shared with the default branch", true),
+        ("first push", "refs/tags/v1", "shared with the default branch", true),
+        ("workflow_dispatch", "refs/heads/topic", "shared with the default branch", true),
+        ("workflow_dispatch", "refs/heads/main", "this commit itself", false),
+    ] {
+        for (edit, fails) in [("s/1.26/1.27/", false), ("s/:16/:17/", has_change)] {
+            for (code, log) in jobs_for(event, reference, edit) {
+                let found = (code, log.contains("image-major-jump"), log.contains(base));
+                assert_eq!(
+                    found,
+                    (i32::from(fails), fails, true),
+                    "{event} {reference} {edit}\n{log}"
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn the_comment_has_each_finding_once_at_the_level_of_its_annotation() {
+    let job = with_database();
+    fs::write(job.path("stack.yml"), WITH_DATABASE.replace(":16", ":17")).unwrap();
+    for (only_new, old) in [("true", 0), ("false", 1)] {
+        let (code, log) = job.run_with(&[("SWARM_PLAN_ONLY_NEW", only_new)]);
+        let comment = job.comments().remove(0);
+        let counts =
+            ["###", "### ❌", "error `image-major-jump`", "warning", "`MAIL_PASSWORD`", "Jd6-"];
+        assert_eq!(counts.map(|it| comment.matches(it).count()), [1, 1, 1, 0, old, 0], "{comment}");
+        let annotations = ["::error ", "::warning "].map(|it| log.matches(it).count());
+        assert_eq!((code, annotations), (1, [1 + old, 0]), "{log}");
+    }
+}
+
+#[test]
+fn the_heading_has_a_cross_if_and_only_if_the_job_fails() {
+    let job = with_database();
+    let run = |only_new| {
+        let (code, _) = job.run_with(&[("SWARM_PLAN_ONLY_NEW", only_new)]);
+        let comment = job.comments().remove(0);
+        assert_eq!(comment.contains("### ❌"), code == 1, "{comment}");
+        assert!(!comment.contains("--fail-on"), "{comment}");
+        code
+    };
+    fs::write(job.path("stack.yml"), WITH_DATABASE.replace("1.26", "1.27")).unwrap();
+    assert_eq!(["true", "false"].map(run), [0, 1]);
+    fs::write(job.path("stack.yml"), WITH_DATABASE.replace("Up27w", "Ok35z")).unwrap();
+    assert_eq!(run("true"), 1);
+    let refused = WITH_DATABASE.replace("    volumes", "    volumez");
+    fs::write(job.path("stack.yml"), &refused).unwrap();
+    job.git("git commit -qam refused");
+    job.set_event("HEAD", "HEAD");
+    fs::write(job.path("stack.yml"), refused.replace("1.26", "1.27")).unwrap();
+    assert_eq!(["true", "false"].map(run), [0, 1]);
+}
+
+#[test]
+fn the_gitlab_job_gives_diff_its_own_arguments() {
+    let job = Job::new();
+    fs::write(job.path("stack.yml"), STACK.replace("1.26", "1.27")).unwrap();
+    for (args, expected) in [("", 0), ("--exit-code", 1), ("--wrong", 2)] {
+        let variables =
+            [("CI_MERGE_REQUEST_DIFF_BASE_SHA", "HEAD"), ("SWARM_PLAN_DIFF_ARGS", args)];
+        let (code, log) = job.shell("sh", &gitlab_script(), ".", &variables);
+        assert_eq!(code, expected, "{log}");
+        fs::remove_file(job.path("swarm-plan.xml")).unwrap();
+    }
 }

@@ -78,7 +78,7 @@ fn run(arguments: Arguments) -> ExitCode {
         Command::Check(args) => args
             .with_revision(global)
             .and_then(check::hook::enter)
-            .and_then(|it| check::run(&it, global, &mut terminal)),
+            .and_then(|it| check::run(&it.with_base_of_gate(), global, &mut terminal)),
         Command::Config(args) => config::run(&args, global, &mut terminal),
         Command::Specs(args) => specs::run(&args, global, &mut terminal),
         Command::Plan(args) => plan::run(&args, global, &mut terminal),

@@ -14,7 +14,7 @@ use crate::rules;
 const ALWAYS_SELECTED: &str = rules::id::YAML_SYNTAX;
 
 /// The options that select rules.
-#[derive(Debug, Args)]
+#[derive(Clone, Debug, Args)]
 pub(super) struct RuleOptions {
     /// Run only these rules, also if the settings turn them off
     #[arg(long, value_name = "RULE", value_delimiter = ',')]

@@ -57,6 +57,7 @@ use crate::rules::framework::suppression::Silenced;
 #[expect(deprecated, reason = "part of the released API")]
 pub use crate::compat::{Format, Report};
 pub use crate::secrecy::escape::escaped;
+pub(crate) use changes::GateReport;
 pub use changes::{Comparison, Overview, StackChange, View, service_lines};
 pub(crate) use changes::{Refusal, Review, Reviewed};
 pub(crate) use check::CheckExtras;

@@ -71,6 +71,19 @@ pub(super) fn write(
     write!(out, "{}", comment.into_text())
 }
 
+/// Adds a table of all findings to the comment about a change. Their secrets must be masked.
+pub(super) fn add_findings(report: CheckView, title: &str, is_folded: bool, comment: &mut Comment) {
+    let mut found: Vec<_> =
+        ranked(report, None).into_iter().map(|it| (it.stack, it.finding)).collect();
+    found.sort_by_key(|(_, it)| std::cmp::Reverse(it.severity));
+    if is_folded {
+        fold(title, &rows(report, &found), comment);
+    } else {
+        comment.add(&format!("\n{title}\n"));
+        table(&rows_with(report, &found, true), comment);
+    }
+}
+
 /// The header rows of every table.
 const HEAD: &str = "| | Problem | Where |\n|---|---|---|\n";
 

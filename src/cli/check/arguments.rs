@@ -6,6 +6,7 @@ use clap::{Args, ValueEnum};
 use swarm_plan_core::value::release::Version;
 
 use crate::cli::args::{DeployWords, FindingsFormat, Global, Level, Stack};
+use crate::cli::check::gate::GateOptions;
 use crate::cli::choose;
 use crate::cli::error::Error;
 use crate::cli::project::Projects;
@@ -15,7 +16,7 @@ use crate::deploy;
 use crate::repository::disk::{Disk, history};
 use crate::repository::project::root_of;
 
-#[derive(Debug, Args)]
+#[derive(Clone, Debug, Args)]
 #[command(group = clap::ArgGroup::new("fixing").multiple(true))]
 pub(in crate::cli) struct Arguments {
     /// Stack files, directories or names of stacks, or `-` for standard input; by default all stacks
@@ -30,10 +31,11 @@ pub(in crate::cli) struct Arguments {
     #[arg(long, value_name = "REVISION", num_args = 0..=1, require_equals = true, value_parser = revision)]
     #[expect(clippy::option_option, reason = "this is how clap takes an optional value")]
     pub new: Option<Option<String>>,
-    /// Run `diff --changed` against this revision instead, with the same stacks and options. The GitHub action
-    /// has only the arguments of `check`
+    /// Run `diff --changed` against this revision instead, with the same stacks and options
     #[arg(long, value_name = "REVISION", hide = true)]
     pub changes_since: Option<String>,
+    #[command(flatten)]
+    pub job: GateOptions,
     #[command(flatten)]
     pub stack: Stack,
     #[command(flatten)]

@@ -3,6 +3,7 @@
 mod arguments;
 mod checked_stack;
 mod fix;
+mod gate;
 pub(super) mod hook;
 mod ineffective_overrides;
 mod left_out;
@@ -23,6 +24,7 @@ use crate::analysis::not_checked::NotChecked;
 use crate::cli::args::Global;
 use crate::cli::check::checked_stack::CheckedStack;
 use crate::cli::check::fix::{Fixer, StdoutContent};
+use crate::cli::check::gate::Gate;
 use crate::cli::check::stack_selection::{Selected, report_of};
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
@@ -87,6 +89,7 @@ pub(super) fn run(
             stack.hide(|it, _| it.severity < fail_on);
         }
     }
+    let gate = Gate::open(args, global, &mut checked, fail_on);
     let fails = checked.iter().flat_map(|it| &it.diagnostics).any(|it| it.severity >= fail_on);
 
     let stacks: Vec<_> = checked.iter().map(CheckedStack::summary_view).collect();
@@ -104,6 +107,9 @@ pub(super) fn run(
         again: (!global.quiet && fixer.is_none()).then_some(&again),
         ..CheckView::of(&stacks)
     };
+    if let Some(gate) = gate {
+        return gate.finish(report, &checked, failed, terminal);
+    }
     // A hook says nothing about a commit that has nothing to do with the stacks.
     let has_news = !stacks.is_empty()
         || !failed && (skipped.iter().next().is_some() || !args.changed && novelty.is_some());

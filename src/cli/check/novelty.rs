@@ -11,8 +11,8 @@ use crate::cli::check::hook;
 use crate::cli::error::Error;
 use crate::cli::project::{Projects, Reach};
 use crate::cli::terminal;
-use crate::deploy::change::{Change, Consequences, Relation, Request};
 use crate::deploy::StackDeploy;
+use crate::deploy::change::{Change, Consequences, Relation, Request};
 use crate::deploy::report::{Report, StackReport, Stacks};
 use crate::output::{Novelty, OldFailure, place};
 use crate::repository::disk::{Disk, history};
@@ -106,11 +106,13 @@ pub(super) fn mark(
     let is_named = |it: &StackReport| change.relations[it.index] == Relation::Named;
     let counts_all = !report.stacks.is_empty() && report.stacks.iter().all(is_named);
     let failures = report.stacks.iter().filter_map(|it| old_failure(it, deploys.get(&it.index)));
-    (args.new.is_some() && change.has_base() && !counts_all).then(|| Novelty {
-        kept: Vec::new(),
-        failures: failures.collect(),
-        repaired: difference.repaired,
-    })
+    (args.new.is_some() && change.has_base() && !counts_all && !args.lists_old_findings()).then(
+        || Novelty {
+            kept: Vec::new(),
+            failures: failures.collect(),
+            repaired: difference.repaired,
+        },
+    )
 }
 
 /// Returns why the deploy of a stack fails without a new finding. `deploy` is `None` if it is not touched.

@@ -85,9 +85,14 @@ pub(super) fn select(args: &Arguments, global: &Global) -> Result<Selected, Erro
         workspace: Workspace::of(projects.texts.clone()),
         chosen,
     };
-    let change = (args.changed || args.new.is_some())
+    let mut change = (args.changed || args.new.is_some())
         .then(|| novelty::open(&mut stacks, (args, global), &apply, &mut projects))
         .transpose()?;
+    if args.lists_old_findings() && !args.changed {
+        for relation in change.iter_mut().flat_map(|it| &mut it.relations) {
+            *relation = Relation::Reconfigured.max(*relation);
+        }
+    }
     // A change can add the stacks of its base, or remove the last one.
     let has_removed = change.as_ref().is_some_and(|it| it.removed().next().is_some());
     if stacks.chosen.is_empty() && !args.changed && !has_removed {

@@ -42,6 +42,42 @@ pub(super) fn run(
     let undeclared = is_swarm.then(|| undeclared(&pairs));
     let colors = terminal.out().supports_color();
     let view = args.view(global, terminal.room());
+    let Changes { stacks, as_json, clean } =
+        compare_all(pairs, rest, (args, global), view, colors)?;
+    if is_saved && !saved::check_and_save(args, &saved::of_several(&as_json)?)? {
+        return Ok(Outcome::Findings);
+    }
+    if !(global.quiet && clean && format == PlanFormat::Human) {
+        let is_human = format == PlanFormat::Human;
+        let out = if is_human { terminal.text() } else { terminal.out() };
+        let overview = Overview { stacks: &stacks };
+        match undeclared {
+            None => overview.write(format, view, out)?,
+            Some(it) => overview.json_with_standalone(&it.stacks, &it.services, out)?,
+        }
+    }
+    Ok(if clean { Outcome::Clean } else { Outcome::Findings })
+}
+
+/// The result of comparing several stacks.
+pub(super) struct Changes {
+    pub stacks: Vec<StackChange>,
+    /// The same for `--output` and `--check`.
+    as_json: Vec<StackChange>,
+    /// Whether the command passes.
+    pub clean: bool,
+}
+
+/// Compares all stacks, and renders each for the `view`. Fails if one cannot be read.
+pub(super) fn compare_all(
+    pairs: Vec<Pair>,
+    rest: &Remainder,
+    (args, global): (&Arguments, &Global),
+    view: View,
+    colors: bool,
+) -> Result<Changes, Error> {
+    let format = PlanFormat::from(args.format);
+    let is_saved = args.output.is_some() || args.check.is_some();
     let is_only = pairs.len() == 1;
     let is_shown = format == PlanFormat::Json || is_only;
     let if_same = match () {
@@ -103,21 +139,9 @@ pub(super) fn run(
         };
         stacks.push(stack.labeled(label));
     }
-    if is_saved && !saved::check_and_save(args, &saved::of_several(&as_json)?)? {
-        return Ok(Outcome::Findings);
-    }
     clean &= !(args.exit_code && stacks.iter().any(StackChange::is_gone));
-    if !(global.quiet && clean && format == PlanFormat::Human) {
-        let is_human = format == PlanFormat::Human;
-        let out = if is_human { terminal.text() } else { terminal.out() };
-        stacks.iter_mut().take(1).for_each(|it| it.add_remainder(&rest.gaps, &rest.findings));
-        let overview = Overview { stacks: &stacks };
-        match undeclared {
-            None => overview.write(format, view, out)?,
-            Some(it) => overview.json_with_standalone(&it.stacks, &it.services, out)?,
-        }
-    }
-    Ok(if clean { Outcome::Clean } else { Outcome::Findings })
+    stacks.iter_mut().take(1).for_each(|it| it.add_remainder(&rest.gaps, &rest.findings));
+    Ok(Changes { stacks, as_json, clean })
 }
 
 /// Prints how the swarm differs from the files. A deploy that would fail fails even without `--exit-code`.

@@ -11,14 +11,14 @@ mod sides;
 
 pub(super) use arguments::Arguments;
 
-use crate::cli::args::Global;
+use crate::cli::args::{self, Global};
 use crate::cli::diff::compare::{Compared, IfSame, compare};
 use crate::cli::diff::sides::sides;
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::project::Projects;
 use crate::cli::terminal::Terminal;
-use crate::output::{PlanFormat, Reviewed};
+use crate::output::{GateReport, PlanFormat, Reviewed, View};
 
 pub(super) fn run(
     mut args: Arguments,
@@ -59,4 +59,20 @@ pub(super) fn run(
         Compared::Refused(_) if !is_excused => Outcome::Findings,
         _ => Outcome::Clean,
     })
+}
+
+/// Puts the comparison into the report of a CI job. Fails if a side cannot be read.
+pub(super) fn for_gate(
+    mut args: Arguments,
+    global: &Global,
+    report: &mut GateReport,
+) -> Result<(), Error> {
+    args.format = args::PlanFormat::Markdown;
+    let sides = sides(&args, &mut Projects::new(global)?, global)?;
+    report.has_edit = sides.rest.gaps.iter().next().is_some()
+        || sides.pairs.iter().any(|it| it.effect.as_ref().is_none_or(|it| it.is_touched));
+    let changes =
+        many::compare_all(sides.pairs, &sides.rest, (&args, global), View::default(), false)?;
+    (report.stacks, report.fails) = (changes.stacks, !changes.clean);
+    Ok(())
 }

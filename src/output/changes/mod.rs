@@ -27,6 +27,7 @@ mod words;
 
 pub(super) use draft_edits::DraftEdits;
 pub use line::service_lines;
+pub(crate) use overview::GateReport;
 pub use overview::{Overview, StackChange};
 pub(crate) use review::{Refusal, Review, Reviewed};
 pub use view::View;

@@ -1,8 +1,10 @@
 //! The output of `diff` for several stacks.
 
+mod gate;
 mod json;
 mod stack;
 
+pub(crate) use gate::GateReport;
 pub use stack::StackChange;
 
 use std::io;
@@ -43,8 +45,10 @@ impl Overview<'_> {
                 &self.gaps().all,
                 out,
             ),
-            (PlanFormat::Markdown, _) => write!(out, "{}", self.markdown(view)),
-            (PlanFormat::Human, _) => self.human(view, out),
+            (PlanFormat::Markdown, _) => {
+                write!(out, "{}", self.markdown(&self.body(view), view).into_text())
+            }
+            (PlanFormat::Human, _) => self.human(&self.body(view), view, out),
         }
     }
 
@@ -96,19 +100,19 @@ impl Overview<'_> {
         body
     }
 
-    fn markdown(&self, view: View) -> String {
+    fn markdown(&self, body: &Body, view: View) -> Comment {
         let (mut comment, mut end) = (Comment::default(), self.gaps().markdown(view));
         if let Some(text) = self.untouched(view) {
             end.extend(["\n", &plain(Sign::Fails.sign()), " ", &with_code(&text), "\n"]);
         }
         comment.end_with(end);
         let plans: Vec<_> = self.described(view).into_iter().map(|it| &it.plan).collect();
-        markdown::body(&self.body(view), None, &plans, view, &mut comment);
-        comment.into_text()
+        markdown::body(body, None, &plans, view, &mut comment);
+        comment
     }
 
-    fn human(&self, view: View, out: &mut dyn WriteColor) -> io::Result<()> {
-        human::body(&self.body(view), None, view, out)?;
+    fn human(&self, body: &Body, view: View, out: &mut dyn WriteColor) -> io::Result<()> {
+        human::body(body, None, view, out)?;
         self.described(view).iter().try_for_each(|it| out.write_all(&it.problems))?;
         let same = self.stacks.iter().filter(|it| view.unchanged && it.is_unremarkable());
         let same: Vec<&str> = same.map(StackChange::label).collect();

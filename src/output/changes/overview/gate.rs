@@ -1,0 +1,182 @@
+//! The one report of a CI job: the changes with their findings, and then the other findings of `check`.
+
+use std::io;
+use std::path::PathBuf;
+
+use rustc_hash::{FxHashMap, FxHashSet};
+use swarm_plan_core::source::{Sources, Span};
+use termcolor::WriteColor;
+
+use crate::deploy::full_path;
+use crate::output::changes::View;
+use crate::output::changes::body::Body;
+use crate::output::changes::overview::{Overview, StackChange};
+use crate::output::changes::problem::Problem;
+use crate::output::signs::Sign;
+use crate::output::{
+    CheckFormat, CheckView, Checked, Mark, ShownConcern, counted, place, pull_request,
+    without_secrets,
+};
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::finding::Finding;
+
+/// What `check` and `diff` both know of a finding: its rule, its file and its line.
+type Key = (&'static str, PathBuf, usize);
+
+/// The listed findings of one stack of `check`.
+type Listed<'a> = (&'a Sources, &'a mut Vec<Diagnostic>, &'a mut Vec<Mark>);
+
+fn key_of(finding: &Diagnostic, sources: &Sources) -> Key {
+    let (line, _) = place(sources, finding.span, finding.span.start());
+    (finding.rule, full_path(sources.get(finding.span.source).name.as_ref()), line)
+}
+
+fn key_of_concern(concern: &ShownConcern) -> Key {
+    (concern.rule, full_path(concern.path.as_ref()), concern.line)
+}
+
+/// The changes of a CI job, and its verdict.
+pub(crate) struct GateReport {
+    /// Empty if there is no base, or the comparison has failed.
+    pub stacks: Vec<StackChange>,
+    /// Whether the change edits an input of a stack, even to no effect.
+    pub has_edit: bool,
+    pub fails: bool,
+    /// Whether something could not be read.
+    pub is_incomplete: bool,
+    fail_on: Severity,
+    /// The findings that the changes show.
+    shown: FxHashSet<Key>,
+}
+
+impl GateReport {
+    pub(crate) fn new(fail_on: Severity) -> Self {
+        let (stacks, shown) = Default::default();
+        Self { stacks, has_edit: false, fails: false, is_incomplete: false, fail_on, shown }
+    }
+
+    /// Gives each finding one level in both reports, adds those to `checked` that only the changes have, and decides.
+    pub(crate) fn join(&mut self, mut checked: Vec<Listed>) {
+        let mut places: FxHashMap<Key, Vec<(usize, usize)>> = FxHashMap::default();
+        for (stack, (sources, findings, _)) in checked.iter().enumerate() {
+            for (at, finding) in findings.iter().enumerate() {
+                places.entry(key_of(finding, sources)).or_default().push((stack, at));
+            }
+        }
+        let mut problems: Vec<&mut Problem> = Vec::new();
+        for StackChange { content, loose, is_untouched, .. } in &mut self.stacks {
+            let own = (!*is_untouched).then_some(content);
+            problems.extend(loose.iter_mut().chain(own).flat_map(|it| &mut it.problems));
+        }
+        for Problem { sign, finding, .. } in problems.iter_mut().map(|it| &mut **it) {
+            let Some(concern) = finding else { continue };
+            let key = key_of_concern(concern);
+            // `check` lists a conflict on one side only.
+            if !places.contains_key(&key) && concern.is_new && concern.copies.conflict.is_none() {
+                places.insert(key.clone(), add(concern, &mut checked).into_iter().collect());
+            }
+            let same = places.get(&key).into_iter().flatten().min_by_key(|(stack, at)| {
+                let (_, findings, _) = &checked[*stack];
+                findings[*at].message().to_string() != concern.message
+            });
+            if let Some((stack, at)) = same {
+                let (_, findings, _) = &mut checked[*stack];
+                concern.severity = concern.severity.max(findings[*at].severity);
+                findings[*at].severity = concern.severity;
+                if concern.severity >= self.fail_on {
+                    (*sign, concern.breaks) = (Sign::Fails, true);
+                }
+            }
+            self.shown.insert(key);
+        }
+        let mut findings = checked.iter().flat_map(|(_, findings, _)| findings.iter());
+        self.fails |= findings.any(|it| it.severity >= self.fail_on);
+        if !self.fails {
+            for problem in problems {
+                problem.sign = problem.sign.min(Sign::Risk);
+            }
+        }
+    }
+
+    /// Whether the change has to do with a stack, or may have.
+    pub(crate) fn is_touched(&self) -> bool {
+        self.has_edit || self.stacks.is_empty() || self.is_incomplete || !self.shown.is_empty()
+    }
+
+    /// Writes the report to the `log`, and returns it as Markdown. `check` has all findings.
+    pub(crate) fn write(&self, check: CheckView, log: &mut dyn WriteColor) -> io::Result<String> {
+        let others_of = |stack: &Checked| {
+            let mut findings = without_secrets(stack);
+            findings.retain(|it| {
+                it.severity >= check.least && !self.shown.contains(&key_of(it, stack.sources))
+            });
+            findings
+        };
+        let findings: Vec<_> = check.stacks.iter().map(others_of).collect();
+        let stacks = check.stacks.iter().zip(&findings);
+        let stacks: Vec<_> =
+            stacks.map(|(it, diagnostics)| Checked { diagnostics, ..*it }).collect();
+        let others = CheckView { stacks: &stacks, ..check };
+        let levels = findings.iter().flatten().map(|it| it.severity);
+        let failing: Vec<_> = levels.clone().filter(|it| *it >= self.fail_on).collect();
+
+        let (overview, view) = (
+            Overview { stacks: &self.stacks },
+            View { width: Some(check.width), ..View::default() },
+        );
+        let mut body = overview.body(view);
+        self.add_verdict(&mut body, &failing);
+        overview.human(&body, view, log)?;
+        let mut comment = overview.markdown(&body, view);
+        if levels.clone().next().is_some() {
+            let title = format!("Other findings: {}", counted(levels));
+            writeln!(log, "\n{title}")?;
+            CheckFormat::Short.write(others, log)?;
+            pull_request::add_findings(others, &title, failing.is_empty(), &mut comment);
+        }
+        Ok(comment.into_text())
+    }
+
+    /// Makes the first line agree with the result of the job. `failing` has the levels of the other findings that fail it.
+    fn add_verdict(&self, body: &mut Body, failing: &[Severity]) {
+        let line = &mut body.headline;
+        if self.stacks.is_empty() {
+            line.sign = Sign::Risk;
+            "could not compare with a base, so the changes are not checked"
+                .clone_into(&mut line.text);
+        }
+        if line.sign != Sign::Fails && !failing.is_empty() {
+            line.text =
+                format!("{}; the job fails for {}", line.text, counted(failing.iter().copied()));
+        }
+        if self.is_incomplete {
+            line.text += "; the log of the job says what cannot be read";
+        }
+        if self.fails || self.is_incomplete {
+            line.sign = Sign::Fails;
+        }
+    }
+}
+
+/// Adds a finding to the first stack that has its file. Returns the indexes of that stack and of the finding.
+fn add(concern: &ShownConcern, checked: &mut [Listed]) -> Option<(usize, usize)> {
+    checked.iter_mut().enumerate().find_map(|(stack, (sources, findings, marks))| {
+        let (id, source) = sources.all().find(|(_, it)| it.name == concern.path)?;
+        let lines = source.text.split_inclusive('\n').take(concern.line.saturating_sub(1));
+        let start: usize = lines.map(str::len).sum();
+        let end = start + source.text[start..].lines().next().map_or(0, str::len);
+        let mut finding = Diagnostic::new(
+            concern.rule,
+            concern.severity,
+            Span::new(id, start, end),
+            &concern.message,
+        );
+        if let Some(help) = &concern.help {
+            finding.help(help);
+        }
+        let (finding, mark) = Mark::split(Finding::new(finding));
+        findings.push(finding);
+        marks.push(Mark { is_new: true, harm: concern.harm, ..mark });
+        Some((stack, findings.len() - 1))
+    })
+}
