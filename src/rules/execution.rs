@@ -28,7 +28,15 @@ pub(super) struct ShellScript<'a> {
 
 /// Returns the files that the container of a service executes when it starts.
 pub(super) fn programs(service: &Service) -> Vec<Program<'_>> {
-    let is_script = |it: &Text| it.value.rsplit('.').next() == Some("sh");
+    let is_script = |it: &Text| match it.value.rsplit_once('.') {
+        Some((_, ending)) => matches!(ending, "sh" | "bash" | "py"),
+        None => {
+            !is_shell(&it.value)
+                && it.starts_with('/')
+                && !it.starts_with("/etc/")
+                && !it.starts_with("/run/")
+        }
+    };
     let is_launcher =
         |it: &Text| it.value.rsplit('/').next().is_some_and(|it| LAUNCHERS.contains(&it));
     let command = service.command.iter().flatten().next();
@@ -36,13 +44,14 @@ pub(super) fn programs(service: &Service) -> Vec<Program<'_>> {
         // Docker's official images execute a script that they get. Any other file may be their configuration.
         let is_official = image(service)
             .is_some_and(|it| !repository(&it.value).trim_start_matches("library/").contains('/'));
-        let word = command.filter(|it| is_script(it) || it.value.contains("bin/"));
+        let word = command.filter(|it| is_script(it));
         return word.map(|word| Program { word, is_certain: is_official }).into_iter().collect();
     }
     let first =
         command_line(service).find(|it| !it.is_empty() && !it.starts_with('-') && !is_launcher(it));
     // A start script usually ends with `exec "$@"`.
-    let passed = command.filter(|it| is_script(it) && first.is_some_and(is_script));
+    let passed = command
+        .filter(|it| is_script(it) && first.is_some_and(|it| is_script(it) && it.contains('.')));
     let first = first.map(|word| Program { word, is_certain: true });
     first.into_iter().chain(passed.map(|word| Program { word, is_certain: false })).collect()
 }

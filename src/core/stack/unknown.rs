@@ -40,6 +40,11 @@ pub struct Unknown {
 }
 
 impl Unknown {
+    /// Whether the name of an object comes from a key with a mark.
+    pub(crate) fn has_mark(&self, name: &str) -> bool {
+        self.marks.iter().any(|it| name.contains(&super::marks::masked(it)))
+    }
+
     /// Whether Docker gets these files as they are, and no others.
     pub fn is_final(&self) -> bool {
         self.partial.is_none() && self.steps.is_empty()

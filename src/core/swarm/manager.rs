@@ -81,13 +81,18 @@ pub fn refusals(stack: &Stack, specs: &Specs) -> Vec<Problem> {
     stack.without_given(found)
 }
 
-/// Returns whether a name is too long only because of a guessed stack name.
+/// Returns whether a name is refused only because of a guessed stack name, or of a mark in its key.
 pub(crate) fn is_from_guessed_name(
     stack: &Stack,
     refusal: &Refusal,
     name: &str,
     labels: &BTreeMap<String, String>,
 ) -> bool {
+    if matches!(refusal.reason, Refused::ServiceName(_) | Refused::ObjectName(..))
+        && stack.unknown.has_mark(name)
+    {
+        return true;
+    }
     let limit = match refusal.reason {
         Refused::ServiceName(NameFault::TooLong) => 63,
         Refused::ObjectName(_, NameFault::TooLong) => 64,

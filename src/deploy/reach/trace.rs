@@ -200,12 +200,7 @@ impl<'a> Trace<'a> {
         let is_named = self.stations.contains_key(file);
         !self.unknowns.env_files.contains(file)
             && self.stations.iter().any(|(script, station)| {
-                let names = |text: &str| {
-                    is_named
-                        && text.lines().any(|it| {
-                            self.reach.ways().named(script, it).iter().any(|it| *it == file)
-                        })
-                };
+                let names = |text: &str| is_named && self.names_file(script, text, file);
                 let is_above = |word: &String| {
                     ["", path::folder(script)].iter().any(|it| {
                         Path::new(path::folder(file)).starts_with(Path::new(it).join(word))
@@ -246,6 +241,18 @@ impl<'a> Trace<'a> {
             })
     }
 
+    /// Whether a text of `script` names a file, or runs a script that does.
+    fn names_file(&self, script: &str, text: &str, file: &str) -> bool {
+        let named = |script: &str, text: &str| {
+            text.lines().flat_map(|it| self.reach.ways().named(script, it)).collect::<Vec<_>>()
+        };
+        named(script, text).into_iter().any(|other| {
+            let helper = self.stations.get(other).filter(|it| it.is_script && other != script);
+            other == file
+                || helper.is_some_and(|it| named(other, &it.texts[1]).iter().any(|it| *it == file))
+        })
+    }
+
     /// Whether a setting is one of a variable that the stack does not use itself, as `FILE` in `TAG=$(cat $FILE)`.
     fn is_derived(&self, setting: &str) -> bool {
         words(setting).next().is_some_and(|(_, name)| {
@@ -257,6 +264,12 @@ impl<'a> Trace<'a> {
     fn may_be_loaded(&self, file: &str, station: &Station) -> bool {
         let Unknowns { variables, lacks_source, products, env_files, service_files, .. } =
             self.unknowns;
+        // A template has the name of its result, and one more ending.
+        if path::name(file).rsplit_once('.').is_some_and(|(name, _)| products.contains(name))
+            && !is_illustration(file)
+        {
+            return true;
+        }
         if station.is_script || is_content(file) {
             // Only the commands of shells and pipelines can be told apart.
             let [_, text] = self.reach.versions(file).texts(|_| true);
@@ -334,21 +347,37 @@ fn has_own_variables(text: &str) -> bool {
         && !text.contains("script:")
 }
 
-/// Splits a script into its pipelines of commands, without the YAML keys in front of them.
+/// Splits a script into its pipelines of commands, without the YAML keys in front of them. An input of an action
+/// counts as its argument, unless the action prepares the runner or builds an image.
 fn commands(text: &str) -> Vec<String> {
     let text = text.replace("\\\n", " ");
-    let lines = text.lines().map(|it| it.trim_start_matches([' ', '\t', '-', '@']));
-    let lines =
-        lines.filter(|it| !it.starts_with("name:")).map(|line| match line.split_once(": ") {
-            Some((key, rest)) if !key.contains(' ') && !key.contains(".y") => {
-                rest.trim_matches(['"', '\'', '[', ']'])
+    let (mut found, mut action) = (Vec::new(), "");
+    for line in text.lines().map(str::trim_start) {
+        if line.starts_with("- ") {
+            action = "";
+        }
+        let line = line.trim_start_matches([' ', '-', '@']);
+        let (key, value) = line
+            .split_once(": ")
+            .filter(|(key, _)| !key.contains(' ') && !key.contains(".y"))
+            .unwrap_or(("", line));
+        match key {
+            "uses" if !["actions/", "docker/", "setup"].iter().any(|it| value.contains(it)) => {
+                action = value
             }
-            _ => line,
-        });
-    lines
-        .flat_map(|it| it.split(" && "))
-        .map(|it| it.split_whitespace().collect::<Vec<_>>().join(" "))
-        .collect()
+            "uses" | "name" => {}
+            _ => found.extend(value.split(" && ").map(|command| {
+                let program = if key.is_empty() { "" } else { action };
+                program
+                    .split_whitespace()
+                    .take(1)
+                    .chain(command.split_whitespace())
+                    .collect::<Vec<_>>()
+                    .join(" ")
+            })),
+        }
+    }
+    found
 }
 
 /// Whether a command gives arguments to a program that is not known only to read.

@@ -262,6 +262,7 @@ pub(super) fn take_refuted(
         let [file] = &found.stack.files[..] else { return false };
         found.facts.evidence == Evidence::Resembles
             && found.facts.method.pipeline.is_none()
+            && found.facts.unknown.steps.is_empty()
             && (has_clear && !is_clear(file) || has_likely && !is_for_swarm(file))
             && needs_compose(world, file)
     });

@@ -1,5 +1,6 @@
 //! Finds the file that a deploy command names, without mistaking a file of the same name for it.
 
+use crate::repository::project::kind::{Kind, kind};
 use crate::repository::project::path;
 use crate::repository::project::placeholder;
 use crate::repository::project::script_facts::DeployCommand;
@@ -43,13 +44,18 @@ pub(super) fn find(
         return found;
     }
     let is_local = !deploy.is_document && deploy.trail.host.is_none();
-    let is_ignored = is_local && world.tree.texts.is_ignored(&world.tree.path(&literal));
-    if !is_ignored && !world.has_folder(path::folder(&literal)) {
+    // A script at the root has no other directory to run in.
+    let is_at_root = source.folders.iter().all(String::is_empty)
+        && matches!(kind(&deploy.path), Some(Kind::Shell | Kind::Make))
+        && placeholder::is_known(wanted);
+    let is_absent =
+        is_local && (is_at_root || world.tree.texts.is_ignored(&world.tree.path(&literal)));
+    if !is_absent && !world.has_folder(path::folder(&literal)) {
         return found;
     }
     let script = world.tree.text(&deploy.path).unwrap_or_default();
     let downloads = |line: &str| is_download(line) && line.contains(path::name(&literal));
-    let is_made_here = is_ignored
+    let is_made_here = is_absent
         || is_generated(world, &literal)
         || !deploy.is_document && script.lines().any(downloads);
     let relative = path::join("", &placeholder::settled(wanted).unwrap_or_default());

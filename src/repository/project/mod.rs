@@ -93,7 +93,7 @@ use crate::repository::project::heuristics::RepositoryContext;
 use crate::repository::project::kind::Kind;
 use crate::repository::project::read::ClassifiedFiles;
 use crate::repository::project::script::Script;
-use crate::repository::project::script_facts::ScriptFacts;
+use crate::repository::project::script_facts::{DeployCommand, ScriptFacts};
 
 use crate::repository::project::world::{Among, World};
 
@@ -145,6 +145,7 @@ fn discover(tree: &Tree) -> Discovery {
         guessed.into_iter().map(|it| with_comment(world, it)).collect()
     });
 
+    steps::add_to_guesses(&world, &facts, &gaps, &mut stacks);
     left_out.extend(heuristics::take_refuted(&world, &context, &mut stacks));
     left_out.sort_by(|a, b| a.path.cmp(&b.path));
     complete_stacks(&world, &facts, &tools, &context, &mut stacks);
@@ -159,6 +160,7 @@ fn discover(tree: &Tree) -> Discovery {
     let scripts =
         scripts.into_iter().chain(possible_callers).filter(|it| it.kind != Kind::Document);
     let scripts = scripts.map(|it| (it.path, it.text)).collect();
+    let gaps = gaps.iter().map(|it| DeployGap::of(&world, &facts, it)).collect();
     let overview = Overview { files: tree.files.clone(), scripts, gaps };
     let absent = absent::find(&world, &facts, &stacks);
     Discovery { stacks, left_out, nodes, given_up, absent, overview }
@@ -228,10 +230,10 @@ type MissingBases = BTreeMap<String, String>;
 
 /// Resolves the deploy commands to candidates for stacks. Also returns the commands that lead to no file, and all
 /// that lead to no stack.
-fn resolve_deploys(
+fn resolve_deploys<'f>(
     world: &World,
-    facts: &ScriptFacts,
-) -> (Vec<Discovered>, MissingBases, Vec<GivenUp>, Vec<DeployGap>) {
+    facts: &'f ScriptFacts,
+) -> (Vec<Discovered>, MissingBases, Vec<GivenUp>, Vec<&'f DeployCommand>) {
     let mut gaps = Vec::new();
     let (mut stacks, mut missing_bases) = (Vec::new(), MissingBases::new());
     // A command can be reached in several ways.
@@ -243,7 +245,7 @@ fn resolve_deploys(
         *is_lost.entry((&deploy.path, deploy.line)).or_insert(true) &=
             !has_files && deploy.evidence == Evidence::Deployed;
         if deploy.evidence == Evidence::Deployed && resolved.deployments.is_empty() {
-            gaps.push(DeployGap::of(world, facts, deploy));
+            gaps.push(deploy);
         }
         stacks.extend(resolved.deployments);
         for (files, missing) in resolved.incomplete {

@@ -327,6 +327,7 @@ impl ScriptFacts {
     /// Records that a program that is not understood gets a word, if that can be the path of a stack file.
     pub(super) fn unread_step(&mut self, state: &State, program: &str, word: &str) {
         let path = word.rsplit('=').next().unwrap_or(word).trim_end_matches('/');
+        self.builds.rewrite(path);
         let is_path = word.contains(".y") || word.contains('/') || !placeholder::is_known(word);
         if is_path && !self.is_example && !path.contains(' ') && self.budget.spend(256 + path.len())
         {

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use memchr::memmem;
 use swarm_plan_core::source::SourceId;
 use swarm_plan_core::stack::assumed_nodes::text_shows_second_node as shows_second_node;
+use swarm_plan_core::stack::keys::SERVICE;
 use swarm_plan_core::yaml::{self, Entry, Map, Node, Value};
 
 use crate::repository::project::marks::{marks, template_marks};
@@ -209,7 +210,8 @@ impl StackFile {
         }
         let document = yaml::parse(SourceId::default(), text);
         let is_service = |it: &Node| {
-            it.get("image").and_then(Node::as_text).is_some() && it.get("script").is_none()
+            it.get("image").and_then(Node::as_text).is_some()
+                && script::entries(Some(it)).iter().all(|it| SERVICE.key(&it.key.text).is_some())
         };
         let has_services = |it: &Entry| {
             it.key.text == "services"

@@ -2,10 +2,11 @@
 //!
 //! Only the harmless programs are listed. Any other may change each file that it gets.
 
+use crate::repository::project::facts::Discovered;
 use crate::repository::project::script_facts::{DeployCommand, Moment, ScriptFacts};
 use crate::repository::project::shell::{Processing, Source, substitutions};
 use crate::repository::project::words::words;
-use crate::repository::project::world::World;
+use crate::repository::project::world::{World, is_specific};
 use crate::repository::project::{path, placeholder, writes};
 
 /// Programs and modules of Ansible that leave the content of their files as it is.
@@ -16,6 +17,9 @@ const READERS: &str = ": [ [[ base64 cat cd chgrp chmod chown cmp cp curl cut di
 /// Words in the name of a program, subcommand or action that say the same.
 const READING: &str = "artifact cache check checkout checkov conftest copy error host info log path \
     paths rsync scan scp sftp ssh sshpass test upload validate verify warn";
+
+/// The most deploys without a stack whose steps are searched.
+const MAX_GAPS: usize = 16;
 
 /// A command that gets a file or a directory, and may change it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -74,7 +78,7 @@ pub(super) fn before(
         };
         files.iter().any(|it| writes::refers_to(world, source, it) || is_above(it))
             || processing.saved_as.iter().any(|it| it == path::name(&source.path))
-            || !placeholder::is_known(&source.path) && deploy.paths().any(|it| *it == source.path)
+            || !is_specific(&source.path) && deploy.paths().any(|it| *it == source.path)
     };
     let steps =
         facts.steps.iter().filter(|it| it.moment.before(deploy).is_some() && gets_file(&it.file));
@@ -83,4 +87,20 @@ pub(super) fn before(
     let mut programs: Vec<_> = programs.map(|it| placeholder::shown(it)).collect();
     programs.dedup();
     programs
+}
+
+/// Gives the stacks without a command the steps of the deploys that have no stack, which may be made from them.
+pub(super) fn add_to_guesses(
+    world: &World,
+    facts: &ScriptFacts,
+    gaps: &[&DeployCommand],
+    stacks: &mut [Discovered],
+) {
+    for found in stacks.iter_mut().filter(|it| it.facts.routes.is_empty()) {
+        let mut all = gaps
+            .iter()
+            .take(MAX_GAPS)
+            .map(|it| before(world, facts, it, &found.stack.files, &found.processing));
+        found.facts.unknown.steps = all.find(|it| !it.is_empty()).unwrap_or_default();
+    }
 }

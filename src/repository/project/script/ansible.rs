@@ -8,9 +8,11 @@ use crate::repository::project::path;
 use crate::repository::project::placeholder;
 use crate::repository::project::script::budget::Budget;
 use crate::repository::project::script::scope::expressions;
+use crate::repository::project::script::{calls, read_script};
 use crate::repository::project::script::{flag, scalar};
 use crate::repository::project::script_facts::{Place, ScriptFacts, Wanted};
 use crate::repository::project::shell::{FileEdit, Output, Source, State};
+use crate::repository::project::world::World;
 
 /// The stack that one task deploys.
 pub(super) struct Task {
@@ -135,4 +137,36 @@ pub(super) fn record_write(
     if written("dest").is_some() {
         facts.made(place, state.source(&target), from);
     }
+}
+
+/// Returns the group of a pattern of hosts, such as `managers` for `managers[0]`. `all` can be any.
+pub(super) fn group(hosts: &str) -> Option<String> {
+    hosts
+        .trim_matches([' ', '"', '\''])
+        .split('[')
+        .next()
+        .filter(|it| !matches!(*it, "" | "all"))
+        .map(str::to_owned)
+}
+
+/// Returns the group on which the playbooks run the role in a directory, if they agree on one.
+pub(super) fn group_of_role(world: &World, role: &str, budget: &Budget) -> Option<String> {
+    let top = path::folder(path::folder(role));
+    let files = world
+        .below(top, false)
+        .filter(|it| matches!(path::folder(it), "" | "playbooks") && it.contains(".y"));
+    let texts = files.filter_map(|it| read_script(world.tree, &path::join(top, it)));
+    let mut groups = Vec::new();
+    for text in texts.take_while(|it| budget.spend(it.len())) {
+        let plays = text.split("\n- ").filter(|it| {
+            it.split_once("role").is_some_and(|(_, roles)| calls(roles, path::name(role)))
+        });
+        groups.extend(
+            plays
+                .filter_map(|it| it.split_once("hosts:")?.1.lines().next())
+                .map(|it| group(&expressions(it))),
+        );
+    }
+    groups.dedup();
+    if groups.len() == 1 { groups.pop()? } else { None }
 }

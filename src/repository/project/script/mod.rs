@@ -200,7 +200,7 @@ fn scalar(node: &Node) -> Option<String> {
 }
 
 /// Returns the entries of a mapping, or none for any other value.
-fn entries(node: Option<&Node>) -> &[Entry] {
+pub(super) fn entries(node: Option<&Node>) -> &[Entry] {
     node.and_then(Node::as_map).map_or(&[], |it| &it.entries)
 }
 

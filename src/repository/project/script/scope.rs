@@ -7,6 +7,7 @@ use swarm_plan_core::yaml::{Entry, Map, Node, Value};
 use crate::deployers::loaded::Syntax;
 use crate::repository::project::path;
 use crate::repository::project::placeholder;
+use crate::repository::project::script::ansible;
 use crate::repository::project::script::budget::{Budget, SEARCH};
 use crate::repository::project::script::matrix::{self, Row};
 use crate::repository::project::script::scalar;
@@ -14,6 +15,7 @@ use crate::repository::project::script::text::Dialect;
 use crate::repository::project::script::written::Written;
 use crate::repository::project::shell::Output;
 use crate::repository::project::shell::State;
+use crate::repository::project::steps::only_reads;
 use crate::repository::project::world::Among;
 use crate::repository::project::world::World;
 
@@ -71,11 +73,7 @@ impl Scope {
             "environment" if has(&["steps", "script", "uses"]) => {
                 self.state.trail.environment = Some(value);
             }
-            // `managers[0]` is in the swarm of `managers`, and `all` can be any.
-            "hosts" | "delegate_to" => {
-                self.state.trail.host =
-                    value.split('[').next().filter(|it| *it != "all").map(str::to_owned);
-            }
+            "hosts" | "delegate_to" => self.state.trail.host = ansible::group(&value),
             // The inputs of an action that runs a script over SSH.
             "host" if has(&["script", "command"]) => {
                 self.state.trail.host = Some(value);
@@ -142,8 +140,11 @@ impl Scope {
         }
         // A filter may remove the quotes, which GitHub would keep.
         let syntax = if written.is_changed { Syntax::Dotenv } else { Syntax::Lines };
+        let mut programs = written.processing.filters.iter().filter_map(|it| it.first());
+        let is_certain = is_certain
+            && programs.all(|it| matches!(it.as_str(), "sed" | "xargs") || only_reads(it, &[""]));
         for source in &written.sources {
-            let found = world.find(&source.folders, &source.path, Among::Files);
+            let found = world.find_without_namesakes(&source.folders, &source.path);
             match found.first().filter(|_| is_certain && placeholder::is_known(&source.path)) {
                 Some(file) => self.state.read_env_file(world, &file.path, syntax, budget),
                 None => Written { is_open: true, ..Written::default() }.apply(&mut self.state),

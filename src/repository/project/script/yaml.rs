@@ -54,6 +54,9 @@ pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFac
     }
     if let Some((role, _)) = script.path.rsplit_once("/tasks/") {
         state.variables.insert("role_path", &path::rooted(role));
+        if mentions_deploy(&script.text) || script.text.contains("docker_stack") {
+            state.trail.host = ansible::group_of_role(world, role, &facts.budget);
+        }
     }
     let is_taskfile = path::name(&script.path).to_ascii_lowercase().starts_with("taskfile");
     let has_final_values = is_taskfile || document.root.as_list().is_some();

@@ -51,6 +51,7 @@ pub(super) struct Simple {
 pub(super) enum Redirect {
     From(String),
     To(String),
+    Append(String),
     /// A redirection that does not affect the analysis, such as `2>&1`.
     Other,
     /// The lines of a here-document, or a here-string.

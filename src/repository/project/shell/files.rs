@@ -129,8 +129,20 @@ impl Runner<'_, '_> {
         let only_prints =
             matches!(program, "sed" | "yq" | "awk" | "envsubst") && !words.iter().any(is_option);
         if !is_in_place && !only_prints && !only_reads(program, words) {
-            for word in words {
-                self.facts.unread_step(state, program, word);
+            let script = words.first().filter(|it| {
+                is_own_program(program)
+                    && !program.contains('.')
+                    && it.contains('.')
+                    && !it.contains([' ', '='])
+                    && !is_yaml(it)
+            });
+            // The last word can be a directory, unless it is a target.
+            let folder = words
+                .last()
+                .filter(|_| !matches!(program, "make" | "just" | "task" | "npm"))
+                .map(|it| format!("{it}/"));
+            for word in words.iter().chain(&folder) {
+                self.facts.unread_step(state, script.map_or(program, |it| path::name(it)), word);
             }
         }
         if !is_in_place && !is_own_program(program) {

@@ -269,7 +269,8 @@ impl Parser<'_> {
                 Redirect::Here { at: number, text: String::new() }
             }
             "<" => Redirect::From(target),
-            ">" | ">>" | ">|" if !is_error => Redirect::To(target),
+            ">>" if !is_error => Redirect::Append(target),
+            ">" | ">|" if !is_error => Redirect::To(target),
             _ => Redirect::Other,
         })
     }

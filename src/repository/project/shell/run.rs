@@ -6,7 +6,6 @@ use std::rc::Rc;
 
 use rustc_hash::FxHashSet;
 
-use crate::repository::project::placeholder;
 use crate::repository::project::script::budget::{COMMAND, FOR_ALL_PATHS, FOR_ONE_PATH};
 use crate::repository::project::script_facts::{Place, ScriptFacts};
 use crate::repository::project::shell::command::{Command, Redirect};
@@ -14,6 +13,7 @@ use crate::repository::project::shell::condition::asks_for_stack;
 use crate::repository::project::shell::state::{Flow, Output, State};
 use crate::repository::project::shell::table::Table;
 use crate::repository::project::world::{World, has_glob};
+use crate::repository::project::{path, placeholder};
 
 /// The maximum number of paths through a script that are followed.
 const MAX_STATES: usize = 16;
@@ -243,6 +243,18 @@ impl<'w, 't> Runner<'w, 't> {
                     state.input = input.into();
                 }
                 Redirect::To(word) => made = Some(self.string(&mut state, word)),
+                Redirect::Append(word) => {
+                    let file = self.string(&mut state, word);
+                    // A stack file stays what is deployed, with lines that are not known.
+                    let is_stack = state
+                        .folders
+                        .iter()
+                        .any(|it| self.world.stack_files.contains_key(&path::join(it, &file)));
+                    if is_stack {
+                        self.facts.unread_step(&state, ">>", &file);
+                    }
+                    made = Some(if is_stack { "/dev/null".to_owned() } else { file });
+                }
                 Redirect::Other => {}
                 Redirect::Here { text, .. } => {
                     self.facts.budget.spend(text.len());
@@ -257,7 +269,12 @@ impl<'w, 't> Runner<'w, 't> {
     pub(super) fn deliver(&mut self, state: &mut State, printed: Output, made: Option<&str>) {
         match made {
             Some(path) => {
-                if printed.sources.is_empty() && path.contains(".y") {
+                if path.contains(".y")
+                    && !printed
+                        .sources
+                        .iter()
+                        .any(|it| it.path.contains(".y") || !placeholder::is_known(&it.path))
+                {
                     let program = printed.processing.filters.last().and_then(|it| it.first());
                     self.facts.unread_step(state, program.map_or(">", |it| it), path);
                 }
