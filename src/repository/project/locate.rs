@@ -44,16 +44,18 @@ pub(super) fn find(
         return found;
     }
     let is_local = !deploy.is_document && deploy.trail.host.is_none();
-    // A script at the root has no other directory to run in.
+    let script = world.tree.text(&deploy.path).unwrap_or_default();
+    // With a bare name, a script may be meant to run next to a copy of the file.
     let is_at_root = source.folders.iter().all(String::is_empty)
         && matches!(kind(&deploy.path), Some(Kind::Shell | Kind::Make))
-        && placeholder::is_known(wanted);
+        && placeholder::is_known(wanted)
+        && (literal.contains('/') || script.contains("dirname"));
     let is_absent =
         is_local && (is_at_root || world.tree.texts.is_ignored(&world.tree.path(&literal)));
     if !is_absent && !world.has_folder(path::folder(&literal)) {
         return found;
     }
-    let script = world.tree.text(&deploy.path).unwrap_or_default();
+
     let downloads = |line: &str| is_download(line) && line.contains(path::name(&literal));
     let is_made_here = is_absent
         || is_generated(world, &literal)

@@ -371,7 +371,12 @@ impl<'r, 't> Reader<'r, 't> {
             None => return,
         };
         let Some(program) = program.filter(|it| !only_reads(it, &[""])) else { return };
-        let inputs = inputs.entries.iter().filter_map(|it| it.node.as_text());
+        // Under one of these keys, the file is deployed.
+        let inputs = inputs
+            .entries
+            .iter()
+            .filter(|it| !KEYS.contains(&it.key.text.as_str()))
+            .filter_map(|it| it.node.as_text());
         for input in inputs.filter(|it| it.contains(".y") && !mentions_deploy(it)) {
             for word in expressions(input).split([',', '\n', ' ', '"', '\'']) {
                 self.facts.unread_step(&scope.state, program, word);

@@ -12,6 +12,7 @@ use crate::repository::project::shell::command::{Command, Redirect};
 use crate::repository::project::shell::condition::asks_for_stack;
 use crate::repository::project::shell::state::{Flow, Output, State};
 use crate::repository::project::shell::table::Table;
+use crate::repository::project::steps::is_understood;
 use crate::repository::project::world::{World, has_glob};
 use crate::repository::project::{path, placeholder};
 
@@ -269,13 +270,15 @@ impl<'w, 't> Runner<'w, 't> {
     pub(super) fn deliver(&mut self, state: &mut State, printed: Output, made: Option<&str>) {
         match made {
             Some(path) => {
+                let filter = printed.processing.filters.last();
                 if path.contains(".y")
+                    && !filter.is_some_and(|it| is_understood(it))
                     && !printed
                         .sources
                         .iter()
                         .any(|it| it.path.contains(".y") || !placeholder::is_known(&it.path))
                 {
-                    let program = printed.processing.filters.last().and_then(|it| it.first());
+                    let program = filter.and_then(|it| it.first());
                     self.facts.unread_step(state, program.map_or(">", |it| it), path);
                 }
                 self.facts.wrote(self.place, state, path, printed);
