@@ -7,12 +7,14 @@ mod guard;
 mod select;
 mod tree;
 
+use std::collections::BTreeSet;
+
 use swarm_plan_core::sentence::Sentence;
 use swarm_plan_core::source::{SourceId, Sources};
 
 use crate::analysis::Analysis;
 use crate::analysis::fix::select::Candidate;
-use crate::rules::framework::diagnostic::{Edit, Effect, Safety};
+use crate::rules::framework::diagnostic::{Diagnostic, Edit, Effect, Safety};
 
 /// The result of fixing a stack.
 #[derive(Debug)]
@@ -109,6 +111,33 @@ pub fn is_sound(
     let chosen = select::select(finding, &files, Safety::Unsafe);
     let Some(edits) = chosen.first().map(|it| &it.edits) else { return false };
     guard::check(before, &analyze(edits), &chosen).is_ok()
+}
+
+/// Like [`is_sound`] for all findings that `analyze` gives a fix. Returns those whose fix [`fix`] would make. Fixes that
+/// do not overlap are tried together.
+pub(crate) fn sound(
+    sources: &Sources,
+    files: &[SourceId],
+    analyze: &mut dyn FnMut(&mut Sources) -> Analysis,
+) -> Vec<Diagnostic> {
+    let mut fixer = Fixer { files, analyze, tries: MAX_TRIES };
+    let base = fixer.state(sources.clone());
+    let (mut untried, mut sound) = (base.analysis.diagnostics.clone(), Vec::new());
+    let findings = |fixes: &[Candidate]| -> BTreeSet<_> {
+        fixes.iter().flat_map(|it| &it.findings).copied().collect()
+    };
+    for _ in 0..MAX_ROUNDS {
+        let batch = select::select(&untried, files, Safety::Unsafe);
+        if batch.is_empty() {
+            break;
+        }
+        let mut round = Round { base: &base, accepted: Vec::new(), next: None };
+        fixer.accept_valid(&mut round, &batch, &mut Vec::new());
+        let (tried, accepted) = (findings(&batch), findings(&round.accepted));
+        let done = untried.extract_if(.., |it| tried.contains(&(it.rule, it.span)));
+        sound.extend(done.filter(|it| accepted.contains(&(it.rule, it.span))));
+    }
+    sound
 }
 
 /// One version of the sources and its analysis.

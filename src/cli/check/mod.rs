@@ -8,6 +8,7 @@ pub(super) mod hook;
 mod ineffective_overrides;
 mod left_out;
 mod novelty;
+mod offered_fixes;
 mod patch;
 mod repeated_options;
 mod stack_selection;
@@ -68,6 +69,14 @@ pub(super) fn run(
     let mut novelty = change
         .as_mut()
         .and_then(|it| novelty::mark(it, &mut stacks, &mut found, (args, compared_from)));
+    if fixer.is_none() {
+        let least = if CheckFormat::from(args.format).is_document() {
+            Severity::Hint
+        } else {
+            least_listed
+        };
+        offered_fixes::withdraw_unsound(&mut found, &stacks, least, novelty.is_some());
+    }
     errors.extend(found.unreadable.into_iter().map(|it| Error::from(it.1)));
     for error in &errors {
         terminal::complain(&error.to_string());
