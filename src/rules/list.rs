@@ -372,6 +372,7 @@ pub(super) const LIST: &[Entry] = &[
     refusal!(UNDEFINED_VOLUME),
     entry!(variables::unescaped_dollar),
     entry!(compose::unknown_capability),
+    entry!(references::unknown_host),
     refusal!(UNKNOWN_KEY),
     entry!(suppressions::unknown_rule_in_ignore),
     entry!(compose::unknown_stop_signal),

@@ -16,6 +16,7 @@ pub(super) mod script_with_windows_lines;
 pub(super) mod secret_file_path_mismatch;
 pub(super) mod tasks_of_no_service;
 pub(super) mod undefined_service;
+pub(super) mod unknown_host;
 mod unused;
 pub(super) mod unused_config;
 pub(super) mod unused_network;

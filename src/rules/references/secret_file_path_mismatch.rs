@@ -2,8 +2,8 @@
 //!
 //! ## Why
 //!
-//! Docker mounts each secret at `/run/secrets/` and its name or `target`. The program cannot find
-//! this file, and usually stops. Other paths that nothing mounts get a warning if the image is known to
+//! Docker mounts each secret at `/run/secrets/` and its name or `target`. A variable or a command names
+//! another file, so the program usually stops. Other paths that nothing mounts get a warning if the image is known to
 //! read the variable.
 //!
 //! ## Example
@@ -36,9 +36,11 @@
 //!
 //! Docker manual, "Manage sensitive data with Docker secrets". Reported in docker/docs#18651.
 
+use std::collections::BTreeSet;
+
 use swarm_plan_core::image::{known, reads_file};
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::{Field, has_unknown};
+use swarm_plan_core::stack::field::{Field, has_unknown, known_items};
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
 
@@ -47,6 +49,7 @@ use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::mounts::holds;
 use crate::rules::services::{command_line, image, is_official, named};
 use crate::rules::words::code;
 
@@ -56,7 +59,7 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::References,
     severity: Severity::Error,
     preset: Preset::Default,
-    check: Check::Service(check),
+    check: Check::Several(&[Check::Service(check), Check::Service(check_commands)]),
     covered_by: &[crate::rules::secrets::secret_path_as_value::RULE.id],
     ..Rule::USUAL
 };
@@ -69,7 +72,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             continue;
         };
         let path = value.value.as_str();
-        let is_secret = path.starts_with("/run/secrets/") && !path.ends_with('/');
+        let is_secret = path.starts_with(SECRETS) && !path.ends_with('/');
         let is_one = !path.contains([' ', ':', ',', ';', '{', '*']);
         let is_read = || is_unmounted(&variable.name, path, service, stack);
         let is_local = variable.name.ends_with("_FILE") && is_of_client(path, service, stack);
@@ -112,18 +115,95 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             let part = value.value.len();
             Patch::part(value.place, &(0..part), near)
         });
-        let help = match near {
-            Some(near) => format!("use {}", code(near)),
-            None => "add the secret to `secrets` of the service".to_owned(),
-        };
+
         let may_be_unread = !is_secret || !variable.name.value.to_lowercase().ends_with("file");
         let finding = found.draft().assuming_if(may_be_unread, Assumption::Likely).report(
             value,
             format!("{} does not have the secret file {}", named(service), code(path)),
         );
         finding
-            .help(help)
+            .help(help(near))
             .fix(Patch::risky(renamed, "use the path of the secret that the service has"));
+    }
+}
+
+/// The most paths of one service that are compared with its secrets.
+const MAX_PATHS: usize = 100;
+
+/// Checks the paths of secrets in the entrypoint, the command and the health check.
+fn check_commands(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    let test = service.healthcheck.iter().flat_map(|it| &it.test);
+    let words = || command_line(service).chain(test.clone());
+    if !words().any(|it| it.contains(SECRETS)) {
+        return;
+    }
+    let script = words().map(|it| it.as_str()).collect::<Vec<_>>().join(" ");
+    let mut reported = BTreeSet::new();
+    let paths = known_items(words()).flat_map(|word| secret_paths(word).map(move |it| (word, it)));
+    for (word, path) in paths.take(MAX_PATHS) {
+        let own: Vec<_> = service.secrets.iter().map(secret_path).collect();
+        if may_exist(service, path)
+            || own.iter().any(|it| holds(path, it))
+            || !reported.insert(path)
+            || is_optional(path, &script)
+        {
+            continue;
+        }
+        let name = file_name(path);
+        let is_declared = stack.secrets.iter().any(|it| it.name.value == name);
+        let near = service.secrets.iter().zip(&own).find(|(secret, it)| {
+            text(secret.source.as_ref()) == name
+                || !is_declared && is_same_secret(file_name(it), name)
+        });
+        found
+            .draft()
+            .assuming(Assumption::Likely)
+            .report(
+                word,
+                format!("{} does not have the secret file {}", named(service), code(path)),
+            )
+            .help(help(near.map(|(_, path)| path.as_str())));
+    }
+}
+
+/// The directory in which Docker mounts secrets.
+const SECRETS: &str = "/run/secrets/";
+
+/// Returns the paths of secrets that a word or a script has in full.
+fn secret_paths(text: &str) -> impl Iterator<Item = &str> {
+    let words = text.split(|it: char| it.is_whitespace() || "\"'`=<>()|&;,:@".contains(it));
+    words.filter(|word| {
+        word.starts_with(SECRETS)
+            && !word.ends_with(['/', '.'])
+            && word.chars().all(|it| it.is_alphanumeric() || "/._-".contains(it))
+    })
+}
+
+/// Whether a script tests for a file, creates it, or goes on without it.
+fn is_optional(path: &str, script: &str) -> bool {
+    script.match_indices(path).take(MAX_PATHS).any(|(at, _)| {
+        let before = script[..at].rsplit([';', '&', '|', '(', '\n']).next().unwrap_or_default();
+        let after = script[at + path.len()..]
+            .split([';', '&', '\n'])
+            .next()
+            .unwrap_or_default()
+            .trim_matches(['"', '\'', ' ']);
+        let has = |commands: &[&str]| before.split_whitespace().any(|it| commands.contains(&it));
+        before.trim_end_matches(['"', '\'', ' ']).ends_with('>')
+            || has(&[
+                "[", "[[", "test", "mkdir", "tee", "touch", "rm", "echo", "-out", "-keyout", "-o",
+            ])
+            || has(&["cp", "install", "ln", "mv"]) && after.is_empty()
+            || after.starts_with("2>")
+            || after.starts_with("||") && !after.contains("exit")
+            || after.starts_with('$')
+    })
+}
+
+fn help(meant: Option<&str>) -> String {
+    match meant {
+        Some(path) => format!("use {}", code(path)),
+        None => "add the secret to `secrets` of the service".to_owned(),
     }
 }
 

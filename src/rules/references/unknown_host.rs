@@ -1,0 +1,108 @@
+//! No service has the name of a host.
+//!
+//! ## Why
+//!
+//! A host without a domain is usually meant to be a service. Docker passes any other name to the name servers of the
+//! node, which rarely know it.
+//!
+//! ## Example
+//!
+//! ```yaml bad
+//! services:
+//!   web:
+//!     image: example/shop:4.2
+//!     environment: {STOCK_URL: "http://catalog:8000"}
+//!   store:
+//!     image: example/store:4.2
+//! ```
+//!
+//! ## Fix
+//!
+//! Write the name of a service, or the full name of a machine:
+//!
+//! ```yaml good
+//! services:
+//!   web:
+//!     image: example/shop:4.2
+//!     environment: {STOCK_URL: "http://store:8000"}
+//!   store:
+//!     image: example/store:4.2
+//! ```
+//!
+//! This is info, except in the change that adds it. It stays info if a stack that is not in the repository can have the name.
+//!
+//! ## Source
+//!
+//! Docker's manual, "Networking overview", on DNS services.
+
+use std::collections::BTreeSet;
+
+use swarm_plan_core::stack::Stack;
+
+use crate::rules::calls::{Call, Resolution};
+use crate::rules::framework::assumption::Assumption;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::subject::Subject;
+use crate::rules::words::code;
+
+pub(crate) const RULE: Rule = Rule {
+    id: "unknown-host",
+    summary: "no service has the name of a host",
+    group: Group::References,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Stack(check),
+    covered_by: &[
+        super::called_service_removed::RULE.id,
+        super::misspelt_host::RULE.id,
+        super::nginx_upstream_unresolved::RULE.id,
+    ],
+    is_of_absence: true,
+    ..Rule::USUAL
+};
+
+pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::BREAKS };
+
+fn check(stack: &Stack, found: &mut Findings) {
+    if stack.unknown.partial.is_some() {
+        return;
+    }
+    let mut reported = BTreeSet::new();
+    for call in found.calls().iter().filter(|it| it.is_connection()) {
+        if !matches!(call.resolution, Resolution::Missing | Resolution::Unseen)
+            || call.host.contains('.')
+            || !is_certainly_host(call, found)
+            || !reported.insert(&call.host)
+        {
+            continue;
+        }
+        found
+            .draft()
+            .about(Subject::named(&call.host))
+            .mild_unless_added()
+            .assuming_if(call.resolution == Resolution::Unseen, Assumption::Possible)
+            .report_call(
+                call,
+                format!(
+                    "{} calls {}, but no known service has that name",
+                    code(&call.caller.service),
+                    code(&call.host)
+                ),
+            )
+            .help("use the name of a service, or the full name of a machine outside the swarm");
+    }
+}
+
+/// Whether a word that names no service is still a host, unlike that of `--character-set-server=utf8mb4`.
+fn is_certainly_host(call: &Call, found: &Findings) -> bool {
+    if call.port.is_some() || call.file.is_some() {
+        return true;
+    }
+    if call.scheme.is_empty() {
+        let setting = call.setting.to_ascii_uppercase().replace('-', "_");
+        return setting.ends_with("_HOST") || setting == "PGHOST";
+    }
+    // A password with special characters can make the user of a URL look like its host.
+    !found.text(call.place.span).contains(&format!("//{}:", call.host))
+}
