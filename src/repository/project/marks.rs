@@ -103,6 +103,7 @@ pub(super) fn marks(text: &str) -> impl Iterator<Item = &str> {
         let inner = mark.strip_prefix("{{").map(|it| it.trim_start_matches(['-', ' ']));
         !inner.is_some_and(|inner| {
             SWARM_PLACEHOLDERS.iter().any(|it| inner.starts_with(it))
+                || [" .Service.", " .Node.", " .Task."].iter().any(|it| inner.contains(it))
                 || inner.starts_with('"') && !inner.contains(['|', '{'])
                 || inner.starts_with('.') && resembles_swarm(inner)
         })

@@ -31,6 +31,8 @@
 //!         - {from: cluster, ports: [4789/udp]}
 //! ```
 //!
+//! Without `from`, the source is unknown, and a port that Swarm needs is only info.
+//!
 //! ## Source
 //!
 //! [Open protocols and ports between the
@@ -71,6 +73,8 @@ fn check(deployment: &Deployment, found: &mut Findings) {
             continue;
         }
         for rule in firewall.allow.iter().filter(|it| is_anyone(&it.from.value)) {
+            // Such a rule may be that of a private network.
+            let lacks_source = rule.from.span().range().is_empty();
             for ports in &rule.ports {
                 let open = inner.iter().filter(|it| ports.value.covers(it));
                 let open: Vec<_> = open.map(Ports::to_string).collect();
@@ -78,9 +82,23 @@ fn check(deployment: &Deployment, found: &mut Findings) {
                     continue;
                 }
                 let are = if open.len() == 1 { "is" } else { "are" };
+                let list = open.join(", ");
+                let message = if lacks_source {
+                    format!("the inventory does not say who can reach {list}")
+                } else {
+                    format!("{list} {are} open to everyone")
+                };
+                // No node needs the API of another.
+                let doubt = if ports.value.covers(&Ports::Of(Transport::Tcp, 2375..=2375)) {
+                    Assumption::Likely
+                } else {
+                    Assumption::Possible
+                };
                 found
-                    .report(ports, format!("{} {are} open to everyone", open.join(", ")))
-                    .help("allow only the nodes, with `from: cluster`");
+                    .draft()
+                    .assuming_if(lacks_source, doubt)
+                    .report(ports, message)
+                    .help("allow only the nodes, with `{from: cluster, ports: [PORT]}`");
             }
         }
     }

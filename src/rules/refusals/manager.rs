@@ -61,7 +61,7 @@ pub(super) fn word(reporter: &mut ProblemReporter, reason: &Refused, other: Opti
         Refused::NameTaken { .. } => reporter.emit(
             &table::NAME_CONFLICT,
             "2 names differ only in upper and lower case",
-            "choose a different name for one of them",
+            "choose a different name for one of them; if that one is deployed, it stays in the swarm",
         ),
         Refused::Constraint(reason) => reporter.emit_with(&table::INVALID_CONSTRAINT, |found| {
             let site = found.site(problem.span);
@@ -199,7 +199,21 @@ fn condition(text: &str, reason: &Reason) -> Words {
             ("has a key that Swarm does not accept", "use a key such as `node.labels.zone`")
         }
     };
-    let help = if is_resource(text) { RESERVE } else { help };
+    let has = |words: [&str; 3]| words.iter().any(|it| text.to_lowercase().contains(it));
+    if has(["|", " or ", " in "]) {
+        return words(
+            "a constraint cannot offer a choice with \"or\"",
+            "give these nodes the same label, and write a constraint such as `node.labels.NAME == true`",
+        );
+    }
+    let help = match meant(text) {
+        _ if is_resource(text) => RESERVE.to_owned(),
+        _ if has(["&&", " and ", ", node."]) => {
+            "write each condition as an item of its own".to_owned()
+        }
+        Some(meant) if matches!(reason, Reason::Operator) => format!("write {}", code(&meant)),
+        _ => help.to_owned(),
+    };
     words(format!("constraint {} {what}", code(text)), help)
 }
 

@@ -192,6 +192,13 @@ fn other_type(
     found: &Findings,
 ) -> Words {
     let text = found.text(span);
+    let before = found.whole_text(span).get(..span.start()).unwrap_or_default();
+    if what == Type::Text
+        && before.trim_end_matches(' ').ends_with('\n')
+        && let Some(words) = missing_space(span, text, expected)
+    {
+        return words;
+    }
     let key = match specification::last_key(&violation.path) {
         Some(key) if matches!(violation.path.last(), Some(Segment::Index(_))) => {
             format!("an item of {}", code(key))
@@ -209,6 +216,35 @@ fn other_type(
         .fix(types::quoting(span, text, expected, what))
 }
 
+/// Describes lines such as `replicas:2` or `-80:80`, which YAML reads as one string.
+fn missing_space(span: Span, text: &str, expected: &[Type]) -> Option<Words> {
+    let is_list = text.starts_with('-');
+    if !expected.contains(&if is_list { Type::List } else { Type::Mapping }) {
+        return None;
+    }
+    let with_space = |line: &str| {
+        let (start, value) = line.split_at(line.find(if is_list { '-' } else { ':' })? + 1);
+        let key = start[..start.len() - 1].trim_start();
+        let is_key = key.starts_with(char::is_alphabetic)
+            && key.chars().all(|it| it.is_alphanumeric() || "_-.".contains(it));
+        let fits = if is_list { key.is_empty() } else { is_key };
+        (fits && !value.starts_with("//"))
+            .then(|| format!("{start} {}", value.trim_start_matches(' ')))
+    };
+    let lines: String = text.split_inclusive('\n').map(with_space).collect::<Option<_>>()?;
+    // The value may be a secret, so it is not repeated.
+    let (sign, start) =
+        if is_list { ("dash", "-") } else { ("colon", text.split_inclusive(':').next()?) };
+    let fix = Patch::risky(Some(Patch::raw(span, lines)), format!("add a space after the {sign}"));
+    Some(
+        words(
+            format!("a space is missing after the {sign}"),
+            format!("write {}", code(&format!("{start} VALUE"))),
+        )
+        .fix(fix),
+    )
+}
+
 fn help(violation: &Violation, expected: &[Type], found: Type, text: &str) -> String {
     let wants_text = expected.contains(&Type::Text);
     let wants_number = expected.iter().copied().all(types::is_number);
@@ -221,6 +257,10 @@ fn help(violation: &Violation, expected: &[Type], found: Type, text: &str) -> St
         }
         Type::Mapping if wants_text && key == Some("constraints") => {
             "write the constraint with `==` or `!=`, such as `node.role == manager`".to_owned()
+        }
+        Type::Mapping if wants_text && matches!(key, Some("labels" | "environment")) => {
+            "write an item of this list as `NAME=VALUE`, in quotes if it has a colon and a space"
+                .to_owned()
         }
         Type::Number | Type::Integer if wants_text => "put the value in quotes".to_owned(),
         Type::Text if wants_number && text.parse::<f64>().is_ok() => {

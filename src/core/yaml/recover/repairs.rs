@@ -161,13 +161,14 @@ pub(super) fn add_space(line: &Line) -> Option<Candidate> {
 pub(super) fn add_colon(line: &Line) -> Option<Candidate> {
     let word = line.text().trim();
     let (start, end) = (line.content(), line.content_end());
-    let below = line.below().next()?;
-    let edit = if below.indent() > line.indent() {
-        Edit::insert(end, ":")
-    } else if below.indent() == line.indent() && below.text().contains(':') {
-        Edit::blank(start, end)
-    } else {
-        return None;
+    let edit = match line.below().next() {
+        // The value of a key is never at the start of a line.
+        None if line.indent() == 0 => Edit::blank(start, end),
+        Some(below) if below.indent() > line.indent() => Edit::insert(end, ":"),
+        Some(below) if below.indent() == line.indent() && below.text().contains(':') => {
+            Edit::blank(start, end)
+        }
+        _ => return None,
     };
     let cause = Cause::MissingColon { start, end };
     (!word.is_empty() && is_word(word)).then(|| Candidate { edits: vec![edit], cause })

@@ -49,7 +49,11 @@ fn error(problem: &Problem) -> Option<Sentence> {
         // alone.
         _ if problem.is_told_with_others() => None,
         _ => {
-            let error = problem.answer()?.in_one_line().shortened();
+            let error = problem.answer()?.in_one_line();
+            // The start of a manager's error only names the protocol.
+            let error =
+                Sentence::new(error.split_once(" desc = ").map_or(&*error, |(_, reason)| reason))
+                    .shortened();
             Some(error).filter(|it| !it.is_empty())
         }
     }
