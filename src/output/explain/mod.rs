@@ -49,6 +49,8 @@ pub struct Entry {
     /// The remedy. A command for a manager starts with `{docker}`, and one for a single node with `docker`.
     #[serde(rename = "do")]
     todo: String,
+    /// What the remedy can cost, if it removes, restarts or moves something.
+    cost: Option<String>,
     /// The rule that detects this error in the stack file before a deploy.
     pub rule: Option<String>,
     /// The rules that `check` reports instead for some stack files with this message.
@@ -124,11 +126,13 @@ impl Entry {
         } else {
             format!("There are several possible causes. {}", causes.join(" "))
         };
+        let mut remedy = self.todo.replace("{docker}", &Command::client(swarm).to_string());
+        remedy.extend(self.cost.iter().flat_map(|it| [" ", it]));
         let explanation = Explanation {
             text: pattern::unquoted(text).to_owned(),
             means: fill(&self.means),
             why,
-            todo: fill(&self.todo.replace("{docker}", &Command::client(swarm).to_string())),
+            todo: fill(&remedy),
             rule: self.rule.as_deref(),
         };
         let condition = self.only.as_deref();
