@@ -16,6 +16,8 @@
 )]
 #![cfg_attr(not(unix), expect(dead_code, unused_imports, reason = "only Unix uses all helpers"))]
 
+#[cfg(unix)]
+mod advice;
 mod bad_input;
 #[cfg(unix)]
 mod check;

@@ -10,6 +10,7 @@ use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 
 use crate::deployers::command::{Command, SwarmSelection};
 use crate::output::{masked_task_error, missing_tasks};
+use crate::rules::advice::{Action, Workload};
 
 /// Returns the name of each such service, and what is wrong with it.
 pub(super) fn troubles(swarm: &SwarmSelection, running: &Running) -> Vec<(String, String)> {
@@ -19,10 +20,14 @@ pub(super) fn troubles(swarm: &SwarmSelection, running: &Running) -> Vec<(String
             found.push((name.clone(), "was created by hand, and no file has it".to_owned()));
         }
         let shortfall = service.shortfall_among(None, Some(running));
-        found.extend(shortfall.map(|it| (name.clone(), missing(swarm, name, &it))));
+        found.extend(shortfall.map(|it| (name.clone(), missing(swarm, service, &it))));
         if service.tasks.iter().flat_map(|it| &it.all).any(RunningTask::may_be_forgotten) {
             let restart = Command::restart_service(swarm, name);
-            found.push((name.clone(), format!("once a node can take its task, run `{restart}`")));
+            found.push((
+                name.clone(),
+                Action::Restart(Workload::of_spec(&service.spec))
+                    .advise(format!("once a node can take its task, run `{restart}`")),
+            ));
         }
         found.extend(unfinished_update(service).map(|it| (name.clone(), it)));
     }
@@ -41,13 +46,20 @@ pub(super) fn of_workers(snapshot: &Snapshot) -> Vec<String> {
 }
 
 /// Says how many tasks of a service run, and why the others do not.
-pub(super) fn missing(swarm: &SwarmSelection, service: &str, shortfall: &Shortfall) -> String {
+pub(super) fn missing(
+    swarm: &SwarmSelection,
+    service: &RunningService,
+    shortfall: &Shortfall,
+) -> String {
     let error = shortfall.error.as_deref().map(masked_task_error);
     let text = missing_tasks(shortfall.running, shortfall.desired, error.as_deref());
     if !shortfall.has_ended {
         return text;
     }
-    format!("{text}; run `{}`, and use `condition: any`", Command::restart_service(swarm, service))
+    Action::Restart(Workload::of_spec(&service.spec)).advise(format!(
+        "{text}; run `{}`, and use `condition: any`",
+        Command::restart_service(swarm, &service.spec.name)
+    ))
 }
 
 /// Describes an update after which tasks may run another version than the spec of their service.

@@ -219,10 +219,10 @@ impl StackDeploy {
     pub(crate) fn with_known_inputs(self) -> Self {
         let node_signs =
             NodeSigns { is_complete: self.evidence == Evidence::Deployed, ..self.node_signs };
-        let Unknown { marks, is_template, .. } = self.unknown;
+        let Unknown { marks, is_template, namesake, .. } = self.unknown;
         let marks = if is_template { marks } else { Vec::new() };
         Self {
-            unknown: Unknown { marks, is_template, ..Unknown::default() },
+            unknown: Unknown { namesake, marks, is_template, ..Unknown::default() },
             node_signs,
             has_known_inputs: true,
             ..self

@@ -9,11 +9,14 @@ use swarm_plan_core::cluster::running::Running;
 use swarm_plan_core::hidden::Hidden;
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::source::{Files, Sources};
+use swarm_plan_core::stack::Fact;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::derived::Derived;
 use swarm_plan_core::stack::environment::Environment;
+use swarm_plan_core::stack::refused::Refused as Refusal;
 use swarm_plan_core::swarm::facts::SpecFacts;
 use swarm_plan_core::swarm::spec::Specs;
+use swarm_plan_core::swarm::validate;
 
 use crate::analysis::Depth;
 use crate::analysis::contents::running;
@@ -129,6 +132,7 @@ impl OldState {
         let mut prepared = analysis::prepare(&mut sources, context);
         let hidden = secrets(inputs, &sources, &prepared.stack, depth);
         let routing = prepared.stack.surroundings.routing.clone();
+        remove_impossible(&mut prepared.specs, &prepared.stack);
         let (specs, facts) =
             (std::mem::take(&mut prepared.specs), std::mem::take(&mut prepared.facts));
         let refused = Refused::unless(prepared, &sources).err();
@@ -196,4 +200,27 @@ impl OldState {
 /// Locates the secrets of a stack, if it was prepared to that depth.
 fn secrets(inputs: &Inputs, sources: &Sources, stack: &Stack, depth: Depth) -> Hidden {
     if depth == Depth::Secrets { inputs.secrets(sources, stack) } else { Hidden::default() }
+}
+
+/// Removes the objects that no manager can have created, so that their repair is not taken for an update.
+fn remove_impossible(specs: &mut Specs, stack: &Stack) {
+    for problem in stack.problems.iter().filter(|it| it.refusal.is_some()) {
+        match &problem.fact {
+            Fact::FileSize { size, .. } => {
+                specs
+                    .secrets
+                    .retain(|it| it.data.len() as u64 != *size || validate::secret(it).is_empty());
+                specs
+                    .configs
+                    .retain(|it| it.data.len() as u64 != *size || validate::config(it).is_empty());
+            }
+            Fact::Refused { reason: Refusal::Subnet { .. }, .. } => {
+                specs.networks.retain(|_, it| validate::network(it).is_empty())
+            }
+            Fact::Refused { reason: Refusal::ServiceName(_), .. } => {
+                specs.services.retain(|key, _| problem.service.as_ref() != Some(key))
+            }
+            _ => {}
+        }
+    }
 }

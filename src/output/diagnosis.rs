@@ -178,7 +178,7 @@ fn ended<'a>(
             .to_owned(),
         why.to_owned(),
         format!(
-            "{first}Set `deploy.restart_policy.condition` to `any`. Until then, start the tasks again with {}.",
+            "{first}Set `deploy.restart_policy.condition` to `any`. Until then, start the tasks again with {}. A new task can start on another node, so first pin a service that has a local volume.",
             listed(&commands)
         ),
     ]

@@ -12,6 +12,7 @@ use crate::deployers::command::Command;
 use crate::output::diagnosis::Evidence;
 use crate::output::plan::Page;
 use crate::output::text::listed;
+use crate::rules::advice::Action;
 
 /// What is known about the command that deployed.
 #[derive(Debug, Default)]
@@ -127,14 +128,35 @@ impl Evidence {
                          Check that before you go back, or restore a backup."
                     )));
                 }
-                (
-                    Command::docker(&self.swarm, "service rollback --detach"),
-                    format!("to {}", without_digest(image)),
-                )
+                self.way_back(progress, details, image)
             }
             _ => return None,
         };
         Some(Undo::Run(command.argument(name), effect))
+    }
+
+    /// Starts the command that returns a service to its previous spec, which has `image`. Also returns its effect.
+    fn way_back(&self, progress: &Progress, details: &Details, image: &str) -> (Command, String) {
+        let rollback = Command::docker(&self.swarm, "service rollback --detach");
+        let effect = format!("to {}", without_digest(image));
+        // A rollback keeps the tasks of the previous spec.
+        if progress.done == 0 {
+            return (rollback, effect);
+        }
+        let action = Action::RollBack { service: &progress.service, rollback: &details.rollback };
+        match &details.rollback.only_image {
+            // Without the label, a later deploy could take the failed image for the one that runs.
+            Some(written) => (
+                Command::docker(&self.swarm, "service update --detach")
+                    .option("--image", image)
+                    .option("--label-add", &format!("com.docker.stack.image={written}")),
+                format!("{effect}; a rollback would be stop-first"),
+            ),
+            None if details.rollback.changes_order => {
+                (rollback, action.advise(effect) + "; to avoid that, deploy the previous files")
+            }
+            None => (rollback, effect),
+        }
     }
 
     /// Writes the commands that finish or undo a failed deploy, unless it has left nothing to undo.

@@ -4,8 +4,9 @@ use swarm_plan_core::source::{Named, Place};
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::field::{Field, has_unknown};
 use swarm_plan_core::stack::model::Text;
+use swarm_plan_core::swarm::spec::ServiceSpec;
 use swarm_plan_core::value::Part;
-use swarm_plan_core::value::constraint::Constraint;
+use swarm_plan_core::value::constraint::{self, Constraint, Key, Operator};
 
 /// A constraint and the string that it was parsed from.
 pub(super) struct ParsedConstraint<'a> {
@@ -45,4 +46,16 @@ pub(super) fn is_resource(constraint: &str) -> bool {
 /// Whether a constraint is unknown, so that it may exclude any of the nodes that the others allow.
 pub(super) fn has_unknown_constraint(service: &Service) -> bool {
     has_unknown(service.constraints())
+}
+
+/// Returns the valid constraints of a spec.
+pub(super) fn constraints(spec: &ServiceSpec) -> Vec<Constraint> {
+    let texts = spec.task_template.placement.iter().flat_map(|it| &it.constraints);
+    texts.filter_map(|it| constraint::read(it).ok()).collect()
+}
+
+/// Whether a constraint asks for a name or a label, as one does that keeps a service on its node.
+pub(super) fn pins(constraint: &Constraint) -> bool {
+    constraint.operator == Operator::Equal
+        && !matches!(constraint.key, Key::Role | Key::Os | Key::Arch)
 }

@@ -102,3 +102,13 @@ pub(super) fn rename_variable(
     let text = site.node().as_text()?;
     site.replace(&format!("{new}{}", text.get(name.len()..)?))
 }
+
+/// Returns the end of a help that advises a key of version 3.`minor`. It is empty unless the file has an older `version`.
+pub(super) fn version_for(minor: u8, found: &Findings) -> String {
+    let own = found.stack().and_then(|it| it.version.strip_prefix("3.")?.parse::<u8>().ok());
+    if own.is_some_and(|it| it < minor) {
+        format!(", and raise `version` to 3.{minor}")
+    } else {
+        String::new()
+    }
+}

@@ -2,12 +2,15 @@
 
 use swarm_plan_core::cluster::subnet::Subnet;
 use swarm_plan_core::cluster::{Cluster, Node};
+use swarm_plan_core::plural;
 use swarm_plan_core::source::{Named, Place};
 use swarm_plan_core::stack::model::Port;
 use swarm_plan_core::stack::{Network, Service};
 use swarm_plan_core::value::constraint::Role;
 
+use crate::rules::advice::{Action, NodeChange};
 use crate::rules::framework::rule::Deployment;
+use crate::rules::words::together;
 use std::collections::BTreeMap;
 use std::net::IpAddr;
 
@@ -38,4 +41,38 @@ pub(super) fn published_places(service: &Service) -> BTreeMap<(u32, &'static str
     let place =
         |it: &Port| it.published.as_ref().map(|own| ((own.value, it.transport()), own.place));
     service.ports.iter().filter_map(place).collect()
+}
+
+/// Returns the help that gives a swarm `count` more managers. It names workers only if no service needs them as such.
+pub(super) fn more_managers(count: usize, deployment: &Deployment) -> String {
+    /// The number of choices that are tried.
+    const MAX_CHOICES: usize = 8;
+    let cluster = deployment.cluster;
+    let workers = cluster
+        .nodes
+        .iter()
+        .zip(0..)
+        .filter(|(node, _)| node.role.value == Role::Worker && node.is_ready());
+    let workers: Vec<u32> = workers.map(|(_, index)| index).collect();
+    let running = cluster.services.iter().flatten().map(|it| &it.spec);
+    let services: Vec<_> = deployment.all.services.values().chain(running).collect();
+    // Only the running swarm shows the services of the other stacks.
+    let knows_all = cluster.running.as_ref().is_some_and(|it| it.is_whole);
+    let promotion = workers.windows(count).take(MAX_CHOICES).find_map(|nodes| {
+        let names = together(nodes.iter().map(|it| cluster.nodes[*it as usize].name.as_str()));
+        Action::ChangeNodes {
+            change: NodeChange::Promote,
+            nodes,
+            cluster,
+            services: services.clone(),
+        }
+        .offer(format!("promote {names}"))
+    });
+    match promotion {
+        Some(promotion) if knows_all => promotion,
+        _ => format!(
+            "add {}; a worker that becomes one stops its tasks with `node.role == worker`",
+            plural::count(count, "new manager")
+        ),
+    }
 }

@@ -12,6 +12,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::lifetime::Lifetime;
 use swarm_plan_core::yaml::{Entry, Node};
 
+use crate::rules::advice::Action;
 use crate::rules::calls::{Call, ServiceId, Target, incoming};
 use crate::rules::framework::diagnostic::{Diagnostic, Fix};
 use crate::rules::framework::edit::{New, Patch};
@@ -101,7 +102,6 @@ impl JobRecipe {
     }
 
     pub(super) fn add_to(self, finding: &mut Diagnostic) {
-        finding.help(self.help).fix(self.fix);
-        finding.note("Swarm cannot change the mode of a service. If it exists, remove it first.");
+        finding.help(Action::ChangeMode.advise(self.help)).fix(self.fix);
     }
 }

@@ -27,6 +27,7 @@
 //!   `$ docker stack deploy -c stack.yml NAME`, for the stack name (`shop` by default).
 //! - `sh`, `text` and `toml` blocks without a name are not run.
 
+pub(crate) mod advice;
 pub(crate) mod calls;
 pub(crate) mod framework;
 

@@ -96,15 +96,16 @@ fn the_commands_for_nodes_do_what_they_promise() {
     assert!(user.swarm.tasks().iter().all(|it| !it.is_wanted()));
 
     // A label gives a pending task its node.
-    user.repository.write("known.yml", user.ask("nodes export", "--quiet"));
+
     user.write(&[("gold", "deploy: {placement: {constraints: [node.labels.tier == gold]}}")], "");
     user.deploy();
     user.follow(&user.ask_live("plan"), "node update --label-add");
     user.sees("shop_gold", 1, ONE);
 
-    // The node loses the label that its inventory lacks. `explain` then helps the next task to a node.
-    user.follow(&user.ask("nodes check --live", "known.yml"), "node update --label-rm tier");
-    assert!(list(&user.swarm.get("/nodes")).all(|it| it["Spec"]["Labels"]["tier"].is_null()));
+    // The node loses its label. `explain` then helps the next task to a node.
+    let nodes = user.swarm.get("/nodes");
+    let labeled = list(&nodes).find(|it| it["Spec"]["Labels"]["tier"] == "gold").unwrap();
+    user.swarm.docker(&["node", "update", "--label-rm", "tier", &text(&labeled["ID"])]).unwrap();
     user.swarm.docker(&["node", "update", "--availability", "pause", "n3"]).unwrap();
     let mut report = String::new();
     eventually("a task waits for both reasons", || {
@@ -171,6 +172,32 @@ fn the_commands_for_failed_releases_do_what_they_promise() {
     user.follow(&paused, "stack deploy");
     user.sees("shop_api", 2, TWO);
     user.has_followed(FOR_RELEASES);
+    user.swarm.reset();
+}
+
+#[test]
+#[ignore = "needs a real swarm: bash tests/swarm/lab.sh test"]
+fn the_way_back_keeps_the_order_of_the_update() {
+    let user = User::of(Swarm::of_the_lab());
+    let release = |image: &str, seconds: &str| {
+        let update = "init: true, deploy: {update_config: {order: start-first, monitor: 3s}}";
+        let site = format!("image: '{image}', {update}");
+        user.write(
+            &[("site", &site), ("api", &format!("command: [sleep, '{seconds}'], {update}"))],
+            "",
+        );
+    };
+    release(ONE, "100000");
+    user.deploy();
+    user.sees("shop_site", 1, ONE);
+    user.sees("shop_api", 1, ONE);
+
+    release(TWO, "never");
+    user.follow(&user.watch_deploy(), "service update --detach --image");
+    user.sees("shop_site", 1, ONE);
+    let service = user.swarm.get("/services/shop_site");
+    assert!(!text(&service["UpdateStatus"]["State"]).starts_with("rollback"));
+    assert_eq!(service["Spec"]["Labels"]["com.docker.stack.image"], ONE);
     user.swarm.reset();
 }
 

@@ -35,8 +35,7 @@ pub const FOR_OBJECTS: &[&str] = &[
     "volume create --type mount",
 ];
 
-pub const FOR_NODES: &[&str] =
-    &["node update --availability", "node update --label-add", "node update --label-rm"];
+pub const FOR_NODES: &[&str] = &["node update --availability", "node update --label-add"];
 
 pub const FOR_MEMBERS: &[&str] = &[
     "network create --ingress",

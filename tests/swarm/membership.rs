@@ -81,14 +81,12 @@ fn lose_the_second_manager(user: &User) {
         let nodes = user.swarm.get("/nodes");
         list(&nodes).filter(|it| it["ManagerStatus"]["Reachability"] == "reachable").count()
     };
-    for (role, words, count) in [
-        ("manager", "node promote", 2),
-        ("worker", "node demote", 1),
-        ("manager", "node promote", 2),
-    ] {
-        user.repository
-            .write("known.yml", format!("nodes: {{n4: {{role: manager}}, n5: {{role: {role}}}}}"));
-        user.follow(&user.ask("nodes check --live", "known.yml"), words);
+    let promotion = ("manager", "single-manager", "node promote", 2);
+    for (role, rule, words, count) in
+        [promotion, ("worker", "even-manager-count", "node demote", 1), promotion]
+    {
+        let page = user.repository.run(&format!("rules {rule}")).text();
+        user.follow_on("n4", &page, words, &[("w1 w2", "n5"), ("m4", "n5")]);
         eventually(&format!("n5 is a {role}"), || {
             let is_manager = user.swarm.on("n5", &["node", "ls"]).is_ok();
             managers() == count && is_manager == (role == "manager")

@@ -164,7 +164,7 @@ fn differences(outcome: &Reviewed, extras: &mut DriftExtras) -> Differences {
         let ended = rules::ended_server(service, diff).filter(is_new);
         extras
             .troubles
-            .extend(ended.map(|it| (name.to_owned(), missing(&extras.swarm, name, &it))));
+            .extend(ended.map(|it| (name.to_owned(), missing(&extras.swarm, service, &it))));
     }
     let undeclared = drift::undeclared(diff).into_iter();
     extras

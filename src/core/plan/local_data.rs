@@ -8,7 +8,8 @@ use crate::value::shared_paths::SharedPaths;
 const SYSTEM_DIRECTORIES: [&str; 6] = ["/dev", "/etc", "/proc", "/run", "/sys", "/var/run"];
 
 /// Returns the writable volumes and directories that stay on a node when a task moves away.
-pub(super) fn left_behind(spec: &ServiceSpec, shared: &SharedPaths) -> Vec<String> {
+#[doc(hidden)]
+pub fn left_behind(spec: &ServiceSpec, shared: &SharedPaths) -> Vec<String> {
     let mounts = spec.task_template.container_spec.mounts.iter().filter(|it| is_local_data(it));
     let places = mounts.map(|it| host_directory(it).unwrap_or(&it.source));
     let mut found: Vec<String> = places.filter(|it| !shared.holds(it)).map(str::to_owned).collect();
@@ -38,15 +39,21 @@ pub fn host_directory(mount: &Mount) -> Option<&str> {
     driver.options.get("device").filter(|_| is_bind && is_local).map(String::as_str)
 }
 
+/// Whether a path of a node is its root, or is in one of its system directories.
+#[doc(hidden)]
+pub fn is_system_path(path: &str) -> bool {
+    let below = |directory: &str| {
+        path.strip_prefix(directory).is_some_and(|it| it.is_empty() || it.starts_with('/'))
+    };
+    path == "/" || SYSTEM_DIRECTORIES.into_iter().any(below)
+}
+
 fn is_local_data(mount: &Mount) -> bool {
     if mount.read_only || mount.source.is_empty() {
         return false;
     }
     if let Some(path) = host_directory(mount) {
-        let below = |directory: &str| {
-            path.strip_prefix(directory).is_some_and(|it| it.is_empty() || it.starts_with('/'))
-        };
-        return path != "/" && !SYSTEM_DIRECTORIES.into_iter().any(below);
+        return !is_system_path(path);
     }
     let driver = mount.volume_options.as_ref().and_then(|it| it.driver_config.as_ref());
     mount.kind == "volume"

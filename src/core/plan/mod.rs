@@ -70,7 +70,7 @@ pub use frozen::Frozen;
 pub use job::Job;
 pub use load::{Load, Share};
 #[doc(hidden)]
-pub use local_data::{host_directory, local_volumes};
+pub use local_data::{host_directory, is_system_path, left_behind, local_volumes};
 pub use order::Waits;
 pub use pending::{Pending, Reason, grouped};
 pub use policy::{Breach, Policy, Survive};

@@ -2,10 +2,12 @@
 
 use crate::cluster::Cluster;
 use crate::plan::fix::{Fix, Remedy};
+use crate::plan::local_data::left_behind;
 use crate::plan::pending::{Reason, grouped};
 use crate::scheduler::{self, Options, OrderMatters};
 use crate::sentence::Sentence;
 use crate::swarm::spec::{Reservations, ServiceSpec};
+use crate::value::shared_paths::SharedPaths;
 
 /// The maximum number of nodes and tasks for which fixes are tried.
 const MAX_SIZE: usize = 2_000;
@@ -115,12 +117,14 @@ impl OrderFixes<'_> {
         self.fits_in_every_order(&all)
     }
 
-    /// Suggests keeping another service off a node that the affected service needs.
+    /// Suggests keeping a service without local data off a node that the affected service needs.
     fn keep_off(&self, affected: usize, schedule: &scheduler::Schedule) -> Option<Fix> {
         let own = schedule.services.get(affected)?;
+        let can_move = |spec: &ServiceSpec| left_behind(spec, &SharedPaths::NONE).is_empty();
         for node in schedule.near(own).map(|it| it.node).take(MAX_NODES) {
             let name = &self.cluster.nodes[node as usize].hostname.value;
-            let others = (0..self.wanted.len()).filter(|it| *it != affected);
+            let others =
+                (0..self.wanted.len()).filter(|it| *it != affected && can_move(self.wanted[*it]));
             for other in others {
                 let mut spec = self.wanted[other].clone();
                 let placement = spec.task_template.placement.get_or_insert_default();

@@ -23,6 +23,10 @@ pub struct Unknown {
     pub is_strict: bool,
     /// Whether the name of the stack is a guess.
     pub name: bool,
+    /// Whether the stack was found in its repository without a command that deploys it.
+    pub is_undeployed: bool,
+    /// A file that another command deploys under the same name, so that the stack may have more services.
+    pub namesake: Option<String>,
     /// The evidence that the files are only a part of the stack.
     pub partial: Option<Partial>,
     /// The programs that get the files before Docker does, and may change them in any way.

@@ -8,6 +8,7 @@ use crate::cluster::running::times::{between, deployed_at, predates};
 use crate::cluster::running::{Activity, activity, without_nulls};
 use crate::swarm::lifetime::{Lifetime, has_health_check};
 use crate::swarm::spec::ServiceSpec;
+use crate::watch::rollback::Rollback;
 use crate::watch::{Earlier, Service, Task};
 
 /// Docker's default `stop_grace_period`, in milliseconds.
@@ -32,6 +33,8 @@ pub struct Context {
     delays: BTreeMap<String, Delays>,
     /// The previous spec of each service, by its id.
     earlier: BTreeMap<String, Earlier>,
+    /// The rollback of each service, by its id.
+    rollbacks: BTreeMap<String, Rollback>,
     /// The image of each task, by its id.
     images: BTreeMap<String, String>,
     /// The program of each service, by its id.
@@ -79,6 +82,7 @@ impl Context {
     pub fn set_services(&mut self, services: &[Value]) {
         self.delays = by_id(services, Delays::read);
         self.programs = programs(services);
+        self.rollbacks = by_id(services, Rollback::read);
         self.deployed_at = by_id(services, |it| deployed_at(it).map(str::to_owned));
         self.completed_at =
             by_id(services, |it| it["UpdateStatus"]["CompletedAt"].as_str().map(str::to_owned));
@@ -122,6 +126,10 @@ impl Context {
 
     pub(super) fn earlier(&self, service: &Service) -> Earlier {
         self.earlier.get(&service.id).cloned().unwrap_or_default()
+    }
+
+    pub(super) fn rollback(&self, service: &Service) -> Rollback {
+        self.rollbacks.get(&service.id).cloned().unwrap_or_default()
     }
 
     pub(super) fn image(&self, task: &Task) -> Option<&String> {

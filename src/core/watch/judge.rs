@@ -313,6 +313,7 @@ impl<'a> ServiceView<'a> {
                     .is_some_and(|it| it.node.is_empty() && self.context.predates_deploy(it)),
             images,
             earlier,
+            rollback: self.context.rollback(self.service),
             is_rolling_back,
             has_recent_update: self.context.has_recent_update(self.service),
             image: self.service.image.clone(),

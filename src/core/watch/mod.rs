@@ -8,6 +8,7 @@ mod generated;
 mod health;
 mod judge;
 mod log;
+mod rollback;
 
 pub use answer::{Kind, Restart, Service, Task};
 #[doc(hidden)]
@@ -16,6 +17,8 @@ pub use context::Context;
 pub use health::HealthFailure;
 #[doc(hidden)]
 pub use log::{Log, LogSecrets, unreadable_driver};
+#[doc(hidden)]
+pub use rollback::Rollback;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -122,6 +125,7 @@ pub struct Details {
     /// The number of running tasks with each image.
     pub images: BTreeMap<String, u64>,
     pub earlier: Earlier,
+    pub rollback: Rollback,
     /// Whether the last update is a rollback, whatever the state of its tasks.
     pub is_rolling_back: bool,
     /// Whether an update is under way, has stopped, or was completed a few minutes ago.

@@ -9,6 +9,7 @@ use swarm_plan_core::swarm::spec::PortConfig;
 
 use crate::deployers::command::{Command, SwarmSelection};
 use crate::output::changes::Reviewed;
+use crate::rules::advice::{Action, Workload, new_name};
 
 /// How to avoid a refusal.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -40,40 +41,44 @@ impl fmt::Display for Advice {
 pub(super) fn advice(it: &Reviewed, change: &Change, message: Option<&str>) -> Option<Advice> {
     let (diff, swarm, shares_files) = (it.diff, &*it.review.swarm, it.review.shares_files);
     let has = |path: &str| change.fields.iter().any(|it| it.path == path);
-    let is_renamed = |it: &Remark| matches!(it, Remark::RenamedFrom { runs_on: true, .. });
+
     let guessed_stack = it.review.is_name_guessed.then_some(diff.name);
     if let Some(commands) = free_ports(swarm, diff, change, guessed_stack) {
-        return Some(Advice::before_deploy("free the port", &commands));
+        return Some(Advice {
+            text: Action::FreePort.advise("free the port before the deploy"),
+            command: Some(commands),
+        });
     }
     if let Some((object, name)) = message.and_then(missing_object) {
         let create = Command::create(swarm, object).argument(name).text("FILE");
         return Some(Advice::before_deploy("create it", &create));
     }
+    let remove = |text: String, service: &str| Advice {
+        text,
+        command: Some(Command::remove_service(swarm, service, guessed_stack).into()),
+    };
     match (change.object, change.outcome) {
         (Object::Secret | Object::Config, Outcome::Fails) if has("Data") => {
-            let exists = |name: &str| {
-                diff.running.secrets.contains_key(name) || diff.running.configs.contains_key(name)
-            };
-            let (word, name) = (change.object.word(), next_name(&change.name, &exists));
-            // A `name` in a shared file would give the object of one stack to all of them.
-            let prefix = format!("{}_", diff.name);
-            let is_key = change.name.strip_prefix(&prefix) == change.key.as_deref();
-            Some(Advice::edit(
-                match name.strip_prefix(&prefix).filter(|_| shares_files && is_key) {
-                    Some(key) => {
-                        format!("give the {word} a new key, such as `{key}`, and keep its `target`")
-                    }
-                    None => format!("give the {word} a new name, such as `name: {name}`"),
-                },
+            Some(Advice::edit(new_name(change, diff, shares_files)))
+        }
+        (Object::Service, Outcome::Fails) if has("Mode") => {
+            let spec = diff.specs.services.get(change.key.as_ref()?)?;
+            Some(remove(
+                Action::Recreate(Workload::of_spec(spec)).advise("remove the service first"),
+                &change.name,
             ))
         }
-        (Object::Service, Outcome::Fails) if has("Mode") => Some(Advice::before_deploy(
-            "remove the service",
-            &Command::remove_service(swarm, &change.name, guessed_stack),
-        )),
-        (Object::Service, Outcome::Fails) if change.remarks.iter().any(is_renamed) => Some(
-            Advice::edit("deploy with `--prune`, which removes the old service first".to_owned()),
-        ),
+        (Object::Service, Outcome::Fails) => {
+            let old = change.remarks.iter().find_map(|it| match it {
+                Remark::RenamedFrom { old, runs_on: true, .. } => diff.running.services.get(old),
+                _ => None,
+            })?;
+            Some(remove(
+                Action::Remove(Workload::of_spec(&old.spec))
+                    .advise("remove the old service before the deploy"),
+                &old.spec.name,
+            ))
+        }
         _ => None,
     }
 }
@@ -156,37 +161,4 @@ fn unpublish(
     let commands =
         [(!removed.is_empty()).then_some(removal), (!kept.is_empty()).then_some(addition)];
     commands.into_iter().flatten().collect()
-}
-
-/// Returns the next unused versioned name: `site_v2` after `site`, `site_v3` after `site_v2`.
-fn next_name(name: &str, exists: &dyn Fn(&str) -> bool) -> String {
-    let stem = name.trim_end_matches(|it: char| it.is_ascii_digit());
-    let (stem, mut number) = match name[stem.len()..].parse::<u32>() {
-        Ok(number) if stem.trim_end_matches('v').ends_with(['_', '-', '.']) => {
-            (stem.to_owned(), number)
-        }
-        _ => (format!("{name}_v"), 1),
-    };
-    loop {
-        number = number.saturating_add(1);
-        let next = format!("{stem}{number}");
-        if !exists(&next) || number == u32::MAX {
-            return next;
-        }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::next_name;
-
-    #[test]
-    fn suggested_name_is_unused() {
-        let exists = |name: &str| name == "shop_site_v2";
-        assert_eq!(next_name("shop_site", &exists), "shop_site_v3");
-        assert_eq!(next_name("site-7", &exists), "site-8");
-        assert_eq!(next_name("shop_site_v1", &exists), "shop_site_v3");
-        assert_eq!(next_name("ipv4", &|_| false), "ipv4_v2");
-        assert_eq!(next_name("tls1", &|_| false), "tls1_v2");
-    }
 }

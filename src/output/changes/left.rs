@@ -84,7 +84,7 @@ fn fate(
     let verb = |one: &'static str, more: &'static str| if names.len() == 1 { one } else { more };
     let (stays, it) = (verb("stays", "stay"), verb("it", "them"));
     if object == Object::Service {
-        return format!("{} running; `--prune` removes {it}", verb("keeps", "keep"));
+        return format!("{} running", verb("keeps", "keep"));
     }
     let arguments: Vec<String> = names.iter().map(|it| shell::argument(it)).collect();
     let remove = format!("`docker {} rm {}` removes {it}", object.word(), arguments.join(" "));

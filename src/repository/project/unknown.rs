@@ -42,6 +42,7 @@ pub(super) fn record(
     let submodules = submodules(world);
     let (candidates, count) = candidates(world, left_out);
     let shared = shared_files(stacks, left_out);
+    record_namesakes(stacks);
     let (anchors, rewrites) = (OnceCell::new(), Rewrites::of(world, script_facts));
     let mut downloads = Downloads::default();
     for found in stacks {
@@ -55,6 +56,7 @@ pub(super) fn record(
         let unknown = &mut facts.unknown;
         unknown.variables = true;
         unknown.name = stack.name.is_none();
+        unknown.is_undeployed = facts.evidence != Evidence::Deployed;
         let missing = missing_files(world, stack, &facts.method);
         let mut created = submodules.clone();
         created.extend(stack.made.iter().map(|it| tree.path(it)));
@@ -315,4 +317,20 @@ fn submodules(world: &World) -> Vec<PathBuf> {
     let paths = entries.filter(|(key, _)| key.trim() == "path");
     let paths = paths.map(|(_, path)| path::join("", path.trim().trim_matches('"')));
     paths.filter(|it| !world.has_folder(it)).map(|it| world.tree.path(&it)).collect()
+}
+
+/// Tells each stack of a file that it lacks, and that is deployed under its name.
+fn record_namesakes(stacks: &mut [Discovered]) {
+    let mut files: FxHashMap<String, BTreeSet<String>> = FxHashMap::default();
+    for Discovered { stack, facts, .. } in &*stacks {
+        if let Some(name) = &stack.name
+            && facts.evidence != Evidence::Resembles
+        {
+            files.entry(name.clone()).or_default().extend(stack.files.iter().cloned());
+        }
+    }
+    for Discovered { stack, facts, .. } in stacks {
+        let mut all = stack.name.iter().filter_map(|it| files.get(it)).flatten();
+        facts.unknown.namesake = all.find(|it| !stack.files.contains(it)).cloned();
+    }
 }

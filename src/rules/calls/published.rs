@@ -6,6 +6,8 @@ use std::net::Ipv4Addr;
 use swarm_plan_core::cluster::Node;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::text;
+use swarm_plan_core::stack::neighborhood::Key;
+use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack};
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::calls::address::{Expect, addresses};
@@ -47,14 +49,61 @@ pub(crate) struct PublishedPort<'a> {
     pub nodes: &'a [Named<Node>],
 }
 
+/// A port that a service names, or that the Engine calls for it.
+#[derive(PartialEq, Eq, Hash)]
+struct CalledPort {
+    number: u32,
+    /// Whether the host is an IP address, `localhost`, or has a domain.
+    has_domain: bool,
+}
+
+impl Key for CalledPort {
+    fn of_service(stack: &NeighborStack, service: &NeighborService) -> Vec<Self> {
+        let key = |host: &str, port: Option<u16>| {
+            Some(Self {
+                number: port?.into(),
+                has_domain: host.contains('.') || host == "localhost",
+            })
+        };
+        let mut calls = Vec::new();
+        settings::read(Member::neighbor(stack, service), None, &mut calls);
+        calls.retain(|it| !it.is_loopback() || networks(&service.service).contains(&"host"));
+        let of_engine =
+            engine_calls(&service.service).filter_map(|(_, host, port)| key(host, port));
+        calls.iter().filter_map(|it| key(&it.host, it.port)).chain(of_engine).collect()
+    }
+}
+
+/// Returns the hosts and ports that the Engine calls for a service.
+fn engine_calls(service: &Service) -> impl Iterator<Item = (Purpose, &str, Option<u16>)> {
+    let options = service.logging.iter().flat_map(|it| it.options.iter().flatten());
+    let targets = options.filter(|it| it.name.ends_with("-address") || it.name.ends_with("-url"));
+    let mut values: Vec<_> = targets.map(|it| (Purpose::Logs, it.value.as_str())).collect();
+    if values.is_empty()
+        && service.logging.as_ref().is_some_and(|it| text(it.driver.as_ref()) == "fluentd")
+    {
+        values.push((Purpose::Logs, FLUENTD));
+    }
+    values.extend(
+        text(service.image.as_ref())
+            .split_once('/')
+            .map(|(registry, _)| (Purpose::Image, registry)),
+    );
+    values.into_iter().flat_map(|(purpose, value)| {
+        addresses(value, Expect::Address)
+            .into_iter()
+            .map(move |it| (purpose, &value[it.host], it.port))
+    })
+}
+
 impl PublishedPort<'_> {
-    /// Returns its users in a stack with these `calls`, and in the other stacks of the swarm. This visits every
-    /// stack of the run.
+    /// Returns its users in a stack with these `calls`, and in the other stacks of the swarm.
     pub(crate) fn users(self, stack: &Stack, calls: &[Call]) -> BTreeSet<PortUser> {
-        let neighbors = stack.neighborhood().all();
-        let others = neighbors.0.iter().flat_map(|other| {
-            other.stack.services.iter().map(|it| Member::neighbor(&other.stack, it))
-        });
+        let key = |has_domain| CalledPort { number: self.published, has_domain };
+        // A host without a domain can only be a node that is known.
+        let keys =
+            if self.nodes.is_empty() { vec![key(true)] } else { vec![key(true), key(false)] };
+        let others = stack.neighborhood().services_with_any(keys).into_iter().map(Member::from);
         let (mut users, mut outside) = (BTreeSet::new(), Vec::new());
         others.clone().for_each(|it| settings::read(it, None, &mut outside));
         for member in stack.services.iter().map(|it| Member::own(it, stack)).chain(others) {
@@ -73,22 +122,9 @@ impl PublishedPort<'_> {
 
     /// Returns why the Engine calls the port for a service.
     fn use_by_engine(self, service: &Service) -> Option<Purpose> {
-        let names = |value: &str| {
-            let found = addresses(value, Expect::Address);
-            found.into_iter().any(|it| self.is_at(&value[it.host], it.port, || true))
-        };
-        let logs = service.logging.as_ref().is_some_and(|logging| {
-            let options = logging.options.iter().flatten();
-            let mut targets = options
-                .filter(|it| it.name.ends_with("-address") || it.name.ends_with("-url"))
-                .peekable();
-            targets.peek().is_none() && text(logging.driver.as_ref()) == "fluentd" && names(FLUENTD)
-                || targets.any(|it| names(&it.value))
-        });
-        let pulls = text(service.image.as_ref())
-            .split_once('/')
-            .is_some_and(|(registry, _)| names(registry));
-        logs.then_some(Purpose::Logs).or(pulls.then_some(Purpose::Image))
+        engine_calls(service)
+            .find(|(_, host, port)| self.is_at(host, *port, || true))
+            .map(|(purpose, ..)| purpose)
     }
 
     /// Whether an address probably means this port. A caller that `is_on_node` shares its loopback address.

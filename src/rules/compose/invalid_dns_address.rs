@@ -58,7 +58,11 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         if address.parse::<IpAddr>().is_err() {
             found
                 .report(it, format!("the DNS server {} is not an IP address", code(&it.value)))
-                .help("use the IP address of the server");
+                .help(if it.starts_with('-') {
+                    "add a space after the dash"
+                } else {
+                    "use the IP address of the server"
+                });
         }
     }
 }

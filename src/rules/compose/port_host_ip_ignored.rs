@@ -22,7 +22,7 @@
 //! ```yaml good
 //! services:
 //!   db:
-//!     image: postgres:17
+//!     image: nginx:1.27
 //!     networks: [inner]
 //! networks:
 //!   inner: {}
@@ -35,6 +35,7 @@
 use swarm_plan_core::stack::fact::Fact;
 use swarm_plan_core::stack::problem::Problem;
 
+use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Mark, Preset, Rule, Traits};
 use crate::rules::words::code;
@@ -55,10 +56,19 @@ pub(crate) const TRAITS: Traits = Traits::OPENS;
 fn check(problem: &Problem, found: &mut Findings) {
     let Fact::PortAddressIgnored { address, .. } = &problem.fact else { return };
 
+    let firewall = "use the firewall chain `DOCKER-USER` to limit access";
+    let service =
+        found.stack().zip(problem.service.as_ref()).and_then(|(stack, name)| stack.service(name));
+    let port =
+        service.and_then(|it| it.ports.iter().find(|it| it.place.span.contains(problem.span)));
+    let help = port.map_or_else(
+        || firewall.to_owned(),
+        |port| Action::ClosePort(port, found).advise(format!("remove the port, or {firewall}")),
+    );
     found
         .report(
             problem,
             format!("Swarm ignores {} and publishes the port on every node", code(address)),
         )
-        .help("remove the port, or limit access with rules in the firewall chain `DOCKER-USER`");
+        .help(help);
 }

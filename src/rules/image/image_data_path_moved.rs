@@ -81,8 +81,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
                 let name = code(name);
                 finding.note(format!("{name} without a version is PostgreSQL 18 or newer."));
             }
-            let older = if name == "postgres" { "`postgres:17`" } else { "an older version" };
-            finding.help(format!("mount a new volume at {}, or use {older}", code(path)));
+            finding.help(format!("use the version that wrote the data; to upgrade, dump the data, and load it into a volume at {}", code(path)));
         }
     }
 }

@@ -89,14 +89,14 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         None => found
             .report(written, format!("{shown} has no tag, so Docker uses {}", with("latest")))
             .note("Each deploy can start a different version.")
-            .help(format!("add a version: {}", with("VERSION"))),
+            .help(format!("add the version that runs now: {}", with("VERSION"))),
         Some(tag) if tag.text == "latest" => found
             .report(
                 written.place.part(tag.range.start, tag.range.end),
                 format!("{shown} can be a different version after each deploy"),
             )
             .note("A new major version can arrive although the file did not change.")
-            .help(format!("replace `latest` with a version: {}", with("VERSION"))),
+            .help(format!("replace `latest` with the version that runs now: {}", with("VERSION"))),
         Some(_) => return,
     };
     // The rule has the lower level, so that a level in the settings applies to all images.

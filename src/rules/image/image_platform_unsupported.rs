@@ -49,6 +49,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::swarm::images;
 
+use crate::rules::advice::{Action, Workload};
 use crate::rules::constraints::has_unknown_constraint;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
@@ -102,8 +103,11 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
         found.draft().assuming_if(may_run, Assumption::Likely).report(head(service), message);
     finding.help(if is_total {
         "build the image for the platform of the nodes, with `docker buildx build --platform`"
+            .to_owned()
     } else {
-        "add a constraint on `node.platform.arch`, or build the image for all platforms"
+        Action::Move(Workload::of(service, deployment.stack)).advise(
+            "build the image for all platforms, or add a constraint on `node.platform.arch`",
+        )
     });
     if is_avoided {
         finding.note("The tasks stay pending. An update stops the old task first, and never ends.");

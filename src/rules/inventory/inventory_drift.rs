@@ -24,8 +24,7 @@
 //!
 //! ## Fix
 //!
-//! Correct the inventory, or change the swarm with `docker node update --availability active w1`.
-//! `swarm-plan nodes export` writes a new inventory:
+//! Update the inventory. `swarm-plan nodes export` writes a new one:
 //!
 //! ```yaml nodes.yml good
 //! nodes:
@@ -43,7 +42,6 @@ use swarm_plan_core::cluster::{Kind, Problem};
 use crate::deployers::command::{Command, SwarmSelection};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::words::advice;
 
 pub(crate) const RULE: Rule = Rule {
     id: "inventory-drift",
@@ -76,42 +74,15 @@ fn affects_placement(drift: &Drift) -> bool {
     }
 }
 
+/// The swarm may have changed for a good reason, so the help changes only the file.
 fn help(swarm: &SwarmSelection, drift: &Drift) -> String {
-    let or =
-        |command: Command| format!("correct this file, or run {}", advice(&command.to_string()));
+    let export = Command::reading_swarm(swarm, "nodes export");
     match drift {
-        Drift::NodeGone { .. } => {
-            "remove the node from this file, or let it join the swarm again".to_owned()
+        Drift::NodeGone { .. } | Drift::Gone { .. } => "remove it from this file".to_owned(),
+        Drift::NodeNew { .. } => format!("add the node; `{export}` writes all nodes"),
+        Drift::Node { .. } | Drift::Label { .. } => {
+            format!("update this file; `{export}` writes all nodes")
         }
-        Drift::NodeNew { .. } => {
-            format!(
-                "add the node; `{}` writes all nodes",
-                Command::reading_swarm(swarm, "nodes export")
-            )
-        }
-        Drift::Node { node, what: Property::Availability, file, .. } => {
-            or(Command::docker(swarm, "node update").option("--availability", file).argument(node))
-        }
-        Drift::Node { node, what: Property::Role, file, .. } => {
-            let change = match file.as_str() {
-                "manager" => Command::docker(swarm, "node promote"),
-                _ => Command::docker(swarm, "node demote"),
-            };
-            or(change.argument(node))
-        }
-        Drift::Node { .. } => "correct this file, or check the node".to_owned(),
-        Drift::Label { engine: true, .. } => {
-            "correct this file, or `labels` in the `daemon.json` of the node".to_owned()
-        }
-        Drift::Label { node, label, file: Some(_), .. } => {
-            or(Command::docker(swarm, "node update")
-                .option("--label-add", &format!("{label}=VALUE"))
-                .argument(node))
-        }
-        Drift::Label { node, label, file: None, .. } => {
-            or(Command::docker(swarm, "node update").option("--label-rm", label).argument(node))
-        }
-        Drift::Gone { .. } => "remove it from this file, or create it in the swarm".to_owned(),
         Drift::New { what, .. } => format!("add it under `{what}s`"),
     }
 }

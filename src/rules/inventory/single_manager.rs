@@ -16,7 +16,7 @@
 //!
 //! ## Fix
 //!
-//! Run `docker node promote w1 w2`. 3 managers tolerate 1 failure:
+//! Add 2 managers, or run `docker node promote w1 w2`. That stops the tasks with `node.role == worker` there:
 //!
 //! ```yaml nodes.yml good
 //! nodes:
@@ -32,7 +32,7 @@
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
-use crate::rules::inventory_facts::managers;
+use crate::rules::inventory_facts::{managers, more_managers};
 
 pub(crate) const RULE: Rule = Rule {
     id: "single-manager",
@@ -52,6 +52,7 @@ fn check(deployment: &Deployment, found: &mut Findings) {
     if deployment.cluster.nodes.len() > 1 {
         found
             .report(&only.role, "you cannot change the swarm while its only manager is down")
-            .help("promote 2 more nodes; 3 managers tolerate 1 failure");
+            .note("3 managers tolerate 1 failure.")
+            .help(more_managers(2, deployment));
     }
 }

@@ -36,6 +36,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::advice::Action;
 use crate::rules::calls::Program;
 use crate::rules::calls::config::config_files;
 use crate::rules::framework::diagnostic::Severity;
@@ -75,9 +76,10 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let is_admin = |it: &u32| number.parse() == Ok(*it);
     let mut ports = service.ports.iter().filter(|it| Field::of(&it.target).is(is_admin));
     let Some(port) = ports.find(|it| it.transport() == "tcp") else { return };
+    let help = Action::ClosePort(port, found).advise("remove the port");
     found
         .report(published_at(port), "everyone who can reach a node can use the admin API of Caddy")
         .related(place.span, "the API listens on all addresses")
         .note("The API has no login, and replaces the whole configuration on request.")
-        .help("remove the port; services on the same network can connect without it");
+        .help(help);
 }

@@ -35,6 +35,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::known;
@@ -65,8 +66,8 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
                 format!("{} does not see the addresses of its clients", code(&service.name.value)),
             )
             .note("It sees an address of the routing mesh instead.")
-            .help(
+            .help(Action::RunEverywhere(service).advise(
                 "publish the port with `mode: host`, and run a task on each node that clients use",
-            );
+            ));
     }
 }

@@ -31,6 +31,8 @@
 //!   inner: {}
 //! ```
 //!
+//! In a stack that no command deploys, this is info, except in the change that adds it.
+//!
 //! ## Source
 //!
 //! docker/for-linux#690: an attacker deleted the data of a published Elasticsearch, although `ufw`
@@ -42,6 +44,7 @@ use swarm_plan_core::source::Place;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::{command_line, host_port, known, published_at};
@@ -59,7 +62,7 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits::OPENS;
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for port in &service.ports {
         let Some(target) = &port.target else { continue };
         let product = match known(service) {
@@ -78,14 +81,16 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         let node = if host_port(port).is_some() { "its node" } else { "a node" };
         // A server with its own certificate is meant for clients outside the swarm.
         let has_tls = command_line(service).any(|it| it.contains("--tls") || it.contains("ssl=on"));
+        let help = Action::ClosePort(port, found).advise("remove the port");
         found
             .draft()
             .milder_if(has_tls, Severity::Info)
+            .mild_unless_added_if(stack.unknown.is_undeployed)
             .report(
                 place,
                 format!("everyone who can reach {node} can connect to {}", product.speaks),
             )
             .note("Docker opens published ports before `ufw` and `firewalld` can block them.")
-            .help("remove `ports`; services on the same network can connect without it");
+            .help(help);
     }
 }

@@ -30,6 +30,8 @@
 //!   scheduler:
 //!     image: example/scheduler:1.2
 //!     environment: {DOCKER_HOST: "tcp://socket:2375"}
+//!   socket:
+//!     image: example/socket-proxy:1.0
 //! ```
 //!
 //! ## Source

@@ -37,6 +37,7 @@ use swarm_plan_core::cluster::subnet::Subnet;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::field::Field;
 
+use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::code;
@@ -72,7 +73,10 @@ fn check(stack: &Stack, found: &mut Findings) {
                     format!("many offices and homes use the addresses in {}", code(&subnet.value)),
                 )
                 .note("Containers on this network cannot reach devices with the same addresses.")
-                .help("remove the subnet, or choose one such as `10.213.7.0/24`");
+                .help(
+                    Action::EditNetwork
+                        .advise("remove the subnet, or choose one such as `10.213.7.0/24`"),
+                );
         }
     }
 }

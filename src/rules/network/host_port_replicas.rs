@@ -42,6 +42,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::advice::Action;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -76,7 +77,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
                     code(&service.name.value)
                 ),
             )
-            .help("run 1 replica, or allow more nodes")
+            .help(Action::RunOne(service, stack).advise("run 1 replica, or allow more nodes"))
             .note("Docker's message: no suitable node (host-mode port already in use on 1 node)");
     }
 }

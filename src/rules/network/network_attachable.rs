@@ -35,6 +35,7 @@
 
 use swarm_plan_core::stack::Stack;
 
+use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -61,7 +62,9 @@ fn check(stack: &Stack, found: &mut Findings) {
                     flag.place,
                     format!("containers outside the stack can join {}", code(&network.name.value)),
                 )
-                .help("remove `attachable`, unless containers outside the swarm need the network")
+                .help(Action::EditNetwork.advise(
+                    "remove `attachable`, unless containers outside the swarm need the network",
+                ))
                 .fix(Patch::risky(patch, "remove `attachable`"));
         }
     }

@@ -26,7 +26,7 @@
 //!
 //! ## Fix
 //!
-//! Use a new name for the network, or remove the stack before the deploy:
+//! Use a new name for the network. Its services restart, and other stacks need the new name too:
 //!
 //! ```yaml good
 //! services:
@@ -65,8 +65,8 @@ fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
         let Some(span) = it.span.filter(|_| is_ignored) else { continue };
         let names = together(it.fields.iter().map(|it| &*it.name));
         let message = format!("Docker keeps the old {names} of the network {}", code(&it.name));
-        found
-            .report(span, message)
-            .help("use a new name for the network, or remove the stack before the deploy");
+        found.report(span, message).help(
+            "use a new name for the network in each stack that joins it; its services restart",
+        );
     }
 }

@@ -37,6 +37,7 @@
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::is_true;
 
+use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -75,7 +76,12 @@ fn check(stack: &Stack, found: &mut Findings) {
                         code(&driver.value)
                     ),
                 )
-                .help(format!("remove `driver: {}`; the default is `overlay`", driver.value))
+                .help(
+                    Action::EditNetwork.advise(format!(
+                        "remove `driver: {}`; the default is `overlay`",
+                        driver.value
+                    )),
+                )
                 .note(
                     "Docker refuses the service. Docker's error: only networks scoped to the \
                      swarm can be used",

@@ -39,6 +39,7 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::{is_true, text};
 use swarm_plan_core::stack::nodes::Holds;
 
+use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::users;
@@ -73,10 +74,10 @@ fn check(stack: &Stack, found: &mut Findings) {
                         code(&network.name.value)
                     ),
                 )
-                .help(
+                .help(Action::EditNetwork.advise(
                     "add `driver_opts: {encrypted: \"\"}`, and allow the ESP protocol between the \
                      nodes",
-                );
+                ));
         }
     }
 }

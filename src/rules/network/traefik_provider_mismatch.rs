@@ -23,6 +23,8 @@
 //!   proxy:
 //!     image: traefik:v3.3
 //!     command: ["--providers.swarm.endpoint=tcp://socket:2375"]
+//!   socket:
+//!     image: example/socket-proxy:1.0
 //! ```
 //!
 //! Misspelled options and those of other releases are reported too, also in `TRAEFIK_` variables and in

@@ -35,6 +35,8 @@
 //!   proxy:
 //!     image: traefik:v3.3
 //!     command: ["--providers.swarm.endpoint=tcp://socket:2375"]
+//!   socket:
+//!     image: example/socket-proxy:1.0
 //! ```
 //!
 //! ## Source

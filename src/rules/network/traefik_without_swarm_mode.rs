@@ -31,6 +31,8 @@
 //!   proxy:
 //!     image: traefik:v3.7
 //!     command: ["--providers.swarm.endpoint=tcp://socket:2375"]
+//!   socket:
+//!     image: example/socket-proxy:1.0
 //!   web:
 //!     image: example/shop:4.2
 //!     deploy:

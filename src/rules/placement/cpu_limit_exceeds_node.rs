@@ -42,6 +42,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::field::Field;
 
+use crate::rules::advice::{Action, Workload};
 use crate::rules::amounts::{cpus, nodes_named};
 use crate::rules::constraints::has_unknown_constraint;
 use crate::rules::framework::assumption::Assumption;
@@ -101,5 +102,8 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
             "Swarm ignores limits when it chooses a node. The node then rejects the task, and \
              Swarm tries again.",
         )
-        .help("use a lower limit, or add a constraint for larger nodes");
+        .help(
+            Action::Move(Workload::of(service, deployment.stack))
+                .advise("use a lower limit, or add a constraint for larger nodes"),
+        );
 }

@@ -46,6 +46,7 @@ use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::field::Field;
 
+use crate::rules::advice::Action;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
@@ -92,9 +93,8 @@ fn on_assumed_nodes(service: &Named<Service>, stack: &Stack, found: &mut Finding
         "the next update of {} cannot finish: no node can run 1 more replica",
         named(service)
     );
-    found
-        .draft()
-        .assuming(assumption)
-        .report(order, message)
-        .help("use `order: stop-first`, or increase `max_replicas_per_node`");
+    found.draft().assuming(assumption).report(order, message).help(
+        Action::StopFirst(order.place)
+            .advise("use `order: stop-first`, or increase `max_replicas_per_node`"),
+    );
 }

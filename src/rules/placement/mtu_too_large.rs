@@ -46,6 +46,7 @@
 
 use swarm_plan_core::source::Spanned;
 
+use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::inventory_facts::real_name;
@@ -123,5 +124,8 @@ fn add_advice(finding: &mut crate::rules::framework::diagnostic::Diagnostic, lea
         .note(format!(
             "Containers then use an MTU of {overlay}, or {encrypted} if the network is encrypted."
         ))
-        .help(format!("set `driver_opts: {{{MTU_OPTION}: \"{}\"}}` for the network", least.value));
+        .help(Action::EditNetwork.advise(format!(
+            "set `driver_opts: {{{MTU_OPTION}: \"{}\"}}` for the network",
+            least.value
+        )));
 }

@@ -33,6 +33,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::nodes::Holds;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::{bind_source, holds};
@@ -72,5 +73,5 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     found
         .given(moves)
         .report(image, format!("{name} only sees its own node, and does not run on every node"))
-        .help("add `mode: global` under `deploy`");
+        .help(Action::RunEverywhere(service).advise("add `mode: global` under `deploy`"));
 }

@@ -53,6 +53,7 @@ use swarm_plan_core::stack::neighborhood::Key;
 use swarm_plan_core::stack::neighbors::NeighborStack;
 use swarm_plan_core::stack::neighbors::Tie;
 
+use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::inventory_facts::{node_in, real_name};
@@ -103,7 +104,7 @@ fn check(deployment: &Deployment, found: &mut Findings) {
             count => format!("the subnets of {first} and {} more", count - 1),
         };
         let message = format!("the subnet of {} overlaps {which}", code(&all[at].network));
-        let finding = found.report(all[at].place, message).help(HELP);
+        let finding = found.report(all[at].place, message).help(Action::EditNetwork.advise(HELP));
         if let Some(span) = span {
             finding.related(*span, "the other subnet");
         }
@@ -122,7 +123,7 @@ fn check(deployment: &Deployment, found: &mut Findings) {
                 ),
             )
             .related(node.address.place.span, "the address of the node")
-            .help(HELP);
+            .help(Action::EditNetwork.advise(HELP));
     }
 }
 

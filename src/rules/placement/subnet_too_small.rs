@@ -51,6 +51,7 @@
 use swarm_plan_core::plan::Cause;
 use swarm_plan_core::source::Place;
 
+use crate::rules::advice::Action;
 use crate::rules::amounts::count;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::Simulated;
@@ -93,7 +94,10 @@ fn check(deployment: &Deployment, found: &mut Findings) {
             count(it.services_with_address, "service"),
             count(it.nodes, "node")
         ));
-        finding.help("use a larger subnet, or `endpoint_mode: dnsrr` for some services");
+        finding.help(
+            Action::EditNetwork
+                .advise("use `endpoint_mode: dnsrr` for some services, or a larger subnet"),
+        );
     }
 }
 

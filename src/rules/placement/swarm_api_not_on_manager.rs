@@ -38,6 +38,7 @@ use swarm_plan_core::stack::nodes::Holds;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::constraint::{Constraint, Key, Operator};
 
+use crate::rules::advice::{Action, Workload};
 use crate::rules::constraints::parsed_constraints;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{New, Patch};
@@ -81,6 +82,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if !needs_manager(service) {
         return;
     }
+    let to_manager = Action::Move(Workload::of(service, stack));
     let excludes_managers = parsed_constraints(service).into_iter().find(|written| {
         let Constraint { key, operator, value, .. } = written.constraint;
         let role = if *operator == Operator::Equal { "worker" } else { "manager" };
@@ -92,7 +94,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
                 constraint.text,
                 format!("{} works only on a manager, but must run on a worker", code(name)),
             )
-            .help("use the constraint `node.role == manager`");
+            .help(to_manager.advise("use the constraint `node.role == manager`"));
         return;
     }
     // A label can also keep the service on managers.
@@ -109,8 +111,11 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             head(service),
             format!("{} works only on a manager, but Swarm can start it on a worker", code(name)),
         )
-        .help("add the constraint `node.role == manager`")
-        .fix(Patch::risky(patch, "add the constraint `node.role == manager`"));
+        .help(to_manager.advise("add the constraint `node.role == manager`"))
+        .fix(Patch::risky(
+            to_manager.offer(patch).flatten(),
+            "add the constraint `node.role == manager`",
+        ));
 }
 
 /// Returns whether a service is a socket proxy that exposes manager-only endpoints.

@@ -9,6 +9,7 @@ use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::swarm::spec::Mode;
 
+use crate::rules::advice::Action;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Deployment, Findings};
 use crate::rules::placement::placing::first_obstacle;
@@ -78,7 +79,7 @@ fn report<'a>(
         format!("the next update of {} cannot finish: {why}", code(&service.name.value)),
     );
     finding.service = Some(service.name.value.clone());
-    finding.help(help).fix(fix).note(
+    finding.help(Action::StopFirst(order.place).advise(help)).fix(fix).note(
         "`start-first` starts a new task before it stops an old one. Swarm waits forever and does \
          not roll back.",
     );

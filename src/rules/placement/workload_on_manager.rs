@@ -35,6 +35,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::constraint::{Key, Operator};
 
+use crate::rules::advice::{Action, Workload};
 use crate::rules::constraints::parsed_constraints;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -52,7 +53,7 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let mut sources = service.volumes.iter().filter_map(|it| it.source.as_ref());
     // Proxies and tools of the swarm ask the manager, perhaps over a network.
     if sources.any(|it| it.value.contains("docker")) {
@@ -70,7 +71,10 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
                     ),
                 )
                 .note("If it uses all memory of a manager, the whole swarm is affected.")
-                .help("use the constraint `node.role == worker`");
+                .help(
+                    Action::Move(Workload::of(service, stack))
+                        .advise("use the constraint `node.role == worker`"),
+                );
         }
     }
 }

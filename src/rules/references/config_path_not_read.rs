@@ -149,7 +149,15 @@ fn may_be_included(service: &Service, target: &str, reason: Unread, stack: &Stac
         return true;
     }
     match reason {
-        Unread::Path(usual) => others.any(|it| it == usual || is_in_command(&it)),
+        Unread::Path(usual) => {
+            // The command can also name a file in a mounted directory.
+            let has_settings = |directory: &str| {
+                command_line(service)
+                    .filter_map(|it| it.strip_prefix("--config")?.split_once('='))
+                    .any(|(_, file)| holds(directory, file))
+            };
+            others.any(|it| it == usual || is_in_command(&it) || has_settings(&it))
+        }
         Unread::Command => others.any(|it| is_in_command(&it)),
         Unread::End(_) => {
             // Scripts for the first start load data, and nginx reads certificates and snippets.

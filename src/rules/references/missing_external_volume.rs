@@ -71,7 +71,9 @@ fn check(problem: &Problem, found: &mut Findings) {
     let finding = found
         .report(problem, format!("the external volume {} is not in the inventory", code(name)));
     finding.note("Docker does not check this. A node without the volume creates an empty one.");
-    finding.help(did_you_mean(name, known.iter().map(String::as_str)).unwrap_or_else(|| {
-        "create the volume on the nodes and add it to the inventory, or correct the name".into()
-    }));
+    finding
+        .note("If the service has already run with this name, copy the data that it has written.")
+        .help(did_you_mean(name, known.iter().map(String::as_str)).unwrap_or_else(|| {
+            "create the volume on the nodes and add it to the inventory, or correct the name".into()
+        }));
 }

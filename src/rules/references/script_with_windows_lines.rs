@@ -44,6 +44,7 @@ use swarm_plan_core::image::{has_role, wants_executable};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::advice::Action;
 use crate::rules::calls::config::marked_for_nginx;
 use crate::rules::execution::runs_file;
 use crate::rules::files::config_path;
@@ -81,9 +82,9 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
                 format!("the container cannot run {} with CR LF line ends", path(&target)),
             )
             .note("The line ends are those of Windows. Linux uses LF.")
-            .help(
+            .help(Action::EditConfig.advise(
                 "save the file with LF line ends, and add `*.sh text eol=lf` to `.gitattributes`",
-            );
+            ));
     }
 }
 
@@ -98,7 +99,7 @@ fn check_mark(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             .assuming(Assumption::Likely)
             .report(place, "nginx cannot read a file that starts with a byte order mark")
             .note("nginx exits with \"unknown directive\".")
-            .help("save the file as UTF-8 without BOM");
+            .help(Action::EditConfig.advise("save the file as UTF-8 without BOM"));
     }
 }
 

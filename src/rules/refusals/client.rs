@@ -50,7 +50,7 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
         Fact::DuplicateKey { key, first, .. } => reporter.emit_with(&table::DUPLICATE_KEY, |_| {
             words(
                 format!("key {} is defined twice", code(key)),
-                format!("keep only one {}", code(key)),
+                format!("merge both into one {}", code(key)),
             )
             .related(*first, "first defined here")
         }),
@@ -190,7 +190,8 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
                 let word = object.word();
                 let message =
                     format!("the {word} file is empty, and Swarm refuses an empty {word}");
-                (*size == 0).then(|| words(message, "add content, at least a line break"))
+                let help = match object { Object::Config => "add content, at least a line break", _ => "write the secret into the file and keep that out of Git, or remove the secret" };
+(*size == 0).then(|| words(message, help))
             });
             reporter.emit_with(large, |_| files::size(*object, *size));
         }
@@ -307,8 +308,14 @@ fn misread(reporter: &mut ProblemReporter, text: &str, reason: &Misread) {
             };
             words(message, "write `SOURCE:TARGET[:OPTIONS]`, or use the long form")
         }),
-        Misread::Command(reason) => reporter.emit_with(&table::COMMAND_SYNTAX, |_| {
+        Misread::Command(reason) => reporter.emit_with(&table::COMMAND_SYNTAX, |found| {
+            let is_list =
+                found.text(span).trim_start_matches(['>', '|']).trim_start().starts_with("- ");
             let (message, help) = match reason {
+                shlex::Reason::UnclosedQuote if is_list => (
+                    "a quote in the command is not closed",
+                    "close the quote, and remove the `>` or `|` that makes this list one string",
+                ),
                 shlex::Reason::UnfinishedEscape => (
                     "the command ends with a single backslash",
                     "remove the backslash, or write the command as a list",

@@ -5,6 +5,7 @@ use swarm_plan_core::stack::problem::Object;
 use swarm_plan_core::yaml::{Node, Value};
 
 use crate::deployers::command::{Command, SwarmSelection};
+use crate::rules::advice::Action;
 use crate::rules::files::is_same_secret;
 use crate::rules::fixes::declare;
 use crate::rules::framework::edit::Patch;
@@ -79,7 +80,13 @@ pub(super) fn content(
     let written = site.as_ref().and_then(|it| it.node().as_text());
     let path = written.filter(|it| !it.contains('$')).unwrap_or(path);
     let message = format!("{object} file {} {}", word::path(path), unreadable(reason));
-    Some(words(message, correct(found.text(span), is_ignored)).mild(is_ignored))
+    let help = correct(found.text(span), is_ignored);
+    let caution = if object == Object::Secret.word() && !is_ignored {
+        "; keep the file out of Git"
+    } else {
+        ""
+    };
+    Some(words(message, format!("{help}{caution}")).mild(is_ignored))
 }
 
 /// Describes a reference to an object that the stack does not declare.
@@ -154,7 +161,7 @@ pub(super) fn size(object: Object, size: u64) -> Option<Words> {
                 "the config file is {} KB, more than the 500 KB that Docker documents",
                 size.div_ceil(1000)
             ),
-            help,
+            Action::EditConfig.advise(help),
         )
         .note("Swarm refuses a config of 1024 KB or more, and up to Docker 20.10.14 one of 512 KB.")
         .mild(true)

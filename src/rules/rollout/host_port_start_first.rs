@@ -41,6 +41,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::advice::Action;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
@@ -84,7 +85,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
                 code(&service.name.value)
             ),
         )
-        .help("use `order: stop-first`")
+        .help(Action::StopFirst(order.place).advise("use `order: stop-first`"))
         .note(
             "`start-first` starts a new task before it stops the old one. Swarm waits forever and \
              does not roll back.",

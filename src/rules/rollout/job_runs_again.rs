@@ -38,6 +38,7 @@
 
 use swarm_plan_core::plan::diff::{Diff, Remark};
 
+use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::code;
@@ -60,6 +61,9 @@ fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
         let message = format!("this deploy runs the job {} again", code(&it.name));
         let finding = found.report(span, message);
         finding.service.clone_from(&it.key);
-        finding.help("make sure that the job can run twice, or move it to a separate stack");
+        finding.help(
+            Action::LeaveStack
+                .advise("make sure that the job can run twice, or move it to a separate stack"),
+        );
     }
 }

@@ -23,8 +23,8 @@
 //!
 //! ## Fix
 //!
-//! Deploy with `--prune`, or remove the service with `docker service rm`. If you still need the
-//! service, add it to the file:
+//! Run `docker service rm`, or deploy with `--prune` if no other file adds services to the stack. If you still
+//! need the service, add it to the file:
 //!
 //! ```yaml good
 //! services:
@@ -42,6 +42,7 @@ use swarm_plan_core::plan::diff::{Diff, Object, Remark};
 use swarm_plan_core::source::Span;
 
 use crate::deployers::command::{Command, SwarmSelection};
+use crate::rules::advice::{Action, Workload};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::{guessed_stack, services_key};
@@ -72,12 +73,14 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             Some(it) => format!("{} keeps running next to {}", code(&left.name), code(&it.name)),
             None => format!("{} left the file, but keeps running", code(&left.name)),
         };
-        let removal = Command::remove_service(
-            &found.swarm(),
-            &left.name,
-            guessed_stack(diff, deployment.stack),
-        );
-        let help = format!("deploy with `--prune`, or run `{removal}`");
+        let Some(service) = diff.running.services.get(&left.name) else { continue };
+        let prune =
+            Action::Prune(deployment.stack).offer("deploy with `--prune`, or ").unwrap_or_default();
+        let guessed = guessed_stack(diff, deployment.stack);
+        let help = Action::Remove(Workload::of_spec(&service.spec)).advise(format!(
+            "{prune}run `{}`",
+            Command::remove_service(&found.swarm(), &left.name, guessed)
+        ));
         found.draft().of_removed(Some(&left.name)).report(span, message).help(help);
     }
 }
@@ -89,7 +92,7 @@ pub(crate) fn of_stack(name: &str, swarm: Option<&SwarmSelection>) -> Diagnostic
     let message = format!("no file deploys {} any more, but it keeps running{doubt}", code(name));
     let mut finding = Diagnostic::new(RULE.id, RULE.severity, Span::default(), message);
     finding.help(match swarm.map(|it| Command::docker(it, "stack rm").argument(name)) {
-        Some(removal) => format!("`{removal}` stops all its services; their volumes stay"),
+        Some(removal) => Action::RemoveStack.advise(format!("run `{removal}`")),
         None => "check under which name it runs".to_owned(),
     });
     finding

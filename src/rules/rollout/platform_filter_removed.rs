@@ -68,6 +68,7 @@ use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::swarm::convert::IMAGE_LABEL;
 use swarm_plan_core::value::constraint;
 
+use crate::rules::advice::{Action, Workload};
 use crate::rules::constraints::has_unknown_constraint;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
@@ -120,8 +121,10 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         );
         let finding = found.report(image, message);
         finding.service = Some(service.name.value.clone());
-        finding.note("The image is not built for the platform of these nodes.").help(format!(
-            "add a constraint on `node.platform.arch`, or omit `--resolve-image {flag}`"
-        ));
+        finding.note("The image is not built for the platform of these nodes.").help(
+            Action::Move(Workload::of(service, deployment.stack)).advise(format!(
+                "add a constraint on `node.platform.arch`, or omit `--resolve-image {flag}`"
+            )),
+        );
     }
 }

@@ -19,13 +19,12 @@
 //!
 //! ## Fix
 //!
-//! Add a health check, or a delay between the members:
+//! Add a delay. A health check must not need the quorum, because members find only healthy tasks:
 //!
 //! ```yaml good
 //! services:
 //!   etcd:
 //!     image: quay.io/coreos/etcd:v3.5.18
-//!     healthcheck: {test: [CMD, etcdctl, endpoint, health]}
 //!     deploy:
 //!       replicas: 3
 //!       placement: {max_replicas_per_node: 1}
@@ -76,6 +75,6 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             .note(
                 "Swarm replaces the next member before the previous one has joined the cluster again.",
             )
-            .help("add a `healthcheck`, or `update_config: {delay: 30s}`");
+            .help("set `deploy.update_config.delay` to the time that a member needs to join, such as `30s`");
     }
 }

@@ -46,6 +46,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::lifetime::{Lifetime, has_health_check, stops_cleanly};
 
 use crate::deployers::command::Command;
+use crate::rules::advice::{Action, Workload};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
@@ -112,9 +113,9 @@ fn check_tasks(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         let finding = found.report(&service.name, message);
         finding.service.clone_from(&change.key);
         finding.note("Swarm takes such a task for complete, and this deploy does not replace it.");
-        finding.help(format!(
+        finding.help(Action::Restart(Workload::of(service, deployment.stack)).advise(format!(
             "run `{}`, and {USE_ANY}",
             Command::restart_service(&swarm, &change.name)
-        ));
+        )));
     }
 }

@@ -50,6 +50,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::spec::{Mode, Mount, ServiceSpec};
 
 use crate::deployers::command::Command;
+use crate::rules::advice::{Action, Workload};
 use crate::rules::built::known_or_base;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
@@ -91,7 +92,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         .note(
             "`start-first` starts the new task before the old one stops. This can damage the data.",
         )
-        .help("use `order: stop-first`")
+        .help(Action::StopFirst(order.place).advise("use `order: stop-first`"))
         .fix(Patch::safe(patch, "use `stop-first`"));
 }
 
@@ -131,9 +132,9 @@ fn check_renamed(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         finding.service = Some(service.name.value.clone());
         finding
             .note("On the same node, the new service does not start, or the data is damaged.")
-            .help(format!(
+            .help(Action::Remove(Workload::of_spec(old)).advise(format!(
                 "run `{}` before the deploy",
                 Command::remove_service(&swarm, &old.name, guessed_stack(diff, deployment.stack))
-            ));
+            )));
     }
 }

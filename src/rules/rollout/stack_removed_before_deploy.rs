@@ -23,7 +23,7 @@
 //! ## Fix
 //!
 //! Deploy over the running stack, which also keeps unchanged services up. `--prune` removes the
-//! services that have left the file:
+//! services that this file lacks, and a config then needs a new name for each content:
 //!
 //! ```sh deploy.sh good
 //! docker stack deploy --prune -c stack.yml shop
@@ -45,6 +45,7 @@ use swarm_plan_core::plan::diff::{Diff, ServiceNote};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::is_true;
 
+use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::{network, networks};
@@ -83,8 +84,16 @@ fn check(stack: &Stack, found: &mut Findings) {
         return;
     };
     let place = code(&format!("{script}:{line}"));
+    let wait = "wait until `docker network ls` no longer lists the networks of the stack";
+    // Only the removal lets a config or a secret keep its name when its file changes.
+    let has_files = stack.configs.iter().chain(&stack.secrets).any(|it| it.file.is_some());
+    let help =
+        match Action::Prune(stack).offer("deploy with `--prune` instead of removing the stack") {
+            Some(prune) if !has_files => format!("{prune}, or {wait}"),
+            _ => wait.to_owned(),
+        };
     found
         .report(&service.name, format!("the deploy can fail, because `docker stack rm` at {place} does not wait"))
         .note("The networks disappear a moment later, and the deploy then stops with `network not found`.")
-        .help("deploy with `--prune` instead of removing the stack, or wait until its networks are gone");
+        .help(help);
 }

@@ -12,7 +12,7 @@ use crate::rules::framework::rule::Findings;
 use crate::rules::words::{advice, code};
 
 /// The help message for images whose support for secrets is unknown.
-pub(super) const GENERAL: &str = "create a Docker secret, and read it from `/run/secrets/NAME`";
+pub(super) const GENERAL: &str = "create a Docker secret, and read it from `/run/secrets/NAME` as `swarm-plan rules secret-in-environment` shows";
 
 /// Reports a leak and returns the finding, so that the caller can add help. Returns `None` if the
 /// settings allow the leak's name.
@@ -175,8 +175,8 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack) -> String {
             advice(&format!("{file}: {}", secret_reference(image, &file, &name.to_lowercase()))),
         ),
         Some(None) => format!(
-            "create a Docker secret, and set {} from it in an entrypoint script; {} cannot read a \
-             file",
+            "create a Docker secret, and set {} from it as `swarm-plan rules secret-in-environment` shows; \
+             {} cannot read a file",
             code(name),
             code(image),
         ),

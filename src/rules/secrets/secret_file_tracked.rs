@@ -26,8 +26,8 @@
 //!
 //! ## Fix
 //!
-//! Remove the file from Git with `git rm --cached key.txt`, add it to `.gitignore`, and replace the
-//! secret with a new one. Or create the secret on a manager:
+//! Create a secret with a new value. It needs a new name, because Swarm cannot change a secret. Then run
+//! `git rm --cached key.txt`:
 //!
 //! ```yaml good
 //! services:
@@ -35,7 +35,7 @@
 //!     image: example/shop:4.2
 //!     secrets: [key]
 //! secrets:
-//!   key: {external: true}
+//!   key: {external: true, name: shop_key_v2}
 //! ```
 //!
 //! ## Source
@@ -80,7 +80,7 @@ fn check(stack: &Stack, found: &mut Findings) {
                 )
                 .note("The history of the repository keeps the old secret.")
                 .help(format!(
-                    "run {}, and replace the secret with a new one",
+                    "create a secret with a new value and a new name, declare it with that `name` and `external: true` instead of `file`, and run {}",
                     advice(&format!("git rm --cached {}", argument(&path)))
                 ));
         }

@@ -57,6 +57,6 @@ fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
     }
     if let Some(finding) = report(exposure, stack, found) {
         finding
-            .help("create a Docker secret, and read `/run/secrets/NAME` when the container starts");
+            .help(r#"create a Docker secret, and let a shell read it: `[sh, -c, 'exec PROGRAM "$$(cat /run/secrets/NAME)"']`"#);
     }
 }

@@ -25,13 +25,13 @@
 //!
 //! ## Fix
 //!
-//! Store the whole file as a Docker secret, or let the program read the password from one:
+//! Change the password, run `docker secret create app app.ini`, and keep the file out of Git:
 //!
 //! ```yaml good
 //! services:
 //!   web:
 //!     image: example/web:1.4
-//!     secrets: [app]
+//!     secrets: [{source: app, target: /app}]
 //! secrets:
 //!   app:
 //!     external: true
@@ -65,6 +65,6 @@ fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
         return;
     }
     if let Some(finding) = report(exposure, stack, found) {
-        finding.help("use a Docker secret instead of the config; Docker mounts it in the same way");
+        finding.help("replace the config with an external Docker secret that has the same `target` and a new password, and keep its file out of Git");
     }
 }

@@ -45,6 +45,7 @@
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::exposure::{Exposure, Section};
 
+use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::secrets::leak::report;
@@ -66,6 +67,9 @@ fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
         return;
     }
     if let Some(finding) = report(exposure, stack, found) {
-        finding.help("use a file with the credentials, if the driver supports this");
+        finding.help(
+            Action::EditVolume
+                .advise("use a file with the credentials, if the driver supports this"),
+        );
     }
 }

@@ -32,6 +32,24 @@
 //!     external: true
 //! ```
 //!
+//! If the image has no `_FILE` variable, let a shell set the variable. `entrypoint` replaces both the `Entrypoint` and the
+//! `Cmd` that `docker image inspect` shows, so repeat them in `command`:
+//!
+//! ```yaml good
+//! services:
+//!   db:
+//!     image: example/db:4.2
+//!     entrypoint:
+//!       - sh
+//!       - -c
+//!       - export PASSWORD="$$(cat /run/secrets/password)"; exec "$$0" "$$@"
+//!     command: [docker-entrypoint.sh, serve]
+//!     secrets: [password]
+//! secrets:
+//!   password:
+//!     external: true
+//! ```
+//!
 //! A password is an error, also if it is easy to guess. A placeholder such as `<password>` is a
 //! warning. `${PASSWORD:-changeme}` is a warning, or info if your deploy can set `PASSWORD`.
 //!

@@ -59,6 +59,8 @@ fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
         return;
     }
     if let Some(finding) = report(exposure, stack, found) {
-        finding.help("create a Docker secret, and read `/run/secrets/NAME` in the command");
+        finding.help(
+            "create a Docker secret, and write `$$(cat /run/secrets/NAME)` in a `CMD-SHELL` test",
+        );
     }
 }

@@ -62,7 +62,7 @@ fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
     if let Some(finding) = report(exposure, stack, found) {
         let name = exposure.leak.name.as_deref().unwrap_or_default().to_ascii_lowercase();
         finding.help(if name.ends_with(".basicauth.users") {
-            "use `basicauth.usersfile`, and store the file as a Docker secret"
+            "use `basicauth.usersfile`, and give Traefik that file as a Docker secret"
         } else {
             "keep the secret in a file, if the program can read it from there"
         });

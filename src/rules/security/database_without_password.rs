@@ -40,6 +40,7 @@ use swarm_plan_core::image::is_open;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::advice::Action;
 use crate::rules::built::unchanged_copy;
 use crate::rules::files::may_exist;
 use crate::rules::framework::diagnostic::Severity;
@@ -75,6 +76,8 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for port in
         service.ports.iter().filter(|it| it.target.as_ref().is_some_and(|it| serves(it.value)))
     {
+        let help = Action::ClosePort(port, found)
+            .advise("remove the port, or set a password from a Docker secret");
         found
             .draft()
             .assuming(unchanged_copy(service))
@@ -89,6 +92,6 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
                 "The port is published, and {} does not ask for a password.",
                 known.product.speaks
             ))
-            .help("remove `ports`, or set a password");
+            .help(help);
     }
 }

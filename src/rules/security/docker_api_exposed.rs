@@ -37,9 +37,9 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::source::Spanned;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::named;
 
 /// The port of the Docker API without TLS.
 const API: u32 = 2375;
@@ -65,15 +65,13 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             port.target.as_ref().filter(|it| it.value == API).map(|it| it.place)
         };
         let Some(place) = place else { continue };
+        let help = Action::ClosePort(port, found).advise("remove the port");
         found
             .report(place, "port 2375 opens the Docker API to everyone who can reach a node")
             .note(
                 "The API does not ask for a password. Full access to it is root access to the \
                  node.",
             )
-            .help(format!(
-                "remove `ports`; services on the same network can connect to {} without it",
-                named(service)
-            ));
+            .help(help);
     }
 }

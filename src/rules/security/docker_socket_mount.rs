@@ -25,6 +25,9 @@
 //!     image: example/ui:1.0
 //!     environment: {DOCKER_HOST: "tcp://socket:2375"}
 //!     networks: [socket]
+//!   socket:
+//!     image: example/socket-proxy:1.0
+//!     networks: [socket]
 //! networks:
 //!   socket:
 //!     internal: true

@@ -44,6 +44,7 @@ use swarm_plan_core::source::{Named, Place};
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::security::routed_without_login::has_no_login;
@@ -73,7 +74,7 @@ const OPTIONS: &[(&str, &str, &str)] = &[
     (
         "api.insecure",
         "opens the Traefik dashboard without a password",
-        "add a router with `basicauth` for the dashboard",
+        "give the dashboard a router with `basicauth.usersfile`, whose file is a Docker secret",
     ),
     ("no-auth", "turns off the login", "set a password"),
 ];
@@ -125,10 +126,14 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         if !Field::of(address).is_unknown()
             && !address.value.split(',').all(is_inner)
             && let Some(port) = ports.iter().find(|it| is_published(service, **it))
+            && let Some(published) =
+                service.ports.iter().find(|it| Field::of(&it.target).is(|it| it == port))
         {
+            let help = Action::ClosePort(published, found)
+                .advise(format!("remove port {port} from `ports`"));
             found
                 .report(address, format!("everyone can use the admin API on port {port}"))
-                .help(format!("remove port {port} from `ports`"))
+                .help(help)
                 .at_least(Severity::Error);
         }
     }
@@ -201,10 +206,16 @@ fn check_published_page(service: &Named<Service>, _: &Stack, found: &mut Finding
     let Some(port) = port.filter(|_| has_no_login(service) && !has_own_finding()) else { return };
     // Metrics are published so that a program outside the swarm can read them.
     let is_metrics = is_node_agent(&image.value, false) || has_role(image, Role::Metrics);
+    let help = Action::ClosePort(port, found).advise("remove the port, or set up a login");
     found
-        .draft().milder_if(is_metrics, Severity::Info).report(published_at(port), format!("everyone who can reach a node can use {} without a login", named(service)))
+        .draft()
+        .milder_if(is_metrics, Severity::Info)
+        .report(
+            published_at(port),
+            format!("everyone who can reach a node can use {} without a login", named(service)),
+        )
         .note("Docker opens published ports before `ufw` and `firewalld` can block them.")
-        .help("remove the port, or set up a login; services on the same network can connect without `ports`");
+        .help(help);
 }
 
 /// Whether a port of the container is published.

@@ -39,6 +39,7 @@ use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::advice::Action;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -83,7 +84,7 @@ fn check_image(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             .draft()
             .assuming_if(parent.is_none(), Assumption::Possible)
             .report(place, format!("each new task starts with an empty {}", code(path)));
-        finding.help(format!("mount a named volume at {}", code(path)));
+        finding.help(Action::AddVolume.advise(format!("mount a named volume at {}", code(path))));
         finding.note(
             "The image declares a `VOLUME` there, so Docker creates a new volume for each task.",
         );
@@ -126,9 +127,9 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         found
             .report(mount.place, format!("each new task starts with an empty {}", code(target)))
             .note("The mount has no volume name, so Docker creates a new volume for each task.")
-            .help(format!(
+            .help(Action::AddVolume.advise(format!(
                 "name the volume, such as {}, and add `data` under the top-level `volumes`",
                 advice(&format!("data:{target}"))
-            ));
+            )));
     }
 }

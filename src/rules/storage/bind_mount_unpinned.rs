@@ -108,7 +108,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             .note("Swarm does not create or copy it. Without it, the node rejects the task.")
             .note("If all nodes mount it, list it under `shared-paths` in `nodes.yml`.")
             .help(format!(
-                "add a placement constraint for the nodes that have it, such as \
+                "give the nodes that have it a label, and require that with a constraint such as \
                  `node.labels.{} == true`",
                 label(directory)
             ));

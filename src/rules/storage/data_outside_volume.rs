@@ -20,7 +20,7 @@
 //!
 //! ## Fix
 //!
-//! Mount a volume at the directory that the image writes to:
+//! Save the data of the running task, and mount a volume where the image writes it:
 //!
 //! ```yaml good
 //! services:
@@ -44,6 +44,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::advice::Action;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -80,7 +81,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
                     named(service)
                 ),
             )
-            .help("mount a named volume at its data directory");
+            .help(Action::AddVolume.advise("mount a named volume at its data directory"));
         return;
     }
     let Some(path) = known.data() else { return };
@@ -128,7 +129,10 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             above(path).map_or_else(|| head(service), |it| it.place),
             format!("{} is not on a volume, so each new task starts without the data", code(path)),
         )
-        .help(format!("mount a named volume at {}", places.join(", and one at ")));
+        .help(
+            Action::AddVolume
+                .advise(format!("mount a named volume at {}", places.join(", and one at "))),
+        );
 }
 
 /// Returns whether a word of the command might move the data: it names a directory, a configuration

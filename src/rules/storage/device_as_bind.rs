@@ -36,6 +36,7 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::{bind_source, holds};
@@ -90,7 +91,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
                     format!("{} cannot open the device {}", named(service), code(&source.value)),
                 )
                 .note("A mount does not give the permission to use a device.")
-                .help(INSTEAD);
+                .help(Action::LeaveStack.advise(INSTEAD));
         }
     }
 }

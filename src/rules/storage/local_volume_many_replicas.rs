@@ -42,6 +42,7 @@ use swarm_plan_core::stack::model::{Mount, text};
 use swarm_plan_core::stack::nodes::Holds;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::{is_writable, local_volume};
@@ -83,7 +84,10 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
                     code(&volume.value)
                 ),
             )
-            .help("use a volume that every node can reach, or run 1 replica");
+            .help(
+                Action::ReplaceMount
+                    .advise("use a volume with a new name that every node can reach"),
+            );
     }
 }
 

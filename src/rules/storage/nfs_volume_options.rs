@@ -44,6 +44,7 @@ use swarm_plan_core::stack::Volume;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::model::{is_true, text};
 
+use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -77,7 +78,7 @@ fn check(stack: &Stack, found: &mut Findings) {
                     kind.value.place,
                     format!("no node can mount the volume {name}, because `device` is missing"),
                 )
-                .help("add `device`, such as `device: \":/data\"`");
+                .help(Action::EditVolume.advise("add `device`, such as `device: \":/data\"`"));
         }
         let Some(text) = option("o") else {
             if is_nfs {
@@ -88,7 +89,7 @@ fn check(stack: &Stack, found: &mut Findings) {
                             "no node can mount the volume {name}, because it has no server address"
                         ),
                     )
-                    .help("add `o: addr=SERVER,nfsvers=4.2`");
+                    .help(Action::EditVolume.advise("add `o: addr=SERVER,nfsvers=4.2`"));
             }
             continue;
         };
@@ -102,7 +103,7 @@ fn check(stack: &Stack, found: &mut Findings) {
                         "no node can mount the volume {name}, because it has no server address"
                     ),
                 )
-                .help("add `addr=SERVER` to `o`");
+                .help(Action::EditVolume.advise("add `addr=SERVER` to `o`"));
         }
         if is_nfs && words.any(|it| it == "soft") {
             let start = text.value.value.find("soft").unwrap_or_default();
@@ -118,7 +119,7 @@ fn check(stack: &Stack, found: &mut Findings) {
                     "`soft` makes NFS report an error instead of waiting. Many programs ignore it \
                      and lose data.",
                 )
-                .help("replace `soft` with `hard`")
+                .help(Action::EditVolume.advise("replace `soft` with `hard`"))
                 .fix(Patch::risky(patch, "use `hard`").filter(|_| is_known));
         }
     }

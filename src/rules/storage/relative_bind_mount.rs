@@ -17,7 +17,7 @@
 //!
 //! ## Fix
 //!
-//! For files that are only read, use `configs`. For data, use a named volume:
+//! For files that are only read, use `configs`. Copy data into a named volume:
 //!
 //! ```yaml good
 //! services:
@@ -46,6 +46,7 @@ use swarm_plan_core::stack::model::{Mount, Text, is_true, text};
 use swarm_plan_core::stack::nodes::{Holds, Nodes};
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::{bound_directory, ending, holds};
@@ -98,9 +99,10 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         finding
             .note("Docker resolves the path on the machine that runs the deploy, not on the node.");
         finding.help(if is_settings(mount) {
-            "use `configs`, so that Swarm sends the file to the nodes"
+            "use `configs`, so that Swarm sends the file to the nodes".to_owned()
         } else {
-            "use a named volume, or an absolute path that exists on every node"
+            Action::ReplaceMount
+                .advise("use an absolute path that exists on every node, or a named volume")
         });
     }
 }

@@ -37,6 +37,7 @@ use swarm_plan_core::stack::field::{Field, could_be_anything};
 use swarm_plan_core::stack::model::Port;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::has_unknown_target;
@@ -103,7 +104,11 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             "Swarm spreads connections over all replicas, so a client finds its data only \
              sometimes.",
         )
-        .help("run 1 replica, or set up a cluster as the manual of the database describes");
+        .help(
+            Action::RunOne(service, stack).advise(
+                "set up a cluster as the manual of the database describes, or run 1 replica",
+            ),
+        );
 }
 
 /// Returns the protocol of a product that stores data for its clients.

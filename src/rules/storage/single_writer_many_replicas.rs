@@ -46,6 +46,8 @@ use swarm_plan_core::stack::field::could_be_anything;
 use swarm_plan_core::stack::model::Mount;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::advice::Action;
+use crate::rules::fixes::version_for;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{New, Patch};
@@ -75,9 +77,13 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let is_sure = known(service).is_some();
     let is_apart = !is_sure || local_volume(mount, stack).is_some();
     let shared = if is_apart { " if they run on the same node" } else { "" };
+    let run_one = Action::RunOne(service, stack);
     let fix = if !is_cluster(service, product) {
         let patch = at.filter(|it| is_sure && !it.place.is_interpolated());
-        Patch::risky(patch.and_then(|it| found.site(it.span())?.write("1")), "run 1 replica")
+        Patch::risky(
+            patch.and_then(|it| run_one.offer(found.site(it.span())?.write("1")?)),
+            "run 1 replica",
+        )
     } else if is_apart {
         let keys = ["deploy", "placement", "max_replicas_per_node"];
         let site = found.site(service.name.span());
@@ -86,6 +92,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     } else {
         None
     };
+    let version = version_for(8, found);
     let finding = found.draft().assuming_if(!is_sure, Assumption::Likely).report(
         at.map_or(mount.place, |it| it.place),
         format!("{count} replicas of {} write to the same data directory{shared}", named(service)),
@@ -93,7 +100,9 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     finding
         .related(mount.place.span, "the data directory")
         .note("The second replica does not start, or it damages the data.")
-        .help("run 1 replica; for the members of a cluster, add `max_replicas_per_node: 1`")
+        .help(run_one.advise(format!(
+            "run 1 replica, or add `max_replicas_per_node: 1` for the members of a cluster{version}"
+        )))
         .fix(fix);
 }
 

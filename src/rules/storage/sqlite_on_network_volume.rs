@@ -26,8 +26,10 @@
 //! services:
 //!   library:
 //!     image: lscr.io/linuxserver/sonarr:4.0.15
-//!     volumes: ["shared:/tv"]
+//!     volumes: ["config:/config", "shared:/tv"]
+//!     deploy: {placement: {constraints: [node.hostname == w1]}}
 //! volumes:
+//!   config: {}
 //!   shared:
 //!     driver_opts: {type: nfs, o: "addr=192.0.2.20,nfsvers=4", device: ":/library"}
 //! ```
@@ -41,6 +43,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::{Mount, text};
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::host_path;
@@ -88,7 +91,11 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
                     format!("the SQLite database of {} is on {file_system}", named(service)),
                 )
                 .note("File locks are not reliable there, so the database can become corrupt.")
-                .help("use a local volume and a placement constraint, or a database server");
+                .help(
+                    Action::ReplaceMount.advise(
+                        "use a local volume with a new name and a placement constraint, or a database server",
+                    ),
+                );
             return;
         }
     }

@@ -14,7 +14,7 @@
 //!     volumes: [files:/files]
 //! volumes:
 //!   files:
-//!     driver_opts: {type: nfs, o: "addr=10.0.0.9,nfsvers=4.2", device: ":/files"}
+//!     driver_opts: {type: nfs, o: "addr=10.0.0.8,nfsvers=4.1", device: ":/files"}
 //! ```
 //!
 //! ```yaml bad
@@ -29,7 +29,7 @@
 //!
 //! ## Fix
 //!
-//! Give the volume a new name, or remove it from each node before the deploy:
+//! Give the volume a new name. Unless its files are on a server, it starts empty, so copy them first:
 //!
 //! ```yaml good
 //! services:
@@ -48,6 +48,7 @@
 use rustc_hash::FxHashSet;
 use swarm_plan_core::plan::diff::{Diff, FieldNote};
 
+use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::{volume, volume_source};
@@ -90,7 +91,8 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
                         format!("nodes that already have the volume {name} keep its old options"),
                     )
                     .help(
-                        "give the volume a new name, or remove it from each node before the deploy",
+                        Action::RecreateVolume(mount, deployment.stack)
+                            .advise("keep the old options, or give the volume a new name"),
                     );
             }
         }

@@ -40,6 +40,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::{Text, is_true, text};
 use swarm_plan_core::stack::{Stack, Volume};
 
+use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::{code, did_you_mean};
@@ -75,7 +76,9 @@ fn check(stack: &Stack, found: &mut Findings) {
                     it.name.place,
                     format!("the `local` driver has no option {}", code(&it.name.value)),
                 )
-                .help(help.unwrap_or_else(|| "remove it, or name the `driver` that has it".into()));
+                .help(Action::EditVolume.advise(
+                    help.unwrap_or_else(|| "remove it, or name the `driver` that has it".into()),
+                ));
         }
         let is_share =
             option("type").is_some_and(|it| matches!(&*it.value.value, "nfs" | "nfs4" | "cifs"));
@@ -92,10 +95,10 @@ fn check(stack: &Stack, found: &mut Findings) {
                     written.name.place,
                     format!("nodes refuse the volume option {} without `{missing}`", code(own)),
                 )
-                .help(match missing {
+                .help(Action::EditVolume.advise(match missing {
                     "type" => "add `type`, which is `none` for a directory of the node",
                     _ => "add `device`, the directory or the address to mount",
-                });
+                }));
         }
         let share =
             option("device").filter(|_| option("type").is_some_and(|it| it.value.value == "cifs"));
@@ -105,7 +108,7 @@ fn check(stack: &Stack, found: &mut Findings) {
                     share.map(|it| it.value.place).unwrap_or_default(),
                     format!("nodes refuse a port in the address of a CIFS volume, here {port}"),
                 )
-                .help(format!("write the port in `o`: `port={port}`"));
+                .help(Action::EditVolume.advise(format!("write the port in `o`: `port={port}`")));
         }
     }
 }

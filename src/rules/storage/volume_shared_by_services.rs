@@ -48,6 +48,7 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::{Mount, is_true};
 use swarm_plan_core::stack::nodes::Holds;
 
+use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::{is_writable, local_volume};
@@ -109,10 +110,9 @@ fn check(stack: &Stack, found: &mut Findings) {
             .given(users.iter().map(moves).max().unwrap_or(Holds::No))
             .report(mount.source.as_ref().map_or(mount.place, |it| it.place), message)
             .related(other.place.span, "also mounted here")
-            .help(if users.iter().any(is_global) {
-                "use a volume that every node can reach; a global service runs on all nodes"
+            .help(Action::ReplaceMount.advise(if users.iter().any(is_global) {
+                "use a volume with a new name that every node can reach, because a global service runs on all nodes"
             } else {
-                "give them the same placement constraint, or use a volume that every node can reach"
-            });
+                "keep them all on the node that has the data, or use a volume with a new name that every node can reach"}));
     }
 }

@@ -2,6 +2,7 @@
 
 use swarm_plan_core::plan::diff::{Diff, Field, Object, Outcome};
 
+use crate::rules::advice::new_name;
 use crate::rules::framework::rule::{Deployment, Findings};
 use crate::rules::words::code;
 
@@ -14,17 +15,7 @@ pub(super) fn report(kind: Object, diff: &Diff, deployment: &Deployment, found: 
         let (kind, name) = (kind.word(), code(&it.name));
         let finding = found
             .report(span, format!("the content of {kind} {name} changed, but its name did not"));
-        // A `name` in a shared file would give the object of one stack to all of them.
-        let is_shared = |key: &&String| {
-            deployment.stack.may_share_files() && it.name == format!("{}_{key}", deployment.name)
-        };
-        finding.help(if let Some(key) = it.key.as_ref().filter(is_shared) {
-            let key = code(&format!("{key}_v2"));
-            format!("use a new key for each new content, such as {key}, and keep its `target`")
-        } else {
-            let name = code(&format!("name: {}_v2", it.name));
-            format!("use a new name for each new content, such as {name}")
-        });
+        finding.help(new_name(it, diff, deployment.stack.may_share_files()));
         if let Some(error) = it.message() {
             finding.note(format!("Docker's error: {error}"));
         }

@@ -38,8 +38,10 @@
 
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::plan::{self, Cause};
+use swarm_plan_core::swarm::spec::ServiceSpec;
 
-use crate::deployers::command::Command;
+use crate::deployers::command::{Command, SwarmSelection};
+use crate::rules::advice::{Action, Workload};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::guessed_stack;
@@ -73,10 +75,7 @@ fn listed(deployment: &Deployment, found: &mut Findings) {
         let swarm = found.swarm();
         let finding = found.report(at, text);
         finding.service = Some(service.name.value.clone());
-        finding.help(format!(
-            "remove it first: `{}`",
-            Command::remove_service(&swarm, &spec.name, None)
-        ));
+        finding.help(help(&swarm, spec, None));
         finding.note(format!("Docker says: {message}"));
     }
 }
@@ -85,6 +84,9 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     for it in diff.changes() {
         let Some(field) = it.fields.iter().find(|it| it.path == "Mode") else { continue };
         let Some(span) = field.span.or(it.span) else { continue };
+        let Some(spec) = it.key.as_ref().and_then(|it| diff.specs.services.get(it)) else {
+            continue;
+        };
         let word = |it: &Option<serde_json::Value>| {
             it.as_ref().and_then(|it| it.as_str()).unwrap_or_default().to_owned()
         };
@@ -93,12 +95,16 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         let swarm = found.swarm();
         let finding = found.report(span, message);
         finding.service.clone_from(&it.key);
-        finding.help(format!(
-            "run `{}` before the deploy",
-            Command::remove_service(&swarm, &it.name, guessed_stack(diff, deployment.stack))
-        ));
+        finding.help(help(&swarm, spec, guessed_stack(diff, deployment.stack)));
         if let Some(error) = it.message() {
             finding.note(format!("Docker's error: {error}"));
         }
     }
+}
+
+fn help(swarm: &SwarmSelection, spec: &ServiceSpec, guessed_stack: Option<&str>) -> String {
+    Action::Recreate(Workload::of_spec(spec)).advise(format!(
+        "run `{}` first",
+        Command::remove_service(swarm, &spec.name, guessed_stack)
+    ))
 }

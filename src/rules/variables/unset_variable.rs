@@ -39,6 +39,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use swarm_plan_core::secret::is_secret_name;
 use swarm_plan_core::sentence::Sentence;
 use swarm_plan_core::source::{Place, Span};
 use swarm_plan_core::stack::{Fact, Stack, VariableUse};
@@ -92,6 +93,7 @@ fn check(stack: &Stack, found: &mut Findings) {
         let at = Place { span: shown.span, ..shown.place };
         let meant = meant(name, stack);
         let patch = meant.and_then(|it| found.corrected(shown.place.span, name, it));
+        let is_secret = uses.iter().any(|it| may_be_secret(it, found));
         let finding = found
             .draft()
             .about(Subject::named(name))
@@ -112,10 +114,31 @@ fn check(stack: &Stack, found: &mut Findings) {
             finding.related(other, ALSO_HERE);
         }
         let (set, default) = (format!("export {name}=VALUE"), format!("${{{name}:-VALUE}}"));
-        let both =
-            || format!("run {} before the deploy, or write {}", code(&set), code(&default)).into();
+        let both = || {
+            let or_default =
+                if is_secret { String::new() } else { format!(", or write {}", code(&default)) };
+            format!("run {} before the deploy{or_default}", code(&set)).into()
+        };
         finding.help(meant.map_or_else(both, guess)).fix(Patch::risky(patch, change_to(meant)));
     }
+}
+
+/// Whether a default for a variable could put a secret into the file: its name says so, or that of its key or option
+/// does, or it is the password of a URL.
+fn may_be_secret(variable: &VariableUse, found: &Findings) -> bool {
+    let before = found.whole_text(variable.span).get(..variable.span.start()).unwrap_or_default();
+    let mut words =
+        before.rsplit(|it: char| !it.is_alphanumeric() && it != '_').filter(|it| !it.is_empty());
+    let after = found.whole_text(variable.span).get(variable.span.end()..).unwrap_or_default();
+    // Options such as `-p` and `-a` do not say what they take.
+    let is_argument =
+        variable.path.iter().any(|it| ["command", "entrypoint", "test"].contains(&it.as_str()));
+    is_argument
+        || is_secret_name(&variable.name)
+        || words.next().is_some_and(is_secret_name)
+        || variable.path.last().is_some_and(|it| is_secret_name(it))
+        || before.ends_with("Bearer ")
+        || after.starts_with('@')
 }
 
 /// Reports the first unknown variable whose name nearly matches one that is set.

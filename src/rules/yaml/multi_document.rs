@@ -13,8 +13,8 @@
 //!     image: nginx:1.27
 //! ---
 //! services:
-//!   db:
-//!     image: postgres:17
+//!   api:
+//!     image: example/api:4.2
 //! ```
 //!
 //! ## Fix
@@ -25,8 +25,8 @@
 //! services:
 //!   web:
 //!     image: nginx:1.27
-//!   db:
-//!     image: postgres:17
+//!   api:
+//!     image: example/api:4.2
 //! ```
 //!
 //! ## Source

@@ -64,7 +64,8 @@ fn rebalance(
     // A forced update could move a service away from its data or its address once more.
     let stateless =
         elsewhere.filter(|it| it.left_behind.is_empty() && plan.moved_ports(it).is_empty());
-    let services: BTreeSet<usize> = stateless.map(|it| it.service).collect();
+    let can_spread = |it: &usize| plan.services[*it].wanted() > 1;
+    let services: BTreeSet<usize> = stateless.map(|it| it.service).filter(can_spread).collect();
     let Some(first) = services.first() else { return Ok(()) };
     page.line(0, "Swarm does not move tasks back when a node returns. To spread them again:")?;
     page.command(2, &Command::restart_service(swarm, plan.services[*first].name).to_string())?;

@@ -1,11 +1,12 @@
 //! The wording of the fixes that a plan suggests.
 
-use swarm_plan_core::plan::{Fix, Plan, Remedy};
+use swarm_plan_core::plan::{Fix, Plan, Remedy, Service};
 use swarm_plan_core::plural::count;
 
 use crate::deployers::command::{Command, SwarmSelection};
 use crate::output::plan::amount::{cpus, cpus_named, memory, memory_written};
 use crate::output::plan::words::known_as;
+use crate::rules::advice::{Action, NodeChange, Workload, label_command, misspelled_label};
 
 /// A fix, as a description, as commands that can be pasted, or both.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -56,11 +57,7 @@ fn of(plan: &Plan, swarm: &SwarmSelection, fix: &Fix) -> Advice {
             );
         }
         Fix::Label { nodes, labels } => {
-            let update =
-                labels.iter().fold(Command::docker(swarm, "node update"), |it, (name, value)| {
-                    it.option("--label-add", &format!("{name}={value}"))
-                });
-            return commands(plan, nodes, &update);
+            return label(plan, swarm, nodes, labels, services_with(plan, fix));
         }
         Fix::Cpus { now, most } => {
             format!("reserve {} for each task instead of {}", cpus_named(*most), cpus(*now))
@@ -88,11 +85,17 @@ fn of(plan: &Plan, swarm: &SwarmSelection, fix: &Fix) -> Advice {
             format!("add {} like {}{size}", count(*number, "node"), plan.node(*like))
         }
         Fix::Replicas { now, most } => {
-            format!("run {} instead of {now}", count(*most, "replica"))
+            let text = format!("run {} instead of {now}", count(*most, "replica"));
+            // Tasks that are pending have nothing to lose.
+            match services_with(plan, fix).find(|it| it.running() as u64 > *most) {
+                Some(service) => scale_down(service).advise(text),
+                None => text,
+            }
         }
         Fix::OtherReplicas { service, now, most } => {
             let name = plan.services[*service].name;
-            format!("run {} of {name} instead of {now}", count(*most, "replica"))
+            scale_down(&plan.services[*service])
+                .advise(format!("run {} of {name} instead of {now}", count(*most, "replica")))
         }
         Fix::StopFirst { least, of } => {
             let keep = match (least, of) {
@@ -126,6 +129,61 @@ fn of(plan: &Plan, swarm: &SwarmSelection, fix: &Fix) -> Advice {
         }
     };
     Advice { text, commands: Vec::new() }
+}
+
+/// Returns the services for whose pending tasks or stuck update the plan suggests a fix.
+fn services_with<'a>(plan: &'a Plan, fix: &'a Fix) -> impl Iterator<Item = &'a Service<'a>> {
+    let pending = plan.pending.iter().map(|it| (it.service, &it.remedies));
+    let all = pending.chain(plan.updates.iter().map(|it| (it.service, &it.remedies)));
+    all.filter(move |(_, remedies)| remedies.iter().any(|it| it.fix == *fix))
+        .map(|(service, _)| &plan.services[service])
+}
+
+fn scale_down(service: &Service) -> Action<'static> {
+    Action::ScaleDown(Workload::of_spec(service.spec).on_several_nodes())
+}
+
+/// Describes how the `waiting` services get nodes with their labels. The `nodes` have room for them.
+fn label<'a>(
+    plan: &Plan,
+    swarm: &SwarmSelection,
+    nodes: &[u32],
+    labels: &[(String, String)],
+    waiting: impl Iterator<Item = &'a Service<'a>>,
+) -> Advice {
+    if let Some((name, value)) =
+        labels.iter().find_map(|(name, value)| misspelled_label(name, value, plan.cluster))
+    {
+        return Advice {
+            text: format!("correct the constraint to `node.labels.{name} == {value}`"),
+            commands: Vec::new(),
+        };
+    }
+    let update = label_command(swarm, labels);
+    let with_data = waiting
+        .filter(|it| it.running() == 0)
+        .find_map(|it| Workload::of_spec(it.spec).node_with_data());
+    if let Some(node) = with_data
+        && plan.cluster.nodes.len() > 1
+    {
+        return Advice {
+            text: format!("label {node}"),
+            commands: vec![update.text("NODE").into()],
+        };
+    }
+    let services = plan.services.iter().map(|it| it.spec).collect();
+    let action = Action::ChangeNodes {
+        change: NodeChange::Labels(labels),
+        nodes,
+        cluster: plan.cluster,
+        services,
+    };
+    let advice = commands(plan, nodes, &update);
+    if action.losses().is_empty() {
+        advice
+    } else {
+        Advice { text: action.advise("change the label"), ..advice }
+    }
 }
 
 fn commands(plan: &Plan, nodes: &[u32], update: &Command) -> Advice {

@@ -11,6 +11,7 @@ use crate::deployers::command::{Command, SwarmSelection};
 use crate::output::plan::amount::{cpus_named, memory};
 use crate::output::plan::words::{Advice, advice, breaches, example, lacks, near, nodes, order};
 use crate::output::text::{few, listed};
+use crate::rules::advice::{Action, Workload};
 
 /// The text of one problem.
 #[derive(Default)]
@@ -125,7 +126,8 @@ fn refused(plan: &Plan, swarm: &SwarmSelection, at: usize) -> ProblemText {
             "Swarm refuses the change of {name}, and the deploy stops there. Docker's error: {message}"
         ),
         fixes: vec![Advice {
-            text: format!("remove {name} before the deploy, which then creates it again"),
+            text: Action::Recreate(Workload::of_spec(service.spec))
+                .advise("remove the service first"),
             commands: vec![Command::remove_service(swarm, name, None).into()],
         }],
         ..ProblemText::default()

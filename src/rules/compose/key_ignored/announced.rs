@@ -6,6 +6,7 @@ use swarm_plan_core::value::size;
 use swarm_plan_core::yaml::Node;
 
 use crate::rules::compose::key_ignored::{is_default, is_replaced};
+use crate::rules::fixes::version_for;
 use crate::rules::framework::diagnostic::{Fix, Severity};
 use crate::rules::framework::edit::{New, Patch, Site};
 use crate::rules::framework::rule::Findings;
@@ -39,16 +40,30 @@ pub(super) fn check(problem: &Problem, found: &mut Findings) {
         && value.and_then(Node::as_list).is_some_and(|it| it.iter().all(hardens));
     let is_replaced = found.seen(problem.span).is_some_and(|it| is_replaced(key, &it));
     let is_minor = is_harmless || is_replaced;
+    let version = if key == "shm_size" { version_for(6, found) } else { String::new() };
     let finding = found
         .draft()
         .milder_if(is_minor, Severity::Info)
         .mild_unless_added_if(is_dispensable)
         .report(problem, format!("Swarm ignores {}", code(key)));
-    let help = value
-        .and_then(|it| instead(key, it))
-        .filter(|_| !is_default)
-        .map_or_else(|| format!("remove {}", code(key)), str::to_owned);
+    let help = match value {
+        Some(links) if key == "links" && !is_harmless => as_alias(links),
+        Some(value) if !is_default => instead(key, value).map(|it| format!("{it}{version}")),
+        _ => None,
+    };
+    let help = help.unwrap_or_else(|| format!("remove {}", code(key)));
     finding.help(help).fix(fix);
+}
+
+/// Returns the help for `links` that give a service another name.
+fn as_alias(links: &Node) -> Option<String> {
+    let mut links = links.as_list()?.iter().filter_map(|it| it.as_text()?.split_once(':'));
+    let (service, alias) = links.find(|(service, alias)| service != alias)?;
+    Some(format!(
+        "add {} to the `aliases` of {} on a network that both services share, and remove `links`",
+        code(alias),
+        code(service)
+    ))
 }
 
 /// Whether a key gives the container another name than its service, which others may call.

@@ -5,6 +5,7 @@ use swarm_plan_core::stack::problem::Problem;
 use swarm_plan_core::yaml::{Node, Value};
 
 use crate::rules::compose::key_ignored::{is_default, is_replaced};
+use crate::rules::fixes::version_for;
 use crate::rules::framework::diagnostic::{Fix, Severity};
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
@@ -28,7 +29,8 @@ pub(super) fn check(problem: &Problem, found: &mut Findings) {
             )
         }
         "tmpfs" if !is_default => {
-            "use the long form: `volumes: [{type: tmpfs, target: /path}]`".to_owned()
+            let version = version_for(6, found);
+            format!("use the long form: `volumes: [{{type: tmpfs, target: /path}}]`{version}")
         }
         _ => format!("remove {}", code(key)),
     };

@@ -82,7 +82,7 @@ fn mounts(service: &Service, theirs: &Node, ours: &Node, found: &mut Findings) {
                     .note(
                         "When Docker merges files, it keeps only 1 mount of each secret or config.",
                     )
-                    .help("write all mounts of the secret or config in one file");
+                    .help(format!("declare {} again under another key of the top-level `{key}`, and use that as this `source`", code(&source(lost))));
             }
         }
     }

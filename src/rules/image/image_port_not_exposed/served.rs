@@ -128,7 +128,7 @@ pub(super) fn check_dashboard(service: &Named<Service>, stack: &Stack, found: &m
                 format!("Traefik does not serve its dashboard on port {DASHBOARD}"),
             )
             .note("It does so only with `--api.insecure`, which has no login.")
-            .help("remove the port, and reach the dashboard through a router for `api@internal`")
+            .help("use a router for `api@internal` with a login instead of this port")
             .at_least(Severity::Warning);
     }
 }

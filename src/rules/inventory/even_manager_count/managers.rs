@@ -3,7 +3,7 @@
 use swarm_plan_core::cluster::quorum::{quorum, tolerated};
 
 use crate::rules::framework::rule::{Deployment, Findings};
-use crate::rules::inventory_facts::managers;
+use crate::rules::inventory_facts::{managers, more_managers};
 
 pub(super) fn check(deployment: &Deployment, found: &mut Findings) {
     let managers = managers(deployment.cluster);
@@ -16,10 +16,7 @@ pub(super) fn check(deployment: &Deployment, found: &mut Findings) {
     };
     let fewer = count - 1;
     let message = format!("{count} managers tolerate {failures}, the same as {fewer}");
-    let help = match count {
-        2 => "use 3 managers".to_owned(),
-        _ => format!("use {fewer} or {} managers", count + 1),
-    };
+    let help = more_managers(1, deployment);
     found
         .report(&last.role, message)
         .note(format!(

@@ -34,7 +34,7 @@
 //!
 //! ## Fix
 //!
-//! Add or remove a manager, for example with `docker node demote m4`:
+//! Add a manager, or run `docker node demote m4`. That stops the tasks with `node.role == manager` there:
 //!
 //! ```yaml nodes.yml
 //! nodes:

@@ -52,6 +52,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Port;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::advice::Action;
 use crate::rules::caddy;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -146,6 +147,8 @@ fn report(proxy: Peer, filter: &Filter, port: &Port, found: &mut Findings) {
         finding.note(format!("The filter is in line {line} of `{file}`."));
     }
     finding.note("Every client has an address of the ingress network, such as 10.0.0.2.").help(
-        format!("publish the ports of {name} with `mode: host`, on each node that clients use"),
+        Action::RunEverywhere(proxy.service()).advise(format!(
+            "publish the ports of {name} with `mode: host`, on each node that clients use"
+        )),
     );
 }

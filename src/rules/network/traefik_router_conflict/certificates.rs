@@ -4,6 +4,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::nodes::Holds;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::advice::Action;
 use crate::rules::framework::rule::Findings;
 use crate::rules::services::{mode, replicas};
 use crate::rules::texts;
@@ -40,5 +41,8 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
             format!("each instance of {} requests its own certificates", code(&service.name.value)),
         )
         .note("Let's Encrypt can reach the wrong instance. Then the request fails.")
-        .help("run 1 replica, or use a different program to renew the certificates");
+        .help(
+            Action::RunOne(service, stack)
+                .advise("use a different program to renew the certificates, or run 1 replica"),
+        );
 }

@@ -5,7 +5,8 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::value::constraint::{Key, Operator};
 
-use crate::deployers::command::{Command, SwarmSelection};
+use crate::deployers::command::SwarmSelection;
+use crate::rules::advice::{Workload, label_command, misspelled_label};
 use crate::rules::amounts::nodes_named;
 use crate::rules::constraints::{ParsedConstraint, parsed_constraints};
 use crate::rules::framework::diagnostic::Severity;
@@ -37,12 +38,19 @@ pub(super) fn check(service: &Named<Service>, deployment: &Deployment, found: &m
         format!("no available node matches {text} and the constraints before it")
     };
     let values = values(blamed, cluster);
-    let value = &blamed.constraint.value.text;
-    let meant = (blamed.constraint.operator == Operator::Equal)
-        .then(|| nearest(value, values.iter().map(String::as_str)))
-        .flatten();
+    let correction = correction(blamed, &values, cluster);
+    let meant = correction.map(|(_, meant)| meant);
     let swarm = found.swarm();
-    let patch = meant.and_then(|it| found.corrected(blamed.text.span(), value, it));
+    let patch = correction.and_then(|(written, meant)| {
+        // The name of a label is only the end of a word.
+        let key = &blamed.constraint.key_part.text;
+        match key.strip_suffix(written) {
+            Some(start) if values.is_empty() => {
+                found.corrected(blamed.text.span(), key, &format!("{start}{meant}"))
+            }
+            _ => found.corrected(blamed.text.span(), written, meant),
+        }
+    });
     let finding = found
         .draft()
         .milder_if(may_be_global(service), Severity::Warning)
@@ -77,16 +85,36 @@ pub(super) fn check(service: &Named<Service>, deployment: &Deployment, found: &m
         finding.help(format!("make {name} available again, or correct the constraint"));
         return;
     }
-    finding.help(meant.map_or_else(|| advice(&swarm, blamed).into(), guess));
+    finding.help(meant.map_or_else(
+        || advice(&swarm, blamed, &Workload::of(service, deployment.stack)).into(),
+        guess,
+    ));
     finding.fix(Patch::risky(patch, change_to(meant)));
 }
 
-fn advice(swarm: &SwarmSelection, it: &ParsedConstraint) -> String {
+/// Returns the misspelled value or label of a constraint, and the one that is meant. The nodes have `values` for its key.
+fn correction<'a>(
+    it: &ParsedConstraint<'a>,
+    values: &'a BTreeSet<String>,
+    cluster: &'a Cluster,
+) -> Option<(&'a str, &'a str)> {
+    let value = it.constraint.value.text.as_str();
+    match &it.constraint.key {
+        _ if it.constraint.operator != Operator::Equal => None,
+        Key::NodeLabel(name) => {
+            let (meant_name, meant_value) = misspelled_label(name, value, cluster)?;
+            Some(if meant_name == name { (value, meant_value) } else { (name, meant_name) })
+        }
+        _ => Some((value, nearest(value, values.iter().map(String::as_str))?)),
+    }
+}
+
+fn advice(swarm: &SwarmSelection, it: &ParsedConstraint, service: &Workload) -> String {
     match (&it.constraint.key, it.constraint.operator) {
         (Key::NodeLabel(name), Operator::Equal) => {
-            let label = format!("{name}={}", it.constraint.value.text);
-            let update = Command::docker(swarm, "node update").option("--label-add", &label);
-            format!("run `{update} NODE`, or correct the constraint")
+            let update = label_command(swarm, &[(name.clone(), it.constraint.value.text.clone())]);
+            let node = service.node_with_data().map(|it| format!(" for {it}")).unwrap_or_default();
+            format!("run `{update} NODE`{node}, or correct the constraint")
         }
         _ => "correct the constraint, or add a node that matches it".to_owned(),
     }

@@ -64,7 +64,6 @@ use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::model::{Text, is_true, text};
 use swarm_plan_core::value::release::Version;
 
-use crate::deployers::command::Command;
 use crate::rules::calls::{Call, Role};
 use crate::rules::engines::{described, running};
 use crate::rules::framework::diagnostic::Severity;
@@ -116,7 +115,6 @@ fn check(deployment: &Deployment, found: &mut Findings) {
 }
 
 fn report(fault: &Fault, place: Place, nodes: &Nodes, peer: &str, found: &mut Findings) {
-    let help = fault.help.replace("{docker}", &Command::client(&found.swarm()).to_string());
     let is_refusal = matches!(fault.feature, Feature::NetworkName(_));
     let finding = found
         .draft()
@@ -127,7 +125,7 @@ fn report(fault: &Fault, place: Place, nodes: &Nodes, peer: &str, found: &mut Fi
         let others = together(nodes[1..].iter().map(|it| it.name.value.as_str()));
         finding.note(format!("This is also true for {others}."));
     }
-    finding.note(format!("Source: {}.", fault.source)).help(help);
+    finding.note(format!("Source: {}.", fault.source)).help(fault.help);
 }
 
 /// Returns each place where the stack uses a feature, with the nodes that take part.

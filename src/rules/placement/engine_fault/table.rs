@@ -80,7 +80,7 @@ pub(super) const FAULTS: &[Fault] = &[
         feature: Feature::Overlay,
         severity: Severity::Info,
         effect: "can forget service names after a short outage of a node",
-        help: "update Docker to 29.8 or newer, or run `{docker} service update --force` for a service whose name stops resolving",
+        help: "update Docker to 29.8 or newer",
         source: "moby/moby#53141",
     },
     Fault {

@@ -62,8 +62,10 @@ use swarm_plan_core::stack::nodes::Holds;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 use swarm_plan_core::swarm::spec::{Mode, Mount, ServiceSpec};
-use swarm_plan_core::value::constraint::{self, Constraint, Operator};
+use swarm_plan_core::value::constraint::{Constraint, Operator};
 
+use crate::rules::constraints::{constraints, pins};
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::{data_mount, host_path, local_volume};
@@ -107,7 +109,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             own.into_iter().chain(others.take_while(|_| local_volumes(new).next().is_some()));
         let Some(old) = writers.find(shares_volume).or(own) else { continue };
         if !returns::to_earlier_node(change, old, service, deployment, found)
-            && !moved(change, (old, new), service, deployment.stack, found)
+            && !moved(change, (old, new), service, deployment, found)
         {
             restart::of_change(change, old, service, deployment, found);
         }
@@ -157,9 +159,11 @@ fn moved(
     change: &Change,
     (old, new): (&ServiceSpec, &ServiceSpec),
     service: &Named<Service>,
-    stack: &Stack,
+    deployment: &Deployment,
     found: &mut Findings,
 ) -> bool {
+    let (stack, knows_tasks) =
+        (deployment.stack, deployment.diff.is_some_and(|it| it.running.is_whole));
     let (before, after) = (constraints(old), constraints(new));
     let Some(added) = after.iter().position(|it| !before.iter().any(|old| is_same(old, it))) else {
         return false;
@@ -195,7 +199,12 @@ fn moved(
         code(&storage.value)
     );
     let written = service.deploy.as_ref().and_then(|it| it.placement.constraints.get(added));
-    let finding = found.report(written.map_or(service.name.span(), Spanned::span), message);
+    // Any restart could have moved the service, and only its operator knows where it is.
+    let is_repair = !excludes && !knows_tasks && !before.iter().any(pins) && after.iter().any(pins);
+    let finding = found
+        .draft()
+        .assuming_if(is_repair, Assumption::Possible)
+        .report(written.map_or(service.name.span(), Spanned::span), message);
     finding.service = Some(service.name.value.clone());
     finding.note(match volume {
         Some(_) => "Each node has its own local volume of this name, and a new one is empty.",
@@ -203,11 +212,6 @@ fn moved(
     });
     finding.help(format!("copy the {kind} to the new node before the deploy"));
     true
-}
-
-fn constraints(spec: &ServiceSpec) -> Vec<Constraint> {
-    let texts = spec.task_template.placement.iter().flat_map(|it| &it.constraints);
-    texts.filter_map(|it| constraint::read(it).ok()).collect()
 }
 
 fn has_same_value(one: &Constraint, other: &Constraint) -> bool {

@@ -65,8 +65,11 @@ fn replaced_mounts<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Vec<Loss<'a>>
     let loss = |before: &Mount| {
         let is_main = was.as_ref().is_some_and(|it| it.mount == Some(before));
         // An existing volume keeps its directory, even if the options name another one.
-        let is_kept =
-            mounts.iter().any(|it| it.source == before.source || storage(it) == storage(before));
+        let is_kept = mounts.iter().any(|it| {
+            it.source == before.source
+                || storage(it) == storage(before)
+                || share(it).is_some_and(|it| Some(it) == share(before))
+        });
         if is_kept || is_main && stays || before.source.contains('$') {
             return None;
         }
@@ -121,4 +124,11 @@ fn moved_directory<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Option<Loss<'
         ),
     };
     Some(Loss { after: is.mount, reason, help })
+}
+
+/// Returns the `addr` option and the device of a volume whose files are on a server, whatever its name is.
+fn share(mount: &Mount) -> Option<(Option<&str>, &str)> {
+    let options = &mount.volume_options.as_ref()?.driver_config.as_ref()?.options;
+    let server = options.get("o").and_then(|it| it.split(',').find(|it| it.starts_with("addr=")));
+    Some((server, options.get("device")?))
 }

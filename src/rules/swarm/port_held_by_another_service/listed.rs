@@ -2,6 +2,8 @@
 
 use swarm_plan_core::source::Named;
 
+use crate::deployers::command::Command;
+use crate::rules::advice::{Action, Workload};
 use crate::rules::framework::rule::{Deployment, Findings};
 use crate::rules::inventory_facts::published_places;
 use crate::rules::words::code;
@@ -42,14 +44,18 @@ pub(super) fn check(deployment: &Deployment, found: &mut Findings) {
             let at = places.get(&key).copied().unwrap_or(service.name.place);
             let message =
                 format!("port {number} is already used by the running service {}", code(name));
+            let swarm = found.swarm();
             let finding = found.report(at, message);
             finding.service = Some(service.name.value.clone());
             finding.related(other.name.place.span, "the running service");
             let is_orphan = name.starts_with(&format!("{}_", deployment.name));
-            finding.help(if is_orphan {
-                "deploy with `--prune`, or remove the old service first"
+            finding.help(if is_orphan && deployment.stack.unknown.namesake.is_none() {
+                Action::Remove(Workload::of_spec(&other.spec)).advise(format!(
+                    "run `{}` before the deploy, if that service has left the stack",
+                    Command::remove_service(&swarm, name, None)
+                ))
             } else {
-                "publish a different port, or remove the other service first"
+                "publish a different port".to_owned()
             });
         }
     }

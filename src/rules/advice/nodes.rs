@@ -1,0 +1,100 @@
+//! Advice that changes nodes.
+
+use swarm_plan_core::cluster::{Cluster, Node};
+use swarm_plan_core::swarm::spec::ServiceSpec;
+use swarm_plan_core::value::constraint::Role;
+
+use crate::deployers::command::{Command, SwarmSelection};
+use crate::rules::advice::{Loss, Workload};
+use crate::rules::constraints::constraints;
+use crate::rules::words::{nearest, path};
+
+/// A change of a node, after which Swarm stops the tasks whose constraints it no longer meets.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum NodeChange<'a> {
+    /// Makes a worker a manager.
+    Promote,
+    /// Adds labels, or gives them other values.
+    Labels(&'a [(String, String)]),
+}
+
+impl NodeChange<'_> {
+    /// Applies the change to the `nodes`. Returns the services that then have no node, or else data that may stay behind.
+    pub(super) fn loss(
+        self,
+        nodes: &[u32],
+        cluster: &Cluster,
+        services: &[&ServiceSpec],
+    ) -> Option<Loss> {
+        let all = cluster.nodes.iter().zip(0..).filter(|(node, _)| node.is_ready());
+        let (chosen, others): (Vec<_>, Vec<_>) = all.partition(|(_, index)| nodes.contains(index));
+        let changed: Vec<_> =
+            chosen.iter().map(|(node, _)| (&node.value, self.applied_to(node))).collect();
+        let (mut stopped, mut data) = (Vec::new(), None);
+        for spec in services {
+            let constraints = constraints(spec);
+            let fits = |node: &Node| constraints.iter().all(|it| it.matches(&node.facts()));
+            if !changed.iter().any(|(before, after)| fits(before) && !fits(after)) {
+                continue;
+            }
+            if others.iter().any(|(node, _)| fits(node))
+                || changed.iter().any(|(_, after)| fits(after))
+            {
+                data = data.or_else(|| Workload::of_spec(spec).local_data);
+            } else if !stopped.contains(&spec.name) {
+                stopped.push(spec.name.clone());
+            }
+        }
+        if stopped.is_empty() { data.map(Loss::DataOnNode) } else { Some(Loss::Tasks(stopped)) }
+    }
+
+    fn applied_to(self, node: &Node) -> Node {
+        let mut node = node.clone();
+        match self {
+            Self::Promote => node.role.value = Role::Manager,
+            Self::Labels(labels) => node.labels.extend(labels.iter().cloned()),
+        }
+        node
+    }
+}
+
+impl Workload {
+    /// Describes the only node that may get a label for this service, if it has local data.
+    pub(crate) fn node_with_data(&self) -> Option<String> {
+        Some(format!(
+            "the node that has the data in {}, if there is any yet",
+            path(self.local_data.as_ref()?)
+        ))
+    }
+}
+
+/// Starts the command that gives labels to a node. The name of the node comes next.
+pub(crate) fn label_command(swarm: &SwarmSelection, labels: &[(String, String)]) -> Command {
+    labels.iter().fold(Command::docker(swarm, "node update"), |it, (name, value)| {
+        it.option("--label-add", &format!("{name}={value}"))
+    })
+}
+
+/// Returns the name and the value of the label that a constraint probably means, if no node has the one that it names.
+pub(crate) fn misspelled_label<'a>(
+    name: &'a str,
+    value: &'a str,
+    cluster: &'a Cluster,
+) -> Option<(&'a str, &'a str)> {
+    // `db1` and `db2` are usually both meant.
+    let letters = |it: &str| it.replace(|it: char| it.is_ascii_digit(), "");
+    let values: Vec<&str> =
+        cluster.nodes.iter().filter_map(|it| it.labels.get(name)).map(String::as_str).collect();
+    if values.iter().any(|it| it.eq_ignore_ascii_case(value)) {
+        return None;
+    }
+    if !values.is_empty() {
+        return nearest(value, values)
+            .filter(|it| letters(it) != letters(value))
+            .map(|it| (name, it));
+    }
+    let labels = cluster.nodes.iter().flat_map(|it| &it.labels);
+    let names =
+        labels.filter(|(_, own)| own.eq_ignore_ascii_case(value)).map(|(name, _)| name.as_str());
+    nearest(name, names).filter(|it| letters(it) != letters(name)).map(|it| (it, value))
+}

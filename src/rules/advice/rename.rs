@@ -1,0 +1,55 @@
+//! The advice for a config or a secret whose content has changed.
+
+use swarm_plan_core::plan::diff::{Change, Diff};
+
+use crate::rules::words::advice;
+
+/// Suggests a name that the swarm does not have yet. If the stack `shares_files`, a `name` there would give its object
+/// to all stacks, so the key has to change.
+pub(crate) fn new_name(change: &Change, diff: &Diff, shares_files: bool) -> String {
+    let exists = |name: &str| {
+        diff.running.secrets.contains_key(name) || diff.running.configs.contains_key(name)
+    };
+    let (word, name) = (change.object.word(), next_name(&change.name, &exists));
+    let prefix = format!("{}_", diff.name);
+    let is_key = change.name.strip_prefix(&prefix) == change.key.as_deref();
+    match name.strip_prefix(&prefix) {
+        Some(key) if shares_files && is_key => {
+            format!("give the {word} a new key, such as {}, and keep its `target`", advice(key))
+        }
+        _ => format!("give the {word} a new name, such as {}", advice(&format!("name: {name}"))),
+    }
+}
+
+/// Returns the next unused versioned name: `site_v2` after `site`, `site_v3` after `site_v2`.
+fn next_name(name: &str, exists: &dyn Fn(&str) -> bool) -> String {
+    let stem = name.trim_end_matches(|it: char| it.is_ascii_digit());
+    let (stem, mut number) = match name[stem.len()..].parse::<u32>() {
+        Ok(number) if stem.trim_end_matches('v').ends_with(['_', '-', '.']) => {
+            (stem.to_owned(), number)
+        }
+        _ => (format!("{name}_v"), 1),
+    };
+    loop {
+        number = number.saturating_add(1);
+        let next = format!("{stem}{number}");
+        if !exists(&next) || number == u32::MAX {
+            return next;
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::next_name;
+
+    #[test]
+    fn suggested_name_is_unused() {
+        let exists = |name: &str| name == "shop_site_v2";
+        assert_eq!(next_name("shop_site", &exists), "shop_site_v3");
+        assert_eq!(next_name("site-7", &exists), "site-8");
+        assert_eq!(next_name("shop_site_v1", &exists), "shop_site_v3");
+        assert_eq!(next_name("ipv4", &|_| false), "ipv4_v2");
+        assert_eq!(next_name("tls1", &|_| false), "tls1_v2");
+    }
+}

@@ -1,0 +1,101 @@
+//! What a service has to lose.
+
+use swarm_plan_core::image::Known;
+use swarm_plan_core::plan::{is_system_path, left_behind};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::{Mount, text};
+use swarm_plan_core::stack::nodes::Holds;
+use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
+use swarm_plan_core::value::shared_paths::SharedPaths;
+
+use crate::rules::advice::Loss;
+use crate::rules::constraints::{constraints, pins};
+use crate::rules::data::{DataDirectory, data_mounts, storage};
+use crate::rules::mounts::{ending, host_path, is_read_only, volume, volume_option, volume_source};
+use crate::rules::services::known;
+
+/// A service, as far as it decides the cost of an action.
+#[derive(Clone, Debug)]
+pub(crate) struct Workload {
+    pub(super) name: String,
+    /// A volume or a directory that it writes to, and that stays on its node.
+    pub(super) local_data: Option<String>,
+    /// Whether it is a data store whose data is on no mount.
+    has_data_in_task: bool,
+    /// Whether more than one node can run it.
+    has_several_nodes: bool,
+    is_global: bool,
+}
+
+impl Workload {
+    /// Takes a service of a stack file.
+    pub(crate) fn of(service: &Named<Service>, stack: &Stack) -> Self {
+        let nodes = &stack.surroundings.nodes;
+        let mut written = service.volumes.iter().filter(|it| !is_read_only(it, stack));
+        Self {
+            name: service.name.value.clone(),
+            local_data: written.find_map(|it| local_storage(it, stack)),
+            has_data_in_task: service.volumes.is_empty()
+                && known(service).as_ref().is_some_and(Known::is_keeper),
+            has_several_nodes: nodes.let_move(service) != Holds::No,
+            is_global: service.mode().is(|it| it == "global"),
+        }
+    }
+
+    /// Takes the spec of a service, and assumes that a constraint on a name or a label leaves it one node.
+    pub(crate) fn of_spec(spec: &ServiceSpec) -> Self {
+        let local = left_behind(spec, &SharedPaths::NONE);
+        let is_pinned = constraints(spec).iter().any(pins);
+        Self {
+            name: spec.name.clone(),
+            local_data: data_mounts(spec)
+                .map(storage)
+                .find(|data| local.iter().any(|it| it.trim_end_matches('/') == *data))
+                .map(str::to_owned),
+            has_data_in_task: DataDirectory::of(spec).is_some_and(|it| it.mount.is_none()),
+            has_several_nodes: !is_pinned,
+            is_global: matches!(spec.mode, Mode::Global(_)),
+        }
+    }
+
+    /// Says that its tasks are known to be on several nodes, whatever its constraints suggest.
+    pub(crate) fn on_several_nodes(self) -> Self {
+        Self { has_several_nodes: true, ..self }
+    }
+
+    pub(super) fn data_in_task(&self) -> Option<Loss> {
+        self.has_data_in_task.then(|| Loss::DataInTask(self.name.clone()))
+    }
+
+    pub(super) fn data_of_unpinned(&self) -> Option<Loss> {
+        let storage = self.local_data.clone()?;
+        (self.has_several_nodes && !self.is_global).then_some(Loss::DataOfUnpinned(storage))
+    }
+
+    pub(super) fn data_of_replicas(&self) -> Option<Loss> {
+        (self.has_data_in_task || self.has_several_nodes && self.local_data.is_some())
+            .then_some(Loss::DataOfReplicas)
+    }
+}
+
+/// Whether the files of a mount go with its volume, unlike those on a file server or in a directory of the node.
+pub(super) fn owns_files(mount: &Mount, stack: &Stack) -> bool {
+    volume_option(mount, stack, "device").is_none()
+}
+
+/// Returns the volume or the directory of a mount, if each node has its own.
+fn local_storage(mount: &Mount, stack: &Stack) -> Option<String> {
+    if let Some(path) = host_path(mount, stack) {
+        let is_data = ending(path).is_none()
+            && !is_system_path(path)
+            && !stack.surroundings.shared_paths.holds(path);
+        // The absolute form of a relative path is that of this machine.
+        return is_data.then(|| text(mount.target.as_ref()).to_owned());
+    }
+    let source = volume_source(mount)?;
+    let volume = volume(stack, source)?;
+    let is_local =
+        matches!(text(volume.driver.as_ref()), "" | "local") && volume.cluster_spec.is_none();
+    (is_local && owns_files(mount, stack)).then(|| source.value.clone())
+}
