@@ -77,10 +77,20 @@ impl Judgment<'_> {
                 && fate == Fate::Stays
                 && sign == DeploySign::Risk
                 && !finding.is_new
-                && finding.origin != Origin::Restart;
+                && finding.origin != Origin::Restart
+                && doubted_service(finding).is_none();
             (sign > DeploySign::Works && !is_aside).then_some(Concern { finding, sign })
         });
         let mut concerns: Vec<_> = concerns.collect();
+        // Another stack counts both as a file and as running, so a new conflict with it is found twice.
+        let conflicts =
+            concerns.iter().filter(|it| it.finding.is_new && it.finding.conflict().is_some());
+        let conflicts: FxHashMap<_, _> =
+            conflicts.map(|it| ((it.finding.rule, it.finding.span), it.sign)).collect();
+        concerns.retain(|Concern { finding, sign }| {
+            finding.is_new
+                || conflicts.get(&(finding.rule, finding.span)).is_none_or(|it| it < sign)
+        });
         concerns
             .sort_by_key(|it| std::cmp::Reverse((it.sign, it.finding.harm(), it.finding.severity)));
         concerns

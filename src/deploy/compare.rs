@@ -15,7 +15,7 @@ use crate::analysis::outcome::starts_tasks;
 use crate::analysis::{self, Contents, Context, Judgment, PlanRequest, Prepared, Scope};
 use crate::deploy::old_state::OldStack;
 use crate::deploy::old_state::OldState;
-use crate::deploy::{Inputs, lookups, review};
+use crate::deploy::{Inputs, lookups, repair, review};
 use crate::remote::engine::may_hide_objects;
 use crate::rules;
 use crate::rules::framework::change::ChangeFacts;
@@ -76,6 +76,7 @@ pub(crate) fn judge_after<T>(
     let prepared = Refused::unless(analysis::prepare(&mut sources, context), &sources)?;
     let mut outcome =
         judge_change(&prepared, &sources, scope, &|diff| observe(inputs, old, &prepared, diff));
+    repair::add_harms(inputs, old, &mut outcome.report.findings);
     if let Some(least) = marks_from {
         review::mark_new(&mut outcome, old, &sources, inputs, least);
         if let Some((diff, change)) = outcome.diff.as_ref().zip(outcome.report.change.as_ref()) {

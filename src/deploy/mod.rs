@@ -27,6 +27,7 @@ pub(crate) mod old_state;
 mod paths;
 mod reach;
 mod read;
+mod repair;
 pub(crate) mod report;
 pub(crate) mod review;
 mod swarm;

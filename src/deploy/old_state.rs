@@ -72,6 +72,14 @@ impl OldStack {
         work(&new.compare_with(&running("", &self.specs), &self.facts))
     }
 
+    /// Returns the state, called `name`, that the valid parts of the files would give.
+    pub(super) fn as_if_accepted(&self, name: &str) -> OldState {
+        let mut specs = self.specs.clone();
+        // A key with the wrong indentation can look like a service.
+        specs.services.retain(|_, it| !it.task_template.container_spec.image.is_empty());
+        OldState::of_files(name, Self { specs, facts: self.facts.clone(), ..Self::default() })
+    }
+
     /// The variables of the deploy; `None` if the stack did not exist.
     pub(crate) fn environment(&self) -> Option<&Environment> {
         Some(&self.inputs.as_ref()?.environment)

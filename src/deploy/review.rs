@@ -103,6 +103,7 @@ fn add_new(effect: &Effect, findings: &mut Vec<Finding>) {
             Some(same) if same.highest_level() >= new.severity => {
                 same.set_new(true);
                 same.outages.clone_from(&new.outages);
+                same.effects.clone_from(&new.effects);
             }
             Some(milder) => milder.clone_from(new),
             None => findings.push(new.clone()),

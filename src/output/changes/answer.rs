@@ -18,6 +18,7 @@ use crate::output::changes::problem::Problem;
 use crate::output::changes::value::SecretFilter;
 use crate::output::changes::{Reviewed, left, routes, words};
 use crate::output::connections::Dependents;
+use crate::output::plan::lost_managers;
 use crate::output::signs::Sign;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::traefik::route_change::RouteChange;
@@ -46,6 +47,8 @@ pub(super) struct Content {
     pub remedy: Option<String>,
     /// Where the deploy stops, and what it has changed by then.
     pub halt: Option<String>,
+    /// The sentence about the managers that are down.
+    pub lost_managers: Option<String>,
     pub problems: Vec<Problem>,
     pub effects: Vec<Effect>,
     /// What happens to the stack as a whole, if the effects on its services are not known.
@@ -129,6 +132,10 @@ impl Content {
             rows: review.draft_edits.0.clone(),
             remedy: reviewed.remedy(),
             halt: diff.halt.map(|it| words::halt(diff, it).join(" ")),
+            lost_managers: reviewed
+                .plan
+                .and_then(lost_managers)
+                .map(|it| format!("Note that {it}.")),
             left: left::groups(diff),
             ..Self::summary(reviewed, veil)
         };
@@ -213,7 +220,7 @@ fn moves_tasks(change: &diff::Change) -> bool {
 
 fn remark(reviewed: &Reviewed) -> Option<&'static str> {
     if reviewed.review.is_untouched && !reviewed.succeeds() {
-        return Some("The change does not touch this stack. `--new` accepts it.");
+        return Some("The change does not touch this stack. `--new` or `--changed` passes.");
     }
     // The reviewer of a commit would read this each time.
     if reviewed.review.old_gaps.is_some() {

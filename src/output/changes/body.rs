@@ -18,7 +18,7 @@ pub(super) struct Body<'a> {
     blocks: Vec<Block<'a>>,
     /// Sentences about how the updates stop losing requests. Each deploy would get them, so they are shown on request.
     pub remedies: IndexSet<&'a String>,
-    /// Sentences about where the deploys stop.
+    /// Sentences about where the deploys stop, and about the state of the swarm.
     pub halts: Vec<String>,
     /// The worst first. The headline has the text of the first.
     pub problems: Vec<ListedProblem>,
@@ -80,5 +80,6 @@ fn halts(stacks: &[&Content]) -> Vec<String> {
             format!("{}: {halt}", few(&labels))
         }
     };
-    labels.into_iter().map(labeled).collect()
+    let lost: IndexSet<_> = stacks.iter().filter_map(|it| it.lost_managers.clone()).collect();
+    labels.into_iter().map(labeled).chain(lost).collect()
 }

@@ -97,7 +97,9 @@ impl Reviewed<'_> {
         }
         let is_ready = entrance.has_health_check == Some(true);
         match outage {
-            Some(outage) if outage.some > 0 => Downtime::Partial(about(outage.some)),
+            Some(outage) if outage.some > 0 => {
+                Downtime::Partial(format!("for up to {}", time(outage.some)))
+            }
             None if entrance.lag().is_some() || entrance.way == Way::HostPort => {
                 Downtime::Partial("meanwhile".to_owned())
             }

@@ -189,7 +189,10 @@ pub(super) fn list(stacks: &[&Content]) -> Vec<ListedProblem> {
                 labels: IndexSet::new(),
             });
         group.labels.insert(label);
-        group.services.extend(service);
+        // The sentence about one side of a conflict names the other.
+        if group.first.text == first.text || finding.is_none_or(|it| it.copies.conflict.is_none()) {
+            group.services.extend(service);
+        }
         if let Some(finding) = finding {
             group.places.add(&finding.path, finding.line);
         }

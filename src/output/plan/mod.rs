@@ -54,10 +54,14 @@ pub(in crate::output) fn causes(plan: &Plan) -> Vec<(Color, &'static str, String
         let sign = if cause.is_fatal() { Sign::Fails } else { Sign::Risk };
         (sign.color(), sign.sign(), text)
     };
+    causes.chain(lost_managers(plan).map(|it| (Cause::NotRunning, it))).map(with_sign).collect()
+}
+
+/// Names the nodes that are down, if a manager is among them and the quorum still holds.
+pub(in crate::output) fn lost_managers(plan: &Plan) -> Option<String> {
     let lacks_manager =
         plan.cluster.down_nodes().any(|it| plan.quorum.managers.contains(&(it as u32)));
-    let lost = words::lost_nodes(plan).filter(|_| lacks_manager && plan.quorum.is_kept());
-    causes.chain(lost.map(|it| (Cause::NotRunning, it))).map(with_sign).collect()
+    if lacks_manager && plan.quorum.is_kept() { words::lost_nodes(plan) } else { None }
 }
 
 /// The output format of a plan.

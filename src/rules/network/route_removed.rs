@@ -55,7 +55,7 @@ use swarm_plan_core::plan::diff::Diff;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::framework::subject::Subject;
-use crate::rules::traefik::outage::unexplained;
+use crate::rules::traefik::outage::{subject, unexplained};
 use crate::rules::traefik::route_change::RouteEvent;
 use crate::rules::words::together;
 
@@ -86,10 +86,10 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         let removed =
             key.filter(|it| stack.service(it).is_none()).map(|it| format!("{}_{it}", diff.name));
         let (how, help) = match (first.closed_port, &removed) {
-            (Some(port), _) => (
-                format!(" on port {port}, which Traefik no longer publishes"),
-                "publish the port again",
-            ),
+            (Some(port), _) if first.cause == first.route.proxy => {
+                (format!(" on port {port}"), "publish that port for the entry point of the router")
+            }
+            (Some(port), _) => (format!(" on port {port}"), "keep the entry point on the router"),
             _ if !is_certain => (
                 String::new(),
                 "make sure that Traefik reads the labels, as with `traefik.enable=true`",
@@ -108,7 +108,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             (None, None) => (String::new(), "keep serving the old address, or redirect it"),
         };
         let message =
-            format!("{} {verb} away{how}", together(routes.iter().map(|it| it.name.as_str())));
+            format!("{} {verb} away{how}", subject(routes.iter().map(|it| it.name.as_str())));
         let draft = found.draft().about(Subject::named(&first.name)).of_removed(removed.as_deref());
         let finding = if is_certain {
             draft.report_known_part(span, message)

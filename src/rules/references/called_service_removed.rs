@@ -2,7 +2,7 @@
 //!
 //! ## Why
 //!
-//! If a deploy removes or renames a service, drops one of its aliases or takes it off a network, the name
+//! If a deploy removes, renames or stops a service, drops one of its aliases or takes it off a network, the name
 //! no longer resolves for its callers in this and other stacks. They often fail only at their next
 //! connection, long after the deploy has succeeded. Without `--prune`, the old service answers until
 //! someone removes it.
@@ -59,9 +59,10 @@ use rustc_hash::FxHashSet;
 use swarm_plan_core::plan::diff::{Diff, Object, Outcome, Remark};
 use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::Stack;
+use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 
 use crate::rules::calls::broken::{LostName, lost_names};
-use crate::rules::calls::{Call, incoming};
+use crate::rules::calls::{Call, Role, incoming};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::services_key;
@@ -82,6 +83,7 @@ pub(crate) const TRAITS: Traits =
 
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     let (names, stack) = (lost_names(diff), deployment.stack);
+    check_stopped(diff, stack, found);
     if names.is_empty() {
         return;
     }
@@ -109,6 +111,31 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             finding.note("Without `--prune`, the old service answers until someone removes it.");
         }
         finding.help(loss.help);
+    }
+}
+
+/// Reports each service whose replicas go to 0 while one that keeps its tasks calls it.
+fn check_stopped(diff: &Diff, stack: &Stack, found: &mut Findings) {
+    let is_stopped =
+        |spec: &ServiceSpec| matches!(&spec.mode, Mode::Replicated(it) if it.replicas == Some(0));
+    for (key, spec) in diff.specs.services.iter().filter(|(_, spec)| is_stopped(spec)) {
+        let has_run = diff.running.services.get(&spec.name).is_some_and(|it| !is_stopped(&it.spec));
+        let (true, Some(service)) = (has_run, stack.service(key)) else { continue };
+        let needs_it = |call: &&Call| {
+            call.role == Role::Connect
+                && call
+                    .target()
+                    .is_some_and(|it| it.others.is_empty() && it.service.full_name() == spec.name)
+                && !(call.caller.stack == diff.name
+                    && diff.specs.services.get(&call.caller.service).is_some_and(is_stopped))
+        };
+        let outside: Vec<_> = incoming::to_service(stack, service).collect();
+        let Some(call) = found.calls().iter().chain(&outside).find(needs_it) else { continue };
+        let (name, caller) = (code(key), code(&call.caller.full_name()));
+        let message = format!("{name} stops, but {caller} still calls it{}", origin(call));
+        let finding = found.report(service.key("deploy").unwrap_or(service.name.place), message);
+        finding.service = Some(key.clone());
+        finding.help("stop or change the caller too, or keep a task");
     }
 }
 

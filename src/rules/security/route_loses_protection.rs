@@ -59,9 +59,8 @@ use swarm_plan_core::plural::joined;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::framework::subject::Subject;
-use crate::rules::traefik::outage::unexplained;
+use crate::rules::traefik::outage::{subject, unexplained};
 use crate::rules::traefik::route_change::RouteEvent;
-use crate::rules::words::together;
 
 pub(crate) const RULE: Rule = Rule {
     id: "route-loses-protection",
@@ -90,9 +89,9 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         let lost = joined(&Vec::from_iter(lost.collect::<IndexSet<_>>()), "and");
         let draft = found.draft().about(Subject::named(&first.name));
         let finding = if first.certain {
-            draft.report_known_part(span, format!("{} {verb} {lost}", together(names)))
+            draft.report_known_part(span, format!("{} {verb} {lost}", subject(names)))
         } else {
-            draft.report(span, format!("{} may lose {lost}", together(names)))
+            draft.report(span, format!("{} may lose {lost}", subject(names)))
         };
         finding.service = first.key_in(diff.name).map(str::to_owned);
         finding.help(match first.change {

@@ -10,7 +10,8 @@ use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::{Group, Harm};
 use crate::rules::network::{
-    docker_api_unreachable, route_removed, traefik_network_unshared, traefik_without_docker,
+    docker_api_unreachable, route_removed, traefik_network_unshared, traefik_reference_unknown,
+    traefik_without_docker,
 };
 use crate::rules::services::services_key;
 use crate::rules::traefik::labels::{is_label, written};
@@ -47,18 +48,26 @@ impl Finding {
         if !self.can_break_route() {
             return;
         }
-        let mut names = Vec::new();
+        let (mut names, mut is_exposed) = (Vec::new(), false);
         for route in routes.into_iter().filter(|it| it.is_loss() && it.closed_port.is_none()) {
             let goes = route.change == RouteEvent::Goes;
-            // A misspelled middleware also looks like a login that may be lost.
-            if (goes || !route.certain)
+            // A misspelled middleware also looks like a lost login.
+            let is_misspelled = self.rule == traefik_reference_unknown::RULE.id
+                && route.change != RouteEvent::LosesTls;
+            if (goes || is_misspelled || !route.certain)
                 && route.services().chain(&route.cause).any(|it| self.is_about(stack, it))
             {
                 route.is_explained = true;
-                names.extend(goes.then(|| route.name.clone()));
+                names.extend((goes || is_misspelled).then(|| route.name.clone()));
+                is_exposed |= !goes && route.certain;
             }
         }
         self.take_down(names);
+        if is_exposed {
+            let effect = "the router no longer has the middleware that protected it";
+            self.note(format!("Also, {effect}."));
+            self.effects.push(effect.to_owned());
+        }
     }
 
     /// Records the addresses that it cuts off, if it is a new finding of this deploy of `stack`.
@@ -86,6 +95,11 @@ impl Finding {
             self.outages = addresses;
         }
     }
+}
+
+/// Lists addresses as the subject of a sentence.
+pub(in crate::rules) fn subject<'a>(addresses: impl IntoIterator<Item = &'a str>) -> String {
+    together(addresses).replace('`', "")
 }
 
 /// Returns the losses that no fault explains and `is_wanted` accepts, in groups with one cause.
@@ -119,7 +133,7 @@ impl RouteChange {
                 && old.and_then(|old| old.get(&it.name.value)) != Some(&it.value.value)
         });
         let router = format!(".routers.{}.", self.route.router);
-        let place = if self.closed_port.is_some() {
+        let place = if self.closed_port.is_some() && self.cause == self.route.proxy {
             service.key("ports")
         } else if self.cause == self.route.proxy && self.cause != self.route.owner {
             None

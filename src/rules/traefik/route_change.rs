@@ -50,7 +50,7 @@ pub(crate) struct RouteChange {
     /// The service whose edit causes it.
     #[serde(skip)]
     pub cause: Option<ServiceId>,
-    /// The published port of the proxy that closes, if that is how it goes.
+    /// The published port on which it no longer answers, if that is how it goes.
     #[serde(skip)]
     pub closed_port: Option<u32>,
     /// The address as a finding can name it, without secrets.
@@ -156,16 +156,21 @@ pub(crate) fn between<'a>(
     });
     let gone = changes.iter().filter(|it| it.change == RouteEvent::Goes);
     let mut gone: BTreeSet<String> = gone.map(|it| it.address.clone()).collect();
+    let mut answering: BTreeMap<&str, Vec<&Route>> = BTreeMap::new();
+    for route in &after {
+        answering.entry(&route.address).or_default().push(route);
+    }
     for route in &before {
-        if let Some(port) = closed_port(route, old, &new)
+        let closed = closed_port(route, old, &new).map(|port| (port, route.proxy.as_ref()));
+        let left = || {
+            let port = left_port(route, answering.get(route.address.as_str())?, old, &new)?;
+            Some((port, route.owner.as_ref().filter(|it| is_edited(it)).or(route.proxy.as_ref())))
+        };
+        if let Some((port, cause)) = closed.or_else(left)
             && gone.insert(route.address.clone())
         {
             let change = RouteChange::new(RouteEvent::Goes, route, &[route], &[]);
-            changes.push(RouteChange {
-                closed_port: Some(port),
-                cause: route.proxy.clone(),
-                ..change
-            });
+            changes.push(RouteChange { closed_port: Some(port), cause: cause.cloned(), ..change });
         }
     }
     changes.sort_by_key(|it| it.change);
@@ -184,6 +189,23 @@ fn closed_port(route: &Route, old: &Side, new: &Side) -> Option<u32> {
         let mut others = new.services.values().filter(|it| it.is_tied).flat_map(|it| &it.ports);
         !after.contains_key(port) && !others.any(|it| it.contains_key(port))
     })
+}
+
+/// Returns the published port of a route, if the routes that have its address `after` the change answer on none of
+/// its ports. A move to HTTPS is no loss.
+fn left_port(route: &Route, after: &[&Route], old: &Side, new: &Side) -> Option<u32> {
+    let published = |route: &Route, side: &Side| -> Option<BTreeSet<u32>> {
+        let all = side.services.get(route.proxy.as_ref()?)?.ports.as_ref()?;
+        let used = all
+            .iter()
+            .filter(|(_, target)| route.ports.iter().any(|it| u32::from(*it) == **target));
+        (!route.ports.is_empty()).then(|| used.map(|(port, _)| *port).collect())
+    };
+    let before = published(route, old)?;
+    let stays = |it: &&Route| {
+        published(it, new).is_none_or(|it| it.contains(&443) || !it.is_disjoint(&before))
+    };
+    if route.is_redirection || after.iter().any(stays) { None } else { before.last().copied() }
 }
 
 type Addresses<'a> = BTreeMap<String, Vec<&'a Route>>;

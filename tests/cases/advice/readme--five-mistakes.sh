@@ -46,7 +46,7 @@ mistake 's/^      labels:/    labels:/' stack.yml
 run check --fail-on warning; exits 1; says 'deploy\.labels'; says 404
 
 mistake s/shop/store/ site.ini
-run diff main; exits 1; says 'stops at config shop_site'
+run diff main; exits 1; says 'the deploy stops: the content of config `shop_site` changed'
 
 mistake s/postgres:16/postgres:17/ stack.yml
 run diff main; exits 1; says 'PostgreSQL 17 does not start with the data of PostgreSQL 16'

@@ -16,6 +16,6 @@ stack 1.0
 run diff HEAD; says 'Not checked: external network public; external secret token \(--show all\)'
 commit
 stack 1.1
-run diff HEAD; says 'Not checked, as before: external objects \(--show all\)'; lacks token
+run diff HEAD; says 'Not checked: 1 new image; external objects \(--show all\)'; lacks token
 [ "$(wc -l <<< "$out")" -le 6 ] || fail "the report is too long"
 run diff HEAD --show all; says 'external network public use --live'

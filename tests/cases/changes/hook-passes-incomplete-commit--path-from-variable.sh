@@ -12,8 +12,8 @@ docker stack deploy -c rendered.yml jobs
 END
 commit
 git rm -q stacks/api.yml
-hook; says 'removed file stacks/api.yml \(deploy.sh:2\)'
-run diff --git HEAD; says 'removed file stacks/api.yml'
+hook; says 'stacks/api.yml`, which is missing --> deploy.sh:2'
+run diff --git HEAD; says 'stacks/api.yml`, which is missing'
 git reset -q --hard
 git rm -q stacks/jobs.yml
-hook; says 'removed file stacks/jobs.yml \(deploy.sh:5\)'
+hook; says 'stacks/jobs.yml`, which is missing --> deploy.sh:5'

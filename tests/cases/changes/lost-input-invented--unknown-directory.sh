@@ -10,4 +10,4 @@ sed -i '1a set -a; . stack.env; set +a' deploy.sh
 run diff HEAD; exits 0; lacks 'lost input|is missing'
 hook deploy.sh; exits 0; lacks 'lost input|is missing'
 sed -i 1d deploy.sh
-run diff HEAD; says 'lost input stack.env'
+run diff HEAD; says 'needs `stack.env`, which is missing'

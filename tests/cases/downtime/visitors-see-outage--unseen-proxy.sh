@@ -17,4 +17,5 @@ volumes: {data: {}}
 END
 sed s/web:1.0/web:1.1/ stack.yml > new.yml
 run plan -c stack.yml shop; says 'lose fewer requests.*traefik.swarm.lbswarm=true'; lacks start-first
-run diff -s shop stack.yml new.yml; says 'lbswarm'
+run diff -s shop stack.yml new.yml; lacks lbswarm
+run diff -s shop stack.yml new.yml --show all; says lbswarm

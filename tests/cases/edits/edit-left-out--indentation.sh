@@ -1,6 +1,6 @@
-# Lines that only move sideways are not printed twice.
+# The repair of an indentation gets a tick, and no raw lines.
 . "$LIB/lib.sh"
 printf 'services:\n  web:\n    image: example/web:1\n      deploy:\n        replicas: 2\n' > stack.yml
 commit
 sed -i '4,5s/^  //' stack.yml
-run diff HEAD; exits 0; says '2 lines move 2 spaces to the left stack.yml:4'
+run diff HEAD; exits 0; says '^✓ shop: Docker no longer refuses'; lacks 'replicas:'

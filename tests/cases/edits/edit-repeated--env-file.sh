@@ -12,5 +12,5 @@ commit
 echo DB_HOST=new.example.org > live.env
 for format in human markdown html; do
     run diff HEAD --format $format; once 'old.example.org → new.example.org'; once live.env:1
-    says '3 services restart, 2 with downtime'; says 'shop_api.*3 tasks.*shop_front, shop_relay.*1 task'
+    says 'api, front and relay restart; front and relay are down'; says 'shop_api.*3 tasks.*shop_front, shop_relay.*1 task'
 done

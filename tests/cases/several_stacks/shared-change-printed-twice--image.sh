@@ -1,4 +1,4 @@
-# A change in a file of two stacks is printed once, with both names. What only one of them gets is marked.
+# A change in a file of two stacks is printed once, with both names. A service with a further edit has its own heading.
 . "$LIB/lib.sh"
 put stack.yml <<'END'
 services:
@@ -17,9 +17,9 @@ commit
 sed -i 's/web:1.4/web:1.5/; s/postgres:16/postgres:17/' stack.yml; sed -i 's/info/debug/' staging.yml
 for format in human markdown; do
     run diff --git HEAD --format $format; exits 1
-    once 'web:1.4 → 1.5'; once 'postgres:16 → 17'; once image-major-jump
+    once staging_web; once 'postgres:16 → 17'; once image-major-jump
     says 'prod_db, staging_db'; says '3 tasks'; says '2 tasks'; says 'restart .?staging_web[^↻]*info → debug'
     # Docker accepts both deploys.
-    says '2 of 2 stacks would fail after the deploy'; lacks 'cannot be deployed'
+    says 'prod and staging: PostgreSQL 17 does not start'; lacks 'deploy stops'
 done
 run diff --git HEAD --format json; holds 'outcomes["prod_web"] == outcomes["staging_web"] == "restart"'

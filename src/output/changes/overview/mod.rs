@@ -80,7 +80,7 @@ impl Overview<'_> {
             }
             _ => few(&failing.iter().map(|it| &it.label).collect::<Vec<_>>()),
         };
-        Some(format!("untouched, and still failing (`--new` accepts this): {text}"))
+        Some(format!("untouched, and still failing (`--new` or `--changed` passes): {text}"))
     }
 
     fn body(&self, view: View) -> Body<'_> {
