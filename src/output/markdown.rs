@@ -66,8 +66,16 @@ pub(super) fn plain(text: &str) -> String {
 
 /// Escapes a message, and renders its parts between backticks as code.
 pub(super) fn with_code(message: &str) -> String {
-    let parts = message.split('`').enumerate();
-    parts.map(|(at, it)| if at % 2 == 1 { code(it) } else { plain(it) }).collect()
+    let mut text = String::new();
+    for (at, part) in message.split('`').enumerate() {
+        let part = if at % 2 == 1 { code(part) } else { plain(part) };
+        // The backticks of two spans that touch would not end the first.
+        if text.ends_with('`') && part.starts_with('`') {
+            text.push(' ');
+        }
+        text += &part;
+    }
+    text
 }
 
 /// Escapes text for use between HTML tags.

@@ -92,9 +92,9 @@ fn every_form_of_diff_has_the_section() {
     for sides in ["--git main", "--git main shop", "--git main --changed", "old.txt stack.yml"] {
         for format in ["human", "markdown"] {
             let report = folder.run(&format!("diff {sides} --format {format}")).out;
-            assert!(report.lines().next().unwrap().ends_with("; images not checked"), "{report}");
+            assert!(report.contains("\nNot checked: 1 new image"), "{report}");
             let gap =
-                if sides.contains("--git") { "as before: external" } else { "external secret key" };
+                if sides.contains("--git") { "external objects" } else { "external secret key" };
             assert_eq!(report.matches(gap).count(), 1, "{report}");
             let report = folder.run(&format!("diff {sides} --format {format} --show all")).out;
             assert_eq!(report.matches("external secret key").count(), 1, "{report}");

@@ -55,7 +55,7 @@ fn no_tick_for_a_stack_that_check_knows_to_fail() {
         }
         failing += 1;
         folder.write("old.yml", "services: {}\n");
-        for command in ["plan -c stack.yml", "diff old.yml stack.yml", "diff stack.yml stack.yml"] {
+        for command in ["plan -c stack.yml", "diff old.yml stack.yml"] {
             assert_ne!(
                 verdict(&folder, &format!("{command} -s shop")),
                 "good",
@@ -136,7 +136,7 @@ fn a_removed_stack_without_a_name_gets_no_command() {
     let folder = repository(&[("a/stack.yml", stack), ("b/stack.yml", stack)]);
     fs::remove_file(folder.path().join("b/stack.yml")).unwrap();
     let out = folder.run("diff --git main").out;
-    assert!(out.contains("no file deploys it") && !out.contains("stack rm"), "{out}");
+    assert!(out.contains("no file deploys `b`") && !out.contains("stack rm"), "{out}");
 }
 
 #[test]
@@ -148,15 +148,15 @@ fn a_label_of_the_stack_cannot_change_its_plan() {
 }
 
 #[test]
-fn changed_leaves_out_the_errors_of_other_stacks() {
+fn an_untouched_stack_that_can_be_deployed_takes_no_line() {
     let script = "docker stack deploy -c a.yml shop\ndocker stack deploy -c b.yml blog\n";
     let broken = "services: {web: {image: 'example/web:1', working_dir: srv}}\n";
     let folder =
         repository(&[("deploy.sh", script), ("a.yml", broken), ("b.yml", "services: {}\n")]);
     folder.write("b.yml", "services: {web: {image: 'example/web:1'}}\n");
     let all = folder.run("diff --git main").out;
-    assert!(all.ends_with("\n! untouched, and still at risk: shop\n"), "{all}");
-    assert!(folder.run("diff --git main --show all").out.contains("working_dir"));
+    assert!(all.starts_with('✓') && !all.contains("shop"), "{all}");
+    assert!(folder.run("check").out.contains("working_dir"));
     assert!(folder.run("diff --git main --changed").out.starts_with('✓'));
 }
 

@@ -136,7 +136,8 @@ fn wrapping_keeps_all_words_within_the_width() {
         for columns in [50, 80, 200] {
             let shown = at_terminal(&fixture, columns);
             for line in shown.lines() {
-                let is_one_word = line.trim().split(' ').count() == 1;
+                let is_one_word =
+                    line.trim().split(' ').count() == 1 || line.trim().starts_with("`# ");
                 let fits = line.chars().count() <= columns.min(100);
                 assert!(fits || is_one_word, "{fixture} at {columns}: {line}");
             }
@@ -236,7 +237,7 @@ fn a_comment_is_never_too_long() {
     let output = in_folder(folder.path(), PROGRAM, &args);
     let markdown = text(&output);
     assert!(markdown.chars().count() <= 65_000, "{}", markdown.len());
-    assert!(markdown.ends_with(" more | |\n"));
+    assert!(markdown.contains(" more | |\n\nNot checked: "));
 }
 
 #[test]

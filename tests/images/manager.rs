@@ -151,7 +151,7 @@ fn no_task_starts_with_a_missing_tag() {
         .exits(1)
         .says("no task of shop_web can start")
         .says("does not have its image");
-    project.run(DIFF).exits(1).says("no task of shop_web can start").lacks("down for");
+    project.run(DIFF).exits(1).says("shop: the registry has no image").lacks("down for");
 }
 
 #[test]

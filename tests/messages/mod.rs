@@ -59,6 +59,5 @@ fn the_row_of_an_unchanged_stack_says_why_it_fails() {
     ]);
     folder.write("a.yml", format!("# The shop\n{WEB}"));
     let report = folder.run("diff --git main").out;
-    let row = report.lines().find(|it| it.starts_with("✗ ") && it.contains("no changes")).unwrap();
-    assert!(row.contains("no changes; "), "{report}");
+    assert!(report.starts_with("✗ a: if `m1` fails, a task of `web` is not replaced"), "{report}");
 }

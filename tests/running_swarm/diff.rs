@@ -21,7 +21,7 @@ fn constraints_of_a_global_service_start_and_stop_tasks() {
     let manager = Manager::with(&global("node.role == manager"));
     manager.state().task("shop_web.0 n1 running running");
     manager.folder.write("stack.yml", global("node.role == worker"));
-    expect(&manager.run(DIFF), 0, &["no service restarts", "2 tasks start and 1 task stops"]);
+    expect(&manager.run(DIFF), 0, &["no restart", "2 tasks start and 1 task stops"]);
 }
 
 #[test]
@@ -38,7 +38,7 @@ fn reports_findings_that_a_change_causes_on_other_lines() {
     let manager = Manager::with(&database(""));
     manager.state().task("shop_web.1 n1 running running");
     manager.folder.write("stack.yml", database("    hostname: db\n"));
-    expect(&manager.run(DIFF), 0, &["hostname", "already had", "not: change adds"]);
+    expect(&manager.run(DIFF), 0, &["hostname", "This is not new"]);
 }
 
 #[test]

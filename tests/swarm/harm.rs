@@ -192,7 +192,7 @@ fn a_deploy_during_an_outage_of_the_registry_takes_the_service_down() {
     is_down.store(true, Ordering::SeqCst);
     wait_until("the registry still answers", || TcpStream::connect(&address).is_err());
     let (_, out) = run(&swarm, &folder, "diff --live -c stack.yml shop");
-    assert!(out.starts_with('!') && out.contains("1 service restarts"), "{out}");
+    assert!(out.starts_with('!') && out.contains("restarts, and loses its digest"), "{out}");
     assert!(out.contains("`--resolve-image changed`"), "{out}");
     let (_, out) = run(&swarm, &folder, "diff --live --resolve-image changed -c stack.yml shop");
     assert!(out.starts_with("✓ shop: no changes"), "{out}");

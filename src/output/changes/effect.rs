@@ -104,8 +104,9 @@ impl Reviewed<'_> {
                 Downtime::Partial("meanwhile".to_owned())
             }
             // Without nodes, a global service may have only one task.
-            _ if is_ready && change.tasks.is_some() => Downtime::None,
-            _ => Downtime::Unknown,
+            _ if change.tasks.is_none_or(|it| it == 0) => Downtime::Unknown,
+            _ if is_ready => Downtime::None,
+            _ => Downtime::Rolling,
         }
     }
 

@@ -48,6 +48,8 @@ enum Event {
 pub(super) enum Downtime {
     Unknown,
     None,
+    /// Some tasks always run, but a new one may get requests before it is ready.
+    Rolling,
     /// Some requests fail. Holds words such as `for up to 8s`.
     Partial(String),
     Whole(String),
@@ -136,7 +138,10 @@ fn clause(event: Event, effects: &[&Effect]) -> String {
         Downtime::None if effects.iter().all(|it| is_hit(&it)) => {
             return text + " without downtime";
         }
-        Downtime::Unknown | Downtime::None => return text,
+        Downtime::Rolling if effects.iter().all(|it| it.downtime != Downtime::Unknown) => {
+            return text + " in a rolling update";
+        }
+        Downtime::Unknown | Downtime::None | Downtime::Rolling => return text,
         Downtime::Partial(time) => format!("{loses} some requests {}", lasts(time)),
         Downtime::Whole(time) => format!("{is} down {}", lasts(time)),
         Downtime::OfProxy(time) => format!("{is} down with all routes {}", lasts(time)),

@@ -68,24 +68,18 @@ impl Reviewed<'_> {
                 .concerns
                 .iter()
                 .filter(|it| it.can_be_planned || !it.outages.is_empty());
-            if let Some(harm) = harms.find(|it| it.service == change.key)
-                && diff.succeeds()
-            {
-                return Some((
-                    key.clone(),
-                    shown(&Problem::of(harm.clone(), None).text).replace('`', ""),
-                ));
-            }
+            let harm = harms.find(|it| it.service == change.key && diff.succeeds());
+            let harm = harm.map(|it| shown(&Problem::of(it.clone(), None).text).replace('`', ""));
             let text = match change.outcome {
                 _ if diff.reach(Stage::Services) == Reach::Not => {
                     shown(&failure(failing_object(diff, key)?))
                 }
-                Outcome::None => return None,
+                Outcome::None => return Some((key.clone(), harm?)),
                 _ if fails() && is_told(key) => return None,
                 Outcome::Fails => shown(&failure(change)),
                 _ => line(change, plan, self.time_down(change), &shown),
             };
-            Some((key.clone(), text))
+            Some((key.clone(), harm.map(|it| it + "; ").unwrap_or_default() + &text))
         };
         diff.changes().filter(|it| it.object == Object::Service).filter_map(entry).collect()
     }

@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 use indexmap::{IndexMap, IndexSet};
 use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::plan::Cause;
-use swarm_plan_core::plan::diff::Outcome;
+use swarm_plan_core::plan::diff::{Outcome, Reach, Stage};
 use swarm_plan_core::plural::count;
 
 use crate::analysis::outcome::{DeploySign, failures};
@@ -66,7 +66,11 @@ impl Reviewed<'_> {
             .halt
             .map(|it| format!("the deploy stops at {}", words::refused(self.diff, it)));
         let mut problems = Vec::new();
-        for finding in &self.review.concerns {
+        // Docker creates networks, secrets and configs before it gets to a service.
+        let stops_early = self.diff.reach(Stage::Services) == Reach::Not;
+        let (late, early): (Vec<_>, Vec<_>) =
+            self.review.concerns.iter().partition(|it| stops_early && it.service.is_some());
+        for finding in early.into_iter().chain(late) {
             let effect = match finding.stops {
                 Stops::Deploy if finding.breaks => {
                     stop.take().map(|_| "the deploy stops".to_owned())

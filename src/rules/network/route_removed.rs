@@ -33,7 +33,7 @@
 //!
 //! ## Fix
 //!
-//! Serve both addresses until nobody uses the old one:
+//! Serve both addresses until the old one is no longer used:
 //!
 //! ```yaml good
 //! services:

@@ -1,10 +1,9 @@
-//! Change may reach a stack, but its effect is not known.
+//! Change can reach a stack, but its effect is not known.
 //!
 //! ## Why
 //!
 //! swarm-plan compares what Docker gets. It cannot do that if a program that it does not know makes a value or a stack file, or
 //! if a container reads the changed file through a mount. A variable of your shell also hides an edit of its value.
-//! Such a change is not checked, so it gets no tick.
 //!
 //! ## Example
 //!
@@ -61,7 +60,7 @@ use crate::rules::words::{code, path, together};
 
 pub(crate) const RULE: Rule = Rule {
     id: "change-effect-unknown",
-    summary: "change may reach a stack, but its effect is not known",
+    summary: "change can reach a stack, but its effect is not known",
     group: Group::Rollout,
     severity: Severity::Warning,
     preset: Preset::Default,

@@ -2,7 +2,7 @@
 //!
 //! ## Why
 //!
-//! The stack files are the same, but all services start anew in the other swarm, without their volumes, and replace those of
+//! The stack files are the same, but all services are created in the other swarm, without their volumes, and replace those of
 //! a stack with the same name there. In the old swarm they keep running.
 //!
 //! ## Example

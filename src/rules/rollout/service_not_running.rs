@@ -82,7 +82,7 @@ fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
 /// Returns the message and the help for a service that is down after the deploy. The errors of tasks are left out,
 /// because they can quote a secret.
 fn trouble(change: &Change) -> Option<(String, &'static str)> {
-    const REPAIR: &str = "repair the cause, which `swarm-plan watch` shows";
+    const REPAIR: &str = "run `swarm-plan watch` to see the cause";
     let name = code(&change.name);
     let of_notes = change.service_notes.iter().find_map(|it| match it {
         ServiceNote::NoNode => {

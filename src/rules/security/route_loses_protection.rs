@@ -2,8 +2,8 @@
 //!
 //! ## Why
 //!
-//! The site keeps working, so nobody notices that it is now open. The cause can be in another stack, such as the one that
-//! defines the middleware. If a middleware is defined out of sight, its name decides whether it may be a login.
+//! The site keeps working, so it is easy to miss that it is now open. The cause can be in another stack, such as the one that
+//! defines the middleware. If a middleware is defined out of sight, its name decides whether it counts as a login.
 //!
 //! ## Example
 //!

@@ -7,7 +7,7 @@ commit
 sed -i s/1.27/1.28/ a.yml
 run diff --git HEAD
 exits 1
-says 'untouched.*--changed.*: b $'
+says 'untouched.*--changed.*: b Not checked'
 [ "$out" = "$stdout" ] || fail "the error is also printed outside the report"
 run diff --git HEAD --changed
 exits 0

@@ -273,7 +273,7 @@ const tests = {
     await page.locator(".editor-instance .view-lines").first().click();
     await command("Swarm Plan: Show diff");
     await page.locator(".quick-input-list .monaco-list-row", { hasText: "The last commit" }).click();
-    const { frame } = await shown(/^shop: 1 service restarts/);
+    const { frame } = await shown(/^shop: web restarts/);
     await frame.getByText("nginx:1.27 → 1.28").waitFor();
     await picture("diff");
   },

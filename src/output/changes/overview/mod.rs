@@ -71,12 +71,16 @@ impl Overview<'_> {
             .iter()
             .filter(|it| it.is_brief(view) && it.sign() == Sign::Fails && !it.is_excused);
         let failing: Vec<_> = failing.map(|it| &it.content).collect();
-        let text = match failing[..] {
-            [] => return None,
-            [only] if self.described(view).is_empty() => {
-                let worst = problem::list(&[only]).into_iter().next()?;
-                let place = worst.places.first().map(|it| format!(" ({it})")).unwrap_or_default();
-                worst.sentence(true) + &place
+        let reason = |stack| {
+            let worst = problem::list(&[stack]).into_iter().next()?;
+            let place = worst.places.first().map(|it| format!(" ({it})")).unwrap_or_default();
+            Some(worst.sentence(true) + &place)
+        };
+        let text = match failing.len() {
+            0 => return None,
+            // Without a change, there is room for a few reasons.
+            1..=3 if self.described(view).is_empty() => {
+                failing.into_iter().filter_map(reason).collect::<Vec<_>>().join("; ")
             }
             _ => few(&failing.iter().map(|it| &it.label).collect::<Vec<_>>()),
         };

@@ -2,8 +2,8 @@
 //!
 //! ## Why
 //!
-//! A volume is known by its name, and a local volume exists on one node. After a rename or a move
-//! to another node or stack, Docker creates a new, empty volume, and a database starts as if it were new.
+//! If a local volume gets another name, node or stack, Docker creates a new, empty one,
+//! and a database starts as if it were new.
 //! The same happens if its data was in a bind mount or in the task, or if it now looks in another directory.
 //!
 //! Every restart can be such a move: the old task still counts on its node, so another node that
