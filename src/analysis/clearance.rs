@@ -13,14 +13,40 @@ use crate::analysis::prepare::Context;
 
 /// Returns the names of the services that are gone when Docker starts to create and update those of `specs`.
 pub(super) fn removed_services(specs: &Specs, context: &Context) -> BTreeSet<String> {
-    let removes_all = context.method.removal.is_some() && !context.is_export;
-    let Some(cluster) = context.request.cluster.filter(|_| removes_all || context.flags.prunes())
+    let clearance = Clearance::of(context);
+    let (Some(cluster), Clearance::Prune | Clearance::All) = (context.request.cluster, clearance)
     else {
         return BTreeSet::new();
     };
-    let kept: FxHashSet<&str> = specs.services.values().map(|it| it.name.as_str()).collect();
-    let own = services_of(context.request.stack_name, cluster).into_iter();
-    own.filter(|it| removes_all || !kept.contains(it)).map(str::to_owned).collect()
+    clearance.removed(services_of(context.request.stack_name, cluster), specs)
+}
+
+/// Which of its running services a deploy removes first.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) enum Clearance {
+    #[default]
+    Nothing,
+    Prune,
+    All,
+}
+
+impl Clearance {
+    pub(super) fn of(context: &Context) -> Self {
+        if context.method.removal.is_some() && !context.is_export {
+            Self::All
+        } else if context.flags.prunes() {
+            Self::Prune
+        } else {
+            Self::Nothing
+        }
+    }
+
+    /// Returns those of the `running` services that a deploy of `specs` removes.
+    pub(super) fn removed(self, running: Vec<&str>, specs: &Specs) -> BTreeSet<String> {
+        let kept: FxHashSet<&str> = specs.services.values().map(|it| it.name.as_str()).collect();
+        let is_removed = |it: &&str| self == Self::All || self == Self::Prune && !kept.contains(it);
+        running.into_iter().filter(is_removed).map(str::to_owned).collect()
+    }
 }
 
 /// Returns the services of a stack. An inventory has no labels, so they are matched by name.

@@ -7,7 +7,7 @@ use rustc_hash::FxHashSet;
 use swarm_plan_core::plan::AddressUsage;
 use swarm_plan_core::plan::diff::{Diff, Object};
 use swarm_plan_core::plan::{Plan, Policy, Survive};
-use swarm_plan_core::scheduler::{self, Options, OrderMatters, Schedule};
+use swarm_plan_core::scheduler::{self, Fate, Options, OrderMatters, Schedule};
 use swarm_plan_core::source::Sources;
 
 use crate::analysis::judge::Observer;
@@ -186,7 +186,12 @@ impl Simulated for View<'_> {
     }
 
     fn order(&self) -> Option<OrderMatters> {
-        let Deployment { specs, cluster, networks, .. } = self.deployment;
+        let Deployment { specs, stack, networks, .. } = self.deployment;
+        let scheduled = stack.services.iter().filter_map(|it| self.deployment.scheduled(it));
+        if scheduled.flat_map(|it| &it.tasks).all(|it| it.fate == Fate::Kept) {
+            return None;
+        }
+        let cluster = self.simulation.cluster();
         let services: Vec<_> = specs.services.values().collect();
         scheduler::order_matters(
             &services,

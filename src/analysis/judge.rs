@@ -135,15 +135,17 @@ pub fn knows_tasks(cluster: &Cluster, running: &Running) -> bool {
 }
 
 impl Prepared<'_> {
-    /// Returns the stack's rows in the plan of its swarm, if the swarm is known well enough.
-    fn plan(&self, sources: &Sources, request: PlanRequest) -> Option<Plan<'_>> {
-        let PlanRequest { assumptions, is_brief } = request;
+    /// Returns the stack's rows in the plan of its swarm, if the swarm is known well enough. For an
+    /// assumed change, only a plan that fails is of interest.
+    fn plan(&self, sources: &Sources, scope: Scope) -> Option<Plan<'_>> {
+        let PlanRequest { assumptions, is_brief } = scope.simulation?;
         let in_swarm = self.in_swarm(sources).filter(|_| self.refusal().is_none())?;
         let simulation = in_swarm.simulation();
         let cluster = simulation.cluster();
         if cluster.running.as_ref().is_some_and(|it| !knows_tasks(cluster, it))
             || is_brief && simulation.size() > MAX_PLACED_IN_EDITOR
             || simulation.excess().is_some()
+            || scope.rules == Rules::AssumedChange && simulation.ending().succeeds
         {
             return None;
         }
@@ -189,10 +191,7 @@ impl<'a> Trial<'a, '_> {
     }
 
     fn finish(self, observer: Option<Observer>) -> Judgment<'a> {
-        let (diff, plan) = (
-            self.prepared.diff(),
-            self.scope.simulation.and_then(|it| self.prepared.plan(self.sources, it)),
-        );
+        let (diff, plan) = (self.prepared.diff(), self.prepared.plan(self.sources, self.scope));
         let report = self.report(diff.as_ref(), observer);
         Judgment { diff, plan, report }
     }

@@ -42,6 +42,8 @@ struct Input {
     /// The `survive` and `min-available` settings of all stacks.
     policy: Policy,
     options: OnceLock<scheduler::Options>,
+    /// The swarm after all deploys, if the schedule needs it.
+    end: OnceLock<Cluster>,
 }
 
 self_cell!(
@@ -69,6 +71,18 @@ pub(crate) struct Simulation {
     addresses: OnceLock<plan::AddressUsage>,
     brief: OnceLock<OwnedPlan>,
     full: OnceLock<OwnedPlan>,
+    /// Like `full`, with the times of `--assume`.
+    timed: OnceLock<OwnedPlan>,
+    ending: OnceLock<Ending>,
+    excess: OnceLock<Option<String>>,
+}
+
+/// The facts that spare each stack of a sound swarm its own copy of the plan.
+#[derive(Clone, Copy)]
+pub(super) struct Ending {
+    pub succeeds: bool,
+    /// Whether tasks are replaced, and some task stays pending.
+    has_stuck_update: bool,
 }
 
 impl fmt::Debug for Simulation {
@@ -117,6 +131,7 @@ impl Simulation {
             facts,
             policy,
             options: OnceLock::new(),
+            end: OnceLock::new(),
         });
         Self {
             input,
@@ -124,6 +139,9 @@ impl Simulation {
             addresses: OnceLock::new(),
             brief: OnceLock::new(),
             full: OnceLock::new(),
+            timed: OnceLock::new(),
+            ending: OnceLock::new(),
+            excess: OnceLock::new(),
         }
     }
 
@@ -132,17 +150,45 @@ impl Simulation {
         &self.input.cluster
     }
 
-    /// Where the scheduler puts each task.
+    /// Where each task is at the end of the deploys, as in the plan.
     pub(crate) fn schedule(&self) -> &Schedule<'_> {
         let schedule = || {
+            // One pass of the scheduler keeps the running tasks, so it misses an update that gets stuck.
+            let has_tasks = self.input.cluster.tasks.as_ref().is_some_and(|it| !it.is_empty());
+            let is_stuck = has_tasks && self.excess().is_none() && self.ending().has_stuck_update;
             OwnedSchedule::new(Arc::clone(&self.input), |input| {
-                let (stacks, cluster) = (input.stacks(), &input.cluster);
+                let stacks = input.stacks();
                 let options =
-                    input.options.get_or_init(|| stacks.options(&input.networks, cluster));
-                scheduler::schedule(&stacks.specs(), cluster, options)
+                    input.options.get_or_init(|| stacks.options(&input.networks, &input.cluster));
+                if !is_stuck {
+                    return scheduler::schedule(&stacks.specs(), &input.cluster, options);
+                }
+                let end = input.end.get_or_init(|| self.result());
+                let mut schedule = scheduler::schedule(&stacks.specs(), end, options);
+                // A cluster has one spec for each service, but the tasks of a stuck update have two.
+                for (scheduled, planned) in
+                    schedule.services.iter_mut().zip(self.brief_plan().services)
+                {
+                    if scheduled.name == planned.name && planned.missing() > scheduled.pending() {
+                        (scheduled.tasks, scheduled.message) = (planned.tasks, planned.message);
+                    }
+                }
+                schedule
             })
         };
         self.schedule.get_or_init(schedule).borrow_dependent()
+    }
+
+    /// How the deploys of all stacks end.
+    pub(super) fn ending(&self) -> Ending {
+        *self.ending.get_or_init(|| {
+            let plan = self.brief_plan();
+            let has_pending = plan.services.iter().any(|it| it.waiting() > 0);
+            Ending {
+                succeeds: plan.succeeds(),
+                has_stuck_update: has_pending && !plan.updates.is_empty(),
+            }
+        })
     }
 
     /// The addresses that the scheduled tasks use.
@@ -167,12 +213,7 @@ impl Simulation {
 
     /// The whole plan, with the usual times.
     pub(super) fn plan(&self) -> Plan<'_> {
-        let plan = || {
-            OwnedPlan::new(Arc::clone(&self.input), |input| {
-                input.plan(NO_FAILURE, Assumptions::default(), &|_| {}).freeze()
-            })
-        };
-        self.full.get_or_init(plan).with_dependent(|_, plan| plan())
+        self.plan_with(None, Assumptions::default(), &|_| {})
     }
 
     /// The whole plan, with the times and the failure that the user names.
@@ -182,14 +223,24 @@ impl Simulation {
         assumptions: Assumptions,
         watch: &dyn Fn(Progress),
     ) -> Plan<'a> {
-        match what_if {
-            None if assumptions == Assumptions::default() => self.plan(),
-            _ => self.input.plan(what_if.unwrap_or(NO_FAILURE), assumptions, watch),
+        if what_if.is_none() {
+            let cache =
+                if assumptions == Assumptions::default() { &self.full } else { &self.timed };
+            let plan = || {
+                OwnedPlan::new(Arc::clone(&self.input), |input| {
+                    input.plan(NO_FAILURE, assumptions, watch).freeze()
+                })
+            };
+            let plan = cache.get_or_init(plan).with_dependent(|_, plan| plan());
+            if plan.assumptions == assumptions {
+                return plan;
+            }
         }
+        self.input.plan(what_if.unwrap_or(NO_FAILURE), assumptions, watch)
     }
 
     /// The swarm after all deploys.
-    pub(super) fn into_result(self) -> Cluster {
+    pub(super) fn result(&self) -> Cluster {
         plan::after_deploys(&self.input.stacks(), &self.input.networks, self.input.cluster.clone())
     }
 
@@ -207,7 +258,8 @@ impl Simulation {
 
     /// Returns a message if a plan would have too many tasks to fit in memory.
     pub(crate) fn excess(&self) -> Option<String> {
-        plan::too_many_tasks(self.input.stacks().specs(), &self.input.cluster)
+        let excess = || plan::too_many_tasks(self.input.stacks().specs(), &self.input.cluster);
+        self.excess.get_or_init(excess).clone()
     }
 }
 

@@ -62,12 +62,15 @@ pub(crate) fn judge_after<T>(
     work: impl FnOnce(&Prepared, &Judgment, &Sources) -> T,
 ) -> Result<T, Box<Refused>> {
     let (mut sources, stack) = inputs.to_prepare(parsed);
-    let is_swarm_current = old.stack.is_none() && inputs.context().running().is_some();
+    let in_swarm = old.place(inputs);
+    let is_swarm_current =
+        in_swarm.is_some() || old.stack.is_none() && inputs.context().running().is_some();
     // The analysis of the files alone has found their secrets.
     let depth =
         if scope.rules == Rules::AssumedChange { Depth::Surroundings } else { Depth::Secrets };
     let context = Context {
         earlier: old.facts(),
+        in_swarm: in_swarm.as_ref().or(inputs.deploy.in_swarm.as_ref()),
         is_swarm_current,
         depth,
         loaded: Some(&stack),

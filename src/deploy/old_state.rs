@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 use std::path::PathBuf;
-use std::sync::OnceLock;
+use std::sync::{LazyLock, OnceLock};
 
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::cluster::running::Running;
@@ -20,8 +20,10 @@ use swarm_plan_core::swarm::validate;
 
 use crate::analysis::Depth;
 use crate::analysis::contents::running;
+use crate::analysis::swarm::StackInSwarm;
+use crate::analysis::swarm::earlier::EarlierSwarm;
 use crate::analysis::tally::Tally;
-use crate::analysis::{self, Contents, Context, swarm};
+use crate::analysis::{self, Contents, Context};
 use crate::deploy::Inputs;
 use crate::deploy::change::Effect;
 use crate::deploy::compare::Refused;
@@ -37,6 +39,8 @@ pub(crate) struct OldState {
     pub effect: Option<Effect>,
     /// The nodes with `running` on them, built on first use.
     swarm: OnceLock<Cluster>,
+    /// The same with the other stacks of the swarm, if the state comes from stack files.
+    earlier: OnceLock<EarlierSwarm>,
 }
 
 /// An earlier version of the stack files.
@@ -102,7 +106,13 @@ impl OldStack {
 impl OldState {
     /// A running or saved swarm.
     pub(crate) fn swarm(running: Running) -> Self {
-        Self { running, stack: None, effect: None, swarm: OnceLock::new() }
+        Self {
+            running,
+            stack: None,
+            effect: None,
+            swarm: OnceLock::new(),
+            earlier: OnceLock::new(),
+        }
     }
 
     /// A revision, called `name`, that does not have the stack.
@@ -174,6 +184,7 @@ impl OldState {
             stack: Some(stack),
             effect: None,
             swarm: OnceLock::new(),
+            earlier: OnceLock::new(),
         }
     }
 
@@ -182,13 +193,38 @@ impl OldState {
         self.stack.as_ref().filter(|it| !it.is_refused).map_or(SpecFacts::NONE, |it| &it.facts)
     }
 
+    /// The specs that the stack files have deployed.
+    fn specs(&self) -> &Specs {
+        static NONE: LazyLock<Specs> = LazyLock::new(Specs::default);
+        self.stack.as_ref().filter(|it| !it.is_refused).map_or(&NONE, |it| &it.specs)
+    }
+
+    /// Leaves the old tasks unplaced if the deploy of `inputs` has the same specs. Returns whether it has.
+    pub(crate) fn skip_simulation(&mut self, inputs: &Inputs) -> bool {
+        let in_swarm = inputs.deploy.in_swarm.as_ref();
+        let same = in_swarm.and_then(|it| EarlierSwarm::unless_changed(self.specs(), it));
+        same.is_some_and(|it| self.earlier.set(it).is_ok())
+    }
+
+    /// Returns `None` for a real swarm, and without an inventory.
+    fn earlier(&self, inputs: &Inputs) -> Option<&EarlierSwarm> {
+        let nodes = self.stack.as_ref().and(inputs.cluster.as_ref())?;
+        Some(self.earlier.get_or_init(|| {
+            EarlierSwarm::new(self.specs(), inputs.deploy.in_swarm.as_ref(), nodes)
+        }))
+    }
+
+    /// Returns the place of a deploy among the others that follow these stack files.
+    pub(super) fn place(&self, inputs: &Inputs) -> Option<StackInSwarm> {
+        Some(self.earlier(inputs)?.place(inputs.deploy.in_swarm.as_ref()?))
+    }
+
     /// The swarm before a deploy: the nodes, if they are known, with the tasks that run on them.
     pub(super) fn on(&self, inputs: &Inputs) -> &Cluster {
         self.swarm.get_or_init(|| {
             let mut cluster = inputs.cluster.as_deref().cloned().unwrap_or_default();
-            if let Some(stack) = self.stack.as_ref().filter(|_| inputs.cluster.is_some()) {
-                let specs = if stack.is_refused { &Specs::default() } else { &stack.specs };
-                cluster = swarm::before_deploy(specs, inputs.deploy.in_swarm.as_ref(), cluster);
+            if let Some(earlier) = self.earlier(inputs) {
+                cluster = earlier.part(self.specs(), cluster);
             }
             let mut running = self.running.clone();
             if let Some(old) = self.stack.as_ref().and_then(|it| it.inputs.as_ref()) {

@@ -142,6 +142,36 @@ fn many_stacks_diff(bencher: Bencher, repository: Repository) {
     bench_command(bencher, repository, "diff --git HEAD");
 }
 
+/// `diff` should take at most three times as long as the hook, whether the specs of all stacks change or only a comment.
+#[divan::bench(args = [
+    ("check --new", "s/:1.0$/:1.1/"), ("diff --git HEAD", "s/:1.0$/:1.1/"),
+    ("check --new", "1i# edited"), ("diff --git HEAD", "1i# edited"),
+], sample_count = 3, sample_size = 1)]
+fn all_of_300_stacks_edited(bencher: Bencher, (words, edit): (&str, &str)) {
+    let directory = repository_with_one_edit(Shape::Swarm, 300);
+    let script = format!("sed -i '{edit}' */stack.yml");
+    assert!(
+        Command::new("sh")
+            .args(["-c", &script])
+            .current_dir(&directory)
+            .status()
+            .unwrap()
+            .success()
+    );
+    bencher.bench(|| {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_swarm-plan"));
+        assert!(
+            command
+                .args(words.split(' '))
+                .current_dir(&directory)
+                .output()
+                .unwrap()
+                .status
+                .success()
+        );
+    });
+}
+
 /// Each service calls the one before it, so that the first affects all others.
 #[divan::bench(args = [200, 1000], sample_count = 5, sample_size = 1)]
 fn page_of_services_that_call_each_other(bencher: Bencher, services: usize) {

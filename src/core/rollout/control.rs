@@ -122,8 +122,10 @@ impl<'a> Run<'a> {
 
     /// Returns Swarm's error message if it refuses `spec`.
     fn refusal(&self, spec: &ServiceSpec, own: Option<u32>) -> Option<String> {
-        if let Some(refusal) = validate::service(spec).first() {
-            return Some(refusal.to_string());
+        let mut refusals = validate::service(spec).into_iter().map(|it| it.to_string());
+        // The real spec has a value in place of an unknown `${NAME}`.
+        if let Some(refusal) = refusals.find(|it| !it.contains("${")) {
+            return Some(refusal);
         }
         let others: Vec<(u32, &ServiceSpec)> = if let Some(settled) = self.world.settled {
             let conflicts = settled.conflicts.of(spec).into_iter();

@@ -9,6 +9,7 @@ use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
 
 use crate::analysis::outcome::{DeploySign, sign, starts_tasks};
+use crate::analysis::swarm::StackInSwarm;
 use crate::analysis::{Depth, PlanRequest, Rules, Scope};
 use crate::deploy::change::base::Base;
 use crate::deploy::change::{Change, Effect, Relation};
@@ -20,10 +21,6 @@ use crate::deploy::{Inputs, StackDeploy, Workspace};
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, Origin};
-
-/// The most touched stacks whose deploys are simulated, each among all others. If there are more, only the report
-/// says whether their tasks can run.
-const MAX_SIMULATED: usize = 16;
 
 /// What a deploy runs into if an earlier version is what runs.
 #[derive(Default)]
@@ -89,14 +86,13 @@ impl Change {
                     || facts.get(&it.index).is_some_and(ChangeFacts::has_harm)
             })
             .collect();
-        let is_simulated = touched.len() <= MAX_SIMULATED;
         let all = in_parallel(touched, |stack: &mut StackReport| {
-            let mut new = today.chosen[stack.index].clone();
-            new.in_swarm.take_if(|_| !is_simulated);
+            let new = &today.chosen[stack.index];
             let index = stack.index;
-            let mut all = self.bases.iter().map(|it| {
-                it.consequences(index, &new, facts.get(&index), &today.workspace, is_simulated)
-            });
+            let mut all = self
+                .bases
+                .iter()
+                .map(|it| it.consequences(index, new, facts.get(&index), &today.workspace));
             let Consequences { mut findings, fails, idle } = all.next()??;
             for other in all.flatten() {
                 findings.retain(|own| other.findings.iter().any(|it| it.is_at_place_of(own)));
@@ -115,6 +111,25 @@ impl Change {
 }
 
 impl Base {
+    /// Tells the swarms of today's stacks what the touched ones were in this base.
+    pub(super) fn share_earlier_stacks(&self, today: &Stacks, relations: &[Relation]) {
+        for (index, new) in today.chosen.iter().enumerate() {
+            if let Some(in_swarm) = &new.in_swarm
+                && relations[index] >= Relation::Touched
+            {
+                in_swarm.set_earlier(|nodes| {
+                    let known = self.version(index).and_then(|it| it.in_swarm.as_ref());
+                    let read =
+                        || self.before(index, new)?.member(nodes, false, &self.stacks.workspace);
+                    known.map_or_else(
+                        || read().unwrap_or_default().into(),
+                        StackInSwarm::shared_member,
+                    )
+                });
+            }
+        }
+    }
+
     /// Returns the consequences for today's stack `new` with this index, or `None` if a version cannot be read.
     fn consequences(
         &self,
@@ -122,7 +137,6 @@ impl Base {
         new: &StackDeploy,
         facts: Option<&ChangeFacts>,
         today: &Workspace,
-        is_simulated: bool,
     ) -> Option<Consequences> {
         let inventories = Arc::clone(&today.inventories);
         let on_same_nodes = Workspace { inventories, ..self.stacks.workspace.clone() };
@@ -135,6 +149,7 @@ impl Base {
         old.effect =
             Some(Effect { facts: facts.cloned().unwrap_or_default(), ..Effect::default() });
         let Loaded { inputs, sources, stack } = Loaded::read(new.clone(), today).ok()?;
+        let is_simulated = !old.skip_simulation(&inputs);
         Some(consequences(&inputs, Some((sources, stack)), &old, is_simulated))
     }
 }

@@ -76,6 +76,7 @@ impl Change {
                 super::excuses::confirm_refusals(base, today, &earlier, report);
                 base.drop_unread(&earlier, report, &mut gone);
                 difference.repaired = repaired(&gone, report);
+                base.share_earlier_stacks(today, relations);
                 base.add_departed(&earlier, report, &mut today.chosen);
                 for (index, routes) in base.routes(&earlier, today, report, relations) {
                     difference.facts.entry(index).or_default().routes = routes;

@@ -70,7 +70,7 @@ impl RunningService {
     pub fn is_half_updated(&self) -> bool {
         !["", "completed", "rollback_completed"].contains(&self.update.as_str())
             // Another deploy clears the state of an update that hangs.
-            || self.update.is_empty() && !self.spec.mode.is_job() && self.outdated_tasks().next().is_some()
+            || self.update.is_empty() && self.previous.is_some() && !self.spec.mode.is_job() && self.outdated_tasks().next().is_some()
     }
 
     /// Returns the running and starting tasks of other versions. A new placement alone replaces no task.

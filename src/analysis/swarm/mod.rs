@@ -3,6 +3,8 @@
 //! Usually there is one simulation. There is a second one only if some stacks or services rest on a guess,
 //! because these must not make the others fail.
 
+pub(crate) mod earlier;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, OnceLock};
 
@@ -14,6 +16,7 @@ use swarm_plan_core::stack::{Problem, Step};
 use swarm_plan_core::swarm::facts::SpecFacts;
 use swarm_plan_core::swarm::spec::Specs;
 
+use crate::analysis::clearance::Clearance;
 use crate::analysis::simulation::{Part, Simulation};
 use crate::analysis::unparsed::UnparsedLines;
 use crate::analysis::{Prepared, clearance};
@@ -32,6 +35,8 @@ pub(crate) struct Member {
     pub facts: SpecFacts,
     /// The services that are removed before any is created.
     pub(super) removed: BTreeSet<String>,
+    /// Which services of an earlier version would be among them.
+    pub(super) clearance: Clearance,
     /// The jobs that run again.
     pub(super) jobs: BTreeSet<String>,
     /// The requirements of the settings.
@@ -73,6 +78,7 @@ impl Member {
             uncertain: uncertain.filter(|it| specs.services.contains_key(*it)).cloned().collect(),
             facts: prepared.facts.clone(),
             removed: prepared.removed.clone(),
+            clearance: Clearance::of(context),
             jobs: clearance::started_jobs(&specs, context),
             survive: policy.survive.iter().map(|it| it.value.clone()).collect(),
             min_available: policy.min_available.clone(),
@@ -107,8 +113,9 @@ pub(crate) struct Swarm {
     entries: Vec<Entry>,
     /// The swarm before the first deploy.
     before: Arc<Cluster>,
-    /// The index of the only stack that is judged, if the others just take room.
-    focus: Option<usize>,
+    /// The indexes of the stacks that are judged, if the others just take room.
+    focus: Option<BTreeSet<usize>>,
+    past: earlier::Past,
     /// The simulation of all stacks.
     whole: OnceLock<Simulation>,
     /// The simulation without what rests on a guess, if there is such a thing.
@@ -124,12 +131,20 @@ impl Swarm {
     fn with_focus(
         mut entries: Vec<Entry>,
         before: Arc<Cluster>,
-        focus: Option<usize>,
+        focus: Option<BTreeSet<usize>>,
     ) -> Arc<Self> {
         if let [only] = &mut entries[..] {
             only.is_weak = false;
         }
-        Arc::new(Self { entries, before, focus, whole: OnceLock::new(), certain: OnceLock::new() })
+        let past = earlier::Past::of_size(entries.len());
+        Arc::new(Self {
+            entries,
+            before,
+            focus,
+            past,
+            whole: OnceLock::new(),
+            certain: OnceLock::new(),
+        })
     }
 
     fn simulate(&self, parts: impl Iterator<Item = (usize, bool)>) -> Simulation {
@@ -139,7 +154,7 @@ impl Swarm {
         let parts = parts.into_iter().map(|(at, is_whole)| Part {
             member: Arc::clone(&self.entries[at].member),
             is_whole,
-            is_shown: self.focus.is_none_or(|it| it == at),
+            is_shown: self.focus.as_ref().is_none_or(|it| it.contains(&at)),
         });
         Simulation::new(parts.collect(), is_ordered, &self.before)
     }
@@ -216,10 +231,11 @@ impl StackInSwarm {
                 let (mut entries, index) =
                     known.map_or_else(|| (alone(), 0), |it| (it.swarm.entries.clone(), it.index));
                 entries[index].member = Arc::new(member);
-                Self::new(
-                    &Swarm::with_focus(entries, Arc::new(cluster.clone()), Some(index)),
-                    index,
-                )
+                let before = match known {
+                    Some(in_swarm) if is_same_state => Arc::clone(&in_swarm.swarm.before),
+                    _ => Arc::new(cluster.clone()),
+                };
+                Self::new(&Swarm::with_focus(entries, before, Some([index].into())), index)
             }
         }
     }
@@ -282,21 +298,4 @@ impl StackInSwarm {
         plan.keep(&self.member().names().collect());
         plan
     }
-}
-
-/// Returns the nodes with what runs before a deploy: the `earlier` specs of its stack, and the other stacks
-/// of its swarm.
-pub(crate) fn before_deploy(
-    earlier: &Specs,
-    in_swarm: Option<&StackInSwarm>,
-    nodes: Cluster,
-) -> Cluster {
-    if earlier.services.is_empty() && in_swarm.is_none() {
-        return nodes;
-    }
-    let member = Member { specs: earlier.clone(), ..Member::default() };
-    let in_swarm = StackInSwarm::of(member, &nodes, in_swarm, false);
-    let (swarm, own) = (&in_swarm.swarm, in_swarm.index);
-    let parts = swarm.strong().filter(|_| !in_swarm.entry().is_weak).map(|at| (at, at == own));
-    swarm.simulate(parts.chain(in_swarm.entry().is_weak.then_some((own, true)))).into_result()
 }

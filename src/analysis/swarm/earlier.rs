@@ -1,0 +1,210 @@
+//! The swarm as earlier stack files leave it. All stacks of a change share one simulation of it, and one of
+//! the way from there to today's files.
+
+use std::collections::BTreeSet;
+use std::sync::{Arc, OnceLock};
+
+use rustc_hash::FxHashSet;
+use swarm_plan_core::cluster::{Cluster, inventory};
+use swarm_plan_core::plan::{Assumptions, Plan};
+use swarm_plan_core::source::{SourceId, Sources};
+use swarm_plan_core::swarm::spec::Specs;
+
+use crate::analysis::Prepared;
+use crate::analysis::clearance::Clearance;
+use crate::analysis::inventory::assume;
+use crate::analysis::swarm::{Entry, Member, StackInSwarm, Swarm};
+
+/// What is known about a swarm before a change.
+#[derive(Debug)]
+pub(super) struct Past {
+    /// The earlier version of each stack that the change touches.
+    members: Vec<OnceLock<Arc<Member>>>,
+    transition: OnceLock<Transition>,
+}
+
+impl Past {
+    pub(super) fn of_size(stacks: usize) -> Self {
+        Self { members: vec![OnceLock::new(); stacks], transition: OnceLock::new() }
+    }
+}
+
+/// Today's stacks, deployed over the earlier ones.
+#[derive(Debug)]
+struct Transition {
+    /// With the updates of the stacks whose specs change.
+    changed: Arc<Swarm>,
+    /// With the next updates of the others, which few reports show.
+    others: Arc<Swarm>,
+}
+
+impl Swarm {
+    fn earlier(&self, index: usize) -> &Arc<Member> {
+        self.past.members[index].get().unwrap_or(&self.entries[index].member)
+    }
+
+    fn is_changed(&self, index: usize) -> bool {
+        self.past.members[index]
+            .get()
+            .is_some_and(|it| !self.entries[index].member.keeps(&it.specs))
+    }
+
+    /// Returns the entries with other members.
+    fn entries_with(&self, member: impl Fn(usize) -> Arc<Member>) -> Vec<Entry> {
+        self.entries
+            .iter()
+            .enumerate()
+            .map(|(at, it)| Entry { member: member(at), ..it.clone() })
+            .collect()
+    }
+
+    fn transition(&self) -> &Transition {
+        self.past.transition.get_or_init(|| {
+            let old = Self::new(
+                self.entries_with(|at| Arc::clone(self.earlier(at))),
+                Arc::clone(&self.before),
+            );
+            let before = Arc::new(old.certain().result());
+            let entries = self.entries_with(|at| {
+                let mut member = Arc::clone(&self.entries[at].member);
+                if let Some(earlier) = self.past.members[at].get() {
+                    let removed =
+                        member.clearance.removed(earlier.names().collect(), &member.specs);
+                    if removed != member.removed {
+                        Arc::make_mut(&mut member).removed = removed;
+                    }
+                }
+                member
+            });
+            let (changed, others): (BTreeSet<_>, _) =
+                (0..entries.len()).partition(|at| self.is_changed(*at));
+            Transition {
+                changed: Self::with_focus(entries.clone(), Arc::clone(&before), Some(changed)),
+                others: Self::with_focus(entries, before, Some(others)),
+            }
+        })
+    }
+}
+
+impl Member {
+    /// Whether its deploy leaves the services of the `earlier` specs as they are.
+    fn keeps(&self, earlier: &Specs) -> bool {
+        self.clearance != Clearance::All && self.specs.services == earlier.services
+    }
+}
+
+impl StackInSwarm {
+    /// Records what the stack was before a change. `earlier` gets the nodes.
+    pub(crate) fn set_earlier(&self, earlier: impl FnOnce(&Cluster) -> Arc<Member>) {
+        self.swarm.past.members[self.index].get_or_init(|| earlier(&self.swarm.before));
+    }
+
+    /// The specs and requirements of the stack.
+    pub(crate) fn shared_member(&self) -> Arc<Member> {
+        Arc::clone(&self.entry().member)
+    }
+
+    /// Whether a failure of the stack in the shared simulation is certain, and follows these `earlier` specs.
+    fn shares_transition(&self, earlier: &Specs) -> bool {
+        let known = self.swarm.earlier(self.index);
+        !self.entry().is_weak
+            && known.uncertain.is_empty()
+            && known.specs.services == earlier.services
+    }
+}
+
+/// The nodes with the tasks that run on them before a deploy.
+#[derive(Debug)]
+pub(crate) struct EarlierSwarm(Arc<Cluster>);
+
+impl EarlierSwarm {
+    /// Places the `earlier` specs of a stack, and the other stacks of its swarm.
+    pub(crate) fn new(
+        earlier: &Specs,
+        in_swarm: Option<&StackInSwarm>,
+        nodes: &Arc<Cluster>,
+    ) -> Self {
+        match in_swarm {
+            None if earlier.services.is_empty() => return Self(Arc::clone(nodes)),
+            Some(it) if it.shares_transition(earlier) => {
+                return Self(Arc::clone(&it.swarm.transition().changed.before));
+            }
+            _ => {}
+        }
+        let member = Member { specs: earlier.clone(), ..Member::default() };
+        let StackInSwarm { swarm, index, .. } = StackInSwarm::of(member, nodes, in_swarm, false);
+        let simulation = if swarm.entries[index].is_weak {
+            swarm.simulate([(index, true)].into_iter())
+        } else {
+            swarm.simulate(swarm.strong().map(|at| (at, at == index)))
+        };
+        Self(Arc::new(simulation.result()))
+    }
+
+    /// Returns the bare nodes if a stack has the same specs as before, so that today's placement is its end state.
+    pub(crate) fn unless_changed(earlier: &Specs, in_swarm: &StackInSwarm) -> Option<Self> {
+        in_swarm.member().keeps(earlier).then(|| Self(Arc::clone(&in_swarm.swarm.before)))
+    }
+
+    /// Returns the place of one of today's stacks, if they are deployed to this swarm.
+    pub(crate) fn place(&self, today: &StackInSwarm) -> StackInSwarm {
+        let StackInSwarm { swarm, index, .. } = today;
+        let starts_here = |it: &Swarm| Arc::ptr_eq(&it.before, &self.0);
+        match swarm.past.transition.get().filter(|it| starts_here(&it.changed)) {
+            Some(it) if swarm.is_changed(*index) => StackInSwarm::new(&it.changed, *index),
+            Some(it) => StackInSwarm::new(&it.others, *index),
+            None if starts_here(swarm) => today.clone(),
+            None => {
+                let own = Swarm::with_focus(
+                    swarm.entries.clone(),
+                    Arc::clone(&self.0),
+                    Some([*index].into()),
+                );
+                StackInSwarm::new(&own, *index)
+            }
+        }
+    }
+
+    /// Returns the `nodes` with the services and tasks of one stack and of the inventory. Only the simulation
+    /// needs those of the other stacks.
+    pub(crate) fn part(&self, earlier: &Specs, nodes: Cluster) -> Cluster {
+        let names: FxHashSet<&str> = (earlier.services.values().map(|it| &*it.name))
+            .chain(nodes.services.iter().flatten().map(|it| &*it.name.value))
+            .chain(nodes.tasks.iter().flatten().map(|it| &*it.service.value))
+            .collect();
+        let Cluster { services, tasks, .. } = &*self.0;
+        Cluster {
+            services: services.as_ref().map(|all| {
+                all.iter().filter(|it| names.contains(&*it.name.value)).cloned().collect()
+            }),
+            tasks: tasks.as_ref().map(|all| {
+                all.iter().filter(|it| names.contains(&*it.service.value)).cloned().collect()
+            }),
+            ..nodes
+        }
+    }
+}
+
+impl Prepared<'_> {
+    /// Simulates the deploy on assumed nodes, and passes the plan to `work`. Returns `None` if it is too large,
+    /// or if it is not known what runs.
+    pub(crate) fn with_assumed_plan<T>(
+        &self,
+        sources: &Sources,
+        assumptions: Assumptions,
+        work: impl FnOnce(&Plan) -> T,
+    ) -> Option<T> {
+        let nodes = assume([(&self.stack, self.context.node_signs)].into_iter()).inventory();
+        let (nodes, _) = inventory::read(SourceId::default(), &nodes);
+        let running = self.context.running()?.services_of(self.context.request.stack_name);
+        let services = running.map(|(name, it)| (name.to_owned(), it.spec.clone())).collect();
+        let before =
+            EarlierSwarm::new(&Specs { services, ..Specs::default() }, None, &Arc::new(nodes));
+        let alone = StackInSwarm::of(Member::of(self, sources), &before.0, None, false);
+        let simulation = alone.simulation();
+        simulation
+            .excess()
+            .is_none()
+            .then(|| work(&simulation.plan_with(None, assumptions, &|_| {})))
+    }
+}
