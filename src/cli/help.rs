@@ -94,7 +94,10 @@ const EXAMPLES: &[(&str, &[Example])] = &[
         "config",
         &[
             ("Print the stack with its variables", "config -c stack.yml --env-file prod.env"),
-            ("Print two services, ready to deploy", "config -c stack.yml --only api,web"),
+            (
+                "Print one service, ready to deploy",
+                "config -c stack.yml --env-file prod.env --only web",
+            ),
         ],
     ),
     ("specs", &[("Print what Docker sends to the manager", "specs -c stack.yml -s shop")]),

@@ -9,6 +9,8 @@ use std::sync::{Arc, OnceLock};
 use swarm_plan_core::stack::Object;
 use swarm_plan_core::value::shell;
 
+use crate::deployers::{Flags, ResolveImage};
+
 /// The options with which the user, or a deploy script, has selected a swarm.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct SwarmSelection {
@@ -85,6 +87,18 @@ impl Command {
     /// Starts a command of the Docker CLI for the swarm, such as `service rm`.
     pub(crate) fn docker(swarm: &SwarmSelection, words: &'static str) -> Self {
         Self::client(swarm).text(words)
+    }
+
+    /// Starts `docker stack deploy` with these flags. Its files come next.
+    pub(crate) fn deploy(swarm: &SwarmSelection, flags: Flags) -> Self {
+        Self::docker(swarm, "stack deploy")
+            .text(if flags.prune == Some(true) { "--prune" } else { "" })
+            .text(if flags.with_registry_auth == Some(true) { "--with-registry-auth" } else { "" })
+            .text(match flags.resolve_image {
+                Some(ResolveImage::Never) => "--resolve-image never",
+                Some(ResolveImage::Changed) => "--resolve-image changed",
+                Some(ResolveImage::Always) | None => "",
+            })
     }
 
     /// Starts the command that creates an object which all nodes can use. Its name comes next.

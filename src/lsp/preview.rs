@@ -114,7 +114,7 @@ fn compare_with_baseline(
         }
     };
     let simulation = Some(PlanRequest { is_brief: true, ..PlanRequest::default() });
-    let options = Options { simulation, show_secrets: false, fail_on: None };
+    let options = Options { simulation, show_secrets: false, ..Options::default() };
     // The deploy may set the variables that the editor lacks.
     let inputs = &inputs.with_unknown_variables();
     let is_told = |it: &str| is_failure_told(snapshot, it);

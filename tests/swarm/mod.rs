@@ -33,6 +33,7 @@ mod registry;
 mod requests;
 mod specs;
 mod stack;
+mod steps;
 mod trouble;
 mod unsettled;
 mod unused;

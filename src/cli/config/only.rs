@@ -77,6 +77,9 @@ fn unknown(stack: &Stack, keys: &[&str]) -> Option<String> {
     if let Some(path) = stack.files_elsewhere.first() {
         return Some(format!("{path} does not exist here"));
     }
+    if !stack.unknown.steps.is_empty() {
+        return Some(format!("its deploy first passes the files to {}", few(&stack.unknown.steps)));
+    }
     if !stack.unknown.marks.is_empty() {
         return Some(format!("its deploy replaces {}", few(&stack.unknown.marks)));
     }

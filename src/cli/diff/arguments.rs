@@ -9,6 +9,7 @@ use crate::cli::args::{self, Global};
 use crate::cli::check;
 use crate::cli::rule_selection::RuleOptions;
 use crate::cli::swarm_args::Live;
+use crate::output::views::order::OrderSections;
 use crate::output::{Reviewed, View};
 
 #[derive(Debug, Args)]
@@ -106,6 +107,10 @@ pub(in crate::cli) enum Section {
     Unchanged,
     /// Where the tasks run after the deploy
     Placement,
+    /// The updates of all services on one time axis
+    Updates,
+    /// The commands that deploy the changed services in a safe order
+    Steps,
     /// Every section
     All,
 }
@@ -119,6 +124,17 @@ impl Arguments {
             width: Some(width),
             unchanged: shows(Section::Unchanged),
             placement: shows(Section::Placement),
+        }
+    }
+
+    /// Returns the sections about the order of the updates.
+    pub(super) fn order_sections(&self, global: &Global) -> OrderSections {
+        OrderSections {
+            updates: self.show.contains(&Section::Updates),
+            steps: self.show.contains(&Section::Steps),
+            if_needed: global.verbose
+                || self.show.contains(&Section::All)
+                || matches!(self.format, args::PlanFormat::Html),
         }
     }
 

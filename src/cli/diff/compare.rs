@@ -8,7 +8,7 @@ use swarm_plan_core::cluster::snapshot::Snapshot;
 
 use crate::analysis::Depth;
 use crate::analysis::not_checked::NotChecked;
-use crate::analysis::{PlanRequest, prepare};
+use crate::analysis::{Context, PlanRequest, prepare};
 use crate::cli::args::Global;
 use crate::cli::diff::arguments::Arguments;
 use crate::cli::diff::pair::{Old, Pair};
@@ -65,8 +65,9 @@ pub(super) fn compare<T>(
     }
     let assumptions = planning::assumptions(&args.assume)?;
     let simulation = Some(PlanRequest { assumptions, is_brief: false });
-    let options = Options {
+    let mut options = Options {
         simulation,
+        order: args.order_sections(global),
         show_secrets: args.stack.show_secrets,
         fail_on: args.fail_on.map(Into::into),
     };
@@ -110,12 +111,17 @@ pub(super) fn compare<T>(
             None => {}
         }
     }
-    let excess = || prepare(&mut inputs.sources.clone(), inputs.context()).excess();
+    let context = Context { depth: Depth::Specs, ..inputs.context() };
+    let excess = || prepare(&mut inputs.sources.clone(), context).excess();
     if let Some(message) = inputs.cluster.as_ref().and_then(|_| excess()) {
         return Err(Error::usage(message));
     }
     let mut old = old_state(old, &inputs, args, global)?;
+    let is_sound = effect.as_ref().is_some_and(|it| !it.findings.iter().any(Finding::is_concern));
     old.effect = effect;
+    if if_same == IfSame::Count && is_sound && old.skip_simulation(&inputs) {
+        options.simulation = None;
+    }
     compare::compare(&inputs, &old, options, show).unwrap_or_else(|refused| {
         if args.has_overview() {
             return Ok(for_overview(&inputs, *refused, &old, args));

@@ -16,7 +16,7 @@ use crate::cli::diff::arguments::Arguments;
 use crate::cli::diff::compare::{Compared, IfSame, compare};
 use crate::cli::diff::pair::{Old, Pair};
 use crate::cli::error::Error;
-use crate::cli::troubles::{missing, of_managers, troubles};
+use crate::cli::troubles::{missing, of_managers, of_workers, troubles};
 use crate::deploy::drift::{self, Differences};
 use crate::deploy::earlier::EarlierProject;
 use crate::deploy::{CHANGED_BY_HAND, StackDeploy, Workspace};
@@ -46,6 +46,7 @@ pub(super) fn drift(
     let mut extras =
         DriftExtras { troubles: troubles(&swarm, &running), swarm, ..DriftExtras::default() };
     extras.troubles.extend(snapshot(pairs).into_iter().flat_map(of_managers));
+    extras.lost_workers.extend(snapshot(pairs).into_iter().flat_map(of_workers));
     for (old, deploy) in pairs.iter().filter_map(|it| Some((&it.old, it.new.as_ref()?))) {
         let about = deploy.about();
         let state = if stacks.remove(about.name.as_str()).is_some() || is_seen(&found, &about.name)

@@ -3,7 +3,6 @@
 use swarm_plan_core::secret;
 
 use crate::deploy::StackDeploy;
-use crate::deployers::ResolveImage;
 use crate::deployers::command::{Command, SwarmSelection};
 
 /// Returns the command that repeats a deploy: the one that was run, or else one for the stack files.
@@ -22,15 +21,7 @@ pub(super) fn command(
     let deploy =
         deploy.filter(|it| it.script().is_none() && it.all_env_files().next().is_none())?;
     let files = deploy.files.iter().map(|it| it.to_string_lossy());
-    let flags = deploy.flags();
-    let command = Command::docker(swarm, "stack deploy")
-        .text(if flags.prune == Some(true) { "--prune" } else { "" })
-        .text(if flags.with_registry_auth == Some(true) { "--with-registry-auth" } else { "" })
-        .text(match flags.resolve_image {
-            Some(ResolveImage::Never) => "--resolve-image never",
-            Some(ResolveImage::Changed) => "--resolve-image changed",
-            Some(ResolveImage::Always) | None => "",
-        });
+    let command = Command::deploy(swarm, deploy.flags());
     let command = files.fold(command, |it, file| it.option("-c", &file));
     Some(command.argument(stack).into())
 }

@@ -20,6 +20,7 @@ use crate::output::changes::{Reviewed, left, routes, words};
 use crate::output::connections::Dependents;
 use crate::output::plan::lost_managers;
 use crate::output::signs::Sign;
+use crate::output::views::order::Listing;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::traefik::route_change::RouteChange;
 
@@ -45,6 +46,8 @@ pub(super) struct Content {
     pub rows: Vec<Row>,
     /// How the updates stop losing requests.
     pub remedy: Option<String>,
+    /// The sections about the order of the updates.
+    pub order: Vec<Listing>,
     /// Where the deploy stops, and what it has changed by then.
     pub halt: Option<String>,
     /// The sentence about the managers that are down.
@@ -131,6 +134,7 @@ impl Content {
             qualifier: review.qualifier.clone(),
             rows: review.draft_edits.0.clone(),
             remedy: reviewed.remedy(),
+            order: review.order.listings.clone(),
             halt: diff.halt.map(|it| words::halt(diff, it).join(" ")),
             lost_managers: reviewed
                 .plan

@@ -11,6 +11,7 @@ use crate::output::changes::headline::Headline;
 use crate::output::changes::left;
 use crate::output::changes::problem::{self, ListedProblem};
 use crate::output::text::few;
+use crate::output::views::order::Listing;
 
 /// A report without its gaps.
 pub(super) struct Body<'a> {
@@ -18,6 +19,8 @@ pub(super) struct Body<'a> {
     blocks: Vec<Block<'a>>,
     /// Sentences about how the updates stop losing requests. Each deploy would get them, so they are shown on request.
     pub remedies: IndexSet<&'a String>,
+    /// The sections about the order of the updates.
+    pub order: Vec<&'a Listing>,
     /// Sentences about where the deploys stop, and about the state of the swarm.
     pub halts: Vec<String>,
     /// The worst first. The headline has the text of the first.
@@ -45,6 +48,7 @@ impl<'a> Body<'a> {
         Self {
             blocks: blocks::of(stacks),
             remedies: stacks.iter().flat_map(|it| &it.remedy).collect(),
+            order: stacks.iter().flat_map(|it| &it.order).collect(),
             halts: halts(stacks),
             headline: Headline::of(stacks, &problems),
             problems,

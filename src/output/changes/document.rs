@@ -66,6 +66,10 @@ pub(super) struct Document<'a> {
     not_checked: &'a NotChecked,
     #[serde(flatten)]
     connections: &'a Connections,
+    /// The steps of a safe order, each with the names of its changed services. Swarm itself updates all at the
+    /// same time. Absent if none of them needs another.
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    safe_order: &'a [Vec<String>],
     /// What the deploy does to the addresses that Traefik serves, the losses first.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(super) route_changes: Vec<RouteChange>,
@@ -273,6 +277,7 @@ impl<'a> Document<'a> {
             earlier_findings,
             not_checked: &it.review.not_checked,
             connections: &it.review.connections,
+            safe_order: &it.review.order.steps,
             route_changes: routes::masked(&it.review.routes, veil),
             versions: diff.running.versions(),
             plan: it.plan.map(|plan| PlanJson {

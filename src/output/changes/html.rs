@@ -101,6 +101,13 @@ fn fill(body: &Body, remark: &str, page: &mut String) -> std::fmt::Result {
         }
         blocks.iter().try_for_each(|it| block(it, page))?;
     }
+    for listing in &body.order {
+        let lines: Vec<String> = listing.lines.iter().map(|it| shown(it)).collect();
+        writeln!(page, "<p>{}</p>", shown(&listing.text))?;
+        if !lines.is_empty() {
+            writeln!(page, "<pre class=\"card mono scroll\">{}</pre>", lines.join("\n"))?;
+        }
+    }
     if let Some(text) = &body.unread {
         writeln!(page, "<p class=\"soft\">{}</p>", shown(text))?;
     }

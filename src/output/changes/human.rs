@@ -90,6 +90,10 @@ pub(super) fn body(
         details(problem, view, out)?;
     }
     edits(body, view, out)?;
+    for listing in &body.order {
+        writeln!(out, "\n{}", wrap(&listing.text, 0, 0, view))?;
+        listing.lines.iter().try_for_each(|it| writeln!(out, "  {}", escaped(it)))?;
+    }
     if let Some(text) = &body.unread {
         writeln!(out, "\n{}", wrap(text, 0, 0, view))?;
     }

@@ -5,7 +5,6 @@ use std::io;
 use swarm_plan_core::plan::Plan;
 use termcolor::{NoColor, WriteColor};
 
-use crate::output::PlanFormat;
 use crate::output::changes::answer::{Answer, Reached};
 use crate::output::changes::blocks::{Block, Target};
 use crate::output::changes::body::{AFTER_HALT, Body};
@@ -15,6 +14,7 @@ use crate::output::changes::{View, left};
 use crate::output::markdown::{Comment, code, folded, plain, with_code};
 use crate::output::plan::{markdown_placement, markdown_problems};
 use crate::output::signs::Sign;
+use crate::output::{PlanFormat, escaped};
 
 /// The most lines in a cell. A longer block takes several rows, so that a full comment can end between them.
 const MAX_LINES: usize = 40;
@@ -78,6 +78,14 @@ pub(super) fn body(
     }
     for (reached, title) in AFTER_HALT {
         table(Some(title), &body.blocks(reached), comment);
+    }
+    for listing in &body.order {
+        let lines = listing.lines.iter().map(|it| format!("    {}\n", escaped(it)));
+        comment.add(&format!(
+            "\n{}\n\n{}",
+            with_code(&listing.text),
+            lines.collect::<Vec<_>>().concat()
+        ));
     }
     if let Some(text) = &body.unread {
         comment.add(&format!("\n{}\n", plain(text)));

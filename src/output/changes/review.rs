@@ -14,6 +14,7 @@ use crate::output::changes::headline::Headline;
 use crate::output::changes::value::SecretFilter;
 use crate::output::changes::{Comparison, DraftEdits, problem};
 use crate::output::views::concerns;
+use crate::output::views::order::UpdateOrder;
 use crate::output::{Connections, ShownConcern};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::traefik::route_change::RouteChange;
@@ -51,6 +52,7 @@ pub(crate) struct Review {
     /// What was not checked before the change either; `None` unless the old side is a revision.
     pub old_gaps: Option<NotChecked>,
     pub connections: Connections,
+    pub order: UpdateOrder,
     /// What the deploy does to the routes of Traefik. Secrets are not masked yet.
     pub routes: Vec<RouteChange>,
     /// The swarm that suggested commands reach.

@@ -15,8 +15,8 @@ use crate::output::mask::veil;
 use crate::output::text::few;
 use crate::output::{Checked, place};
 use crate::rules::calls::incoming;
-use crate::rules::calls::order::Dependencies;
 use crate::rules::calls::{Balancing, Call, Calls, Resolution, ServiceId};
+use crate::rules::order::Dependencies;
 use crate::rules::reach::Proxy;
 use crate::rules::traefik::route;
 

@@ -15,7 +15,7 @@ mod words;
 
 pub(in crate::output) use amount::{cpus, memory_written, time};
 pub(in crate::output) use html::{STYLE, SwarmPage, escaped as escaped_html, write_pages};
-pub(in crate::output) use human::{placement, problems};
+pub(in crate::output) use human::{placement, problems, time_axis};
 pub use inventory::write_nodes;
 pub(in crate::output) use json::PlanJson;
 pub(crate) use maintenance::{MaintenanceReport, Managers};
@@ -25,7 +25,9 @@ pub(in crate::output) use markdown::{
 pub(in crate::output) use page::{Cell, Page, Table};
 pub(crate) use refusal::{NodeRefusal, node_refusals};
 pub use view::{PlanSection, PlanView};
-pub(in crate::output) use words::{left_out, nowhere, resumes};
+pub(in crate::output) use words::{
+    assumed as assumed_times, left_out, nowhere, order_sentence, resumes,
+};
 
 use std::collections::BTreeMap;
 use std::io;

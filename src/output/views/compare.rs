@@ -10,16 +10,18 @@ use crate::deploy::old_state::{OldStack, OldState};
 use crate::deploy::review::has_only_old_failures;
 use crate::deploy::{Inputs, digests, make_names_relative};
 use crate::output::changes::DraftEdits;
+use crate::output::views::order::{OrderSections, UpdateOrder};
 use crate::output::views::{concerns, connections};
 use crate::output::{Checked, Comparison, Refusal, Review, Reviewed};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::Stops;
 
 /// How a comparison is made.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Options {
     /// `None` if no task is to be placed.
     pub simulation: Option<PlanRequest>,
+    pub order: OrderSections,
     pub show_secrets: bool,
     /// The lowest level at which an added finding fails the command.
     pub fail_on: Option<Severity>,
@@ -63,7 +65,8 @@ pub(crate) fn compare<T>(
             concerns::describe(outcome, sources, is_masked.then_some(&hidden), inputs);
         // After a refused version, each service only seems to start anew.
         concerns.retain(|it| !is_old_refused || it.is_new || it.breaks);
-        let review = Review {
+        let mut review = Review {
+            order: UpdateOrder::default(),
             routes: if diff.succeeds() { change.routes.clone() } else { Vec::new() },
             swarm: inputs.deploy.swarm().cloned().unwrap_or_default(),
             label: Some(inputs.deploy.label()),
@@ -93,6 +96,10 @@ pub(crate) fn compare<T>(
             is_name_guessed: prepared.stack.unknown.name && !diff.running.is_whole,
             not_checked: gaps,
         };
+        if diff.succeeds() && !inputs.in_editor {
+            let dependencies = &review.connections.dependencies;
+            review.order = UpdateOrder::of(&comparison, dependencies, prepared, inputs, options);
+        }
         show(&Reviewed { comparison, review: &review })
     })
 }

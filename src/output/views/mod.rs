@@ -4,5 +4,7 @@ mod about;
 pub(crate) mod compare;
 pub(super) mod concerns;
 mod connections;
+pub(crate) mod order;
 pub(crate) mod pages;
 pub(crate) mod planned;
+mod steps;

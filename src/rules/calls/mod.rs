@@ -6,14 +6,12 @@
 mod address;
 pub(crate) mod broken;
 mod call;
-pub(crate) mod clusters;
 pub(crate) mod config;
 mod dns;
 pub(super) mod hide;
 pub(crate) mod incoming;
 mod locate;
 pub(crate) mod networks;
-pub(crate) mod order;
 pub(crate) mod published;
 mod script;
 mod settings;

@@ -2,11 +2,9 @@
 //!
 //! ## Why
 //!
-//! Each deploy gives a service a new version, even if nothing changes. If a task of an older version finds no
-//! node, the scheduler does not try it again. It then stays pending after its node is back, and further deploys
-//! do not help.
-//!
-//! A switch to `stop-first` also keeps the pending task of an update that hangs.
+//! Each deploy gives a service a new version, and the scheduler does not try a task of an older version again.
+//! It then stays pending after its node is back, and further deploys do not help. A switch to `stop-first` also
+//! keeps the pending task of an update that hangs.
 //!
 //! ## Example
 //!
@@ -57,6 +55,7 @@ use swarm_plan_core::cluster::running::RunningTask;
 use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome};
 
 use crate::deployers::command::Command;
+use crate::rules::advice::{Action, Workload};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::{may_be_job, named, replicas};
@@ -92,31 +91,35 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         if may_be_job(service) || replicas(service).is_none_or(|it| it <= up && it < slots) {
             continue;
         }
-        let (name, restart) =
-            (named(service), Command::restart_service(&found.swarm(), &change.name));
-        let (message, help) = if up == slots {
+        let (name, swarm) = (named(service), found.swarm());
+        let (message, when) = if up == slots {
             (
                 format!(
-                    "the update of {name} hangs, and a deploy that keeps its pending task may not finish it"
+                    "the update of {name} hangs, and a deploy that keeps its pending task can leave it pending"
                 ),
-                format!("once the tasks fit, deploy and then run `{restart}`"),
+                "after a deploy in which the tasks fit",
             )
         } else if task.may_be_forgotten() {
             (
                 format!(
-                    "Swarm may have forgotten the pending task of {name}, and a deploy does not start it"
+                    "Swarm has probably forgotten the pending task of {name}, and a deploy does not start it"
                 ),
-                format!("once a node can take it, run `{restart}`"),
+                "once a node can take it",
             )
         } else {
             (
                 format!("{name} has a pending task, which Swarm can forget after a deploy"),
-                format!("let it start first, or run `{restart}` once a node can take it"),
+                "let it start first; otherwise, once a node can take it",
             )
         };
         let finding = found.report(&service.name, message);
         finding.service.clone_from(&change.key);
-        finding.help(help);
+        finding.help(
+            Action::Restart(Workload::of(service, deployment.stack)).advise(format!(
+                "{when}, run `{}`",
+                Command::restart_service(&swarm, &change.name)
+            )),
+        );
         if up > 0 {
             finding.note("That command also restarts the tasks that run.");
         }

@@ -1,6 +1,8 @@
 //! Rules for updates, health checks and restarts.
 
+pub(super) mod caller_restarts_without_database;
 pub(super) mod change_effect_unknown;
+pub(super) mod cluster_restarts_together;
 pub(super) mod deploy_destination_changed;
 pub(super) mod deploy_over_pending_task;
 pub(super) mod deploy_waits_for_one_shot;
@@ -19,6 +21,7 @@ pub(super) mod platform_filter_removed;
 pub(super) mod quorum_update_without_pause;
 pub(super) mod restart_max_attempts;
 pub(super) mod restart_none_long_running;
+mod restarts;
 pub(super) mod rollback_config_missing;
 pub(super) mod scale_overwritten;
 pub(super) mod scheduler_many_replicas;

@@ -63,6 +63,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     preset: Preset::Default,
     check: Check::Change(check),
+    covered_by: &[super::deploy_over_pending_task::RULE.id],
     ..Rule::USUAL
 };
 

@@ -31,20 +31,31 @@ pub(super) fn write(plan: &Plan, page: &mut Page) -> io::Result<()> {
     } else {
         "If all services change, Swarm updates them at the same time:"
     })?;
+    time_axis(plan, &updates, page.width).iter().try_for_each(|it| page.command(2, it))
+}
+
+/// Returns a line for each update, the axis and the legend. With an indent of 2, they fit in `columns`.
+pub(in crate::output) fn time_axis(
+    plan: &Plan,
+    updates: &[&Update],
+    columns: usize,
+) -> Vec<String> {
     let shown = &updates[..updates.len().min(MOST)];
     let last = |it: &&Update| it.course.done_at.or(it.steps.last().map(|it| it.at));
     let end = shown.iter().filter_map(last).max().unwrap_or_default();
     let names: Vec<_> = shown.iter().map(|it| escaped(plan.services[it.service].name)).collect();
     let width = names.iter().map(|it| it.chars().count()).max().unwrap_or_default();
-    let room = page.width.saturating_sub(width + 4).clamp(10, DRAWN);
+    let room = columns.saturating_sub(width + 4).clamp(10, DRAWN);
+    let mut lines = Vec::new();
     for (update, name) in shown.iter().zip(&names) {
-        writeln!(page.out, "  {}  {}", padded(name, width), drawn(update, end, room as u64))?;
+        lines.push(format!("{}  {}", padded(name, width), drawn(update, end, room as u64)));
     }
-    writeln!(page.out, "  {:width$}  0s{:>rest$}", "", time(end), rest = room - "0s".len())?;
+    lines.push(format!("{:width$}  0s{:>rest$}", "", time(end), rest = room - "0s".len()));
     if updates.len() > MOST {
-        page.line(2, &format!("and {}", count(updates.len() - MOST, "more service")))?;
+        lines.push(format!("and {}", count(updates.len() - MOST, "more service")));
     }
-    writeln!(page.out, "  ▒ updating  · down  █ updated")
+    lines.push("▒ updating  · down  █ updated".to_owned());
+    lines
 }
 
 /// Draws an update in `room` columns that span `end` milliseconds. Even a short outage gets a column.

@@ -9,6 +9,7 @@ mod problem;
 mod service;
 mod update;
 
+pub(in crate::output) use axis::time_axis;
 pub(super) use failure::failures;
 pub(super) use limits::{addresses, capacities};
 pub(super) use node::nodes;

@@ -34,9 +34,11 @@ pub(super) use quorum::{about_nodes, lost_nodes, quorum, shared};
 pub(super) use row::{
     Row, RowAfter, SEE_ERROR, new_nodes, replaces, rows, rows_after, task_count, unrecovered,
 };
+pub(in crate::output) use steps::order_sentence;
 pub(super) use steps::{no_waiting, safe_order};
+pub(in crate::output) use update::assumed;
 pub(super) use update::{
-    assumed, availability, change, crash, dead_end, dead_ends, delay, health, job, pace, place,
+    availability, change, crash, dead_end, dead_ends, delay, health, job, pace, place,
 };
 pub(super) use verdict::{
     Conclusion, changed, one_possibility, partly_known, resumed, tasks, verdict, verdict_with,

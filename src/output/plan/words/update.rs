@@ -152,7 +152,7 @@ fn overlap(spec: &ServiceSpec, shared: &[String]) -> String {
 }
 
 /// States the assumed times for pulling, starting and stopping.
-pub(in crate::output::plan) fn assumed(assumptions: Assumptions) -> String {
+pub(in crate::output) fn assumed(assumptions: Assumptions) -> String {
     format!(
         "Times assume {} to pull an image, {} to start and {} to stop a container.",
         time(assumptions.pull),

@@ -6,8 +6,8 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::lifetime::Lifetime;
 
-use crate::rules::calls::clusters::clusters;
 use crate::rules::calls::{Balancing, Call, ServiceId, Target};
+use crate::rules::clusters::clusters;
 use crate::rules::services::command_line;
 
 /// Which services need which, by their names in the swarm.
@@ -16,6 +16,8 @@ pub(crate) struct Dependencies {
     needs: BTreeMap<String, BTreeSet<String>>,
     /// For each member of a cluster, the first member, which stands for all.
     first_members: BTreeMap<String, String>,
+    /// The services that do not run yet.
+    new: BTreeSet<String>,
 }
 
 impl Dependencies {
@@ -62,10 +64,23 @@ impl Dependencies {
     }
 
     /// Records that a service is updated after another.
-    pub(crate) fn add(&mut self, service: String, needed: String) {
+    fn add(&mut self, service: String, needed: String) {
         if service != needed {
             self.needs.entry(service).or_default().insert(needed);
         }
+    }
+
+    /// Puts a service before another, even if it calls that one.
+    pub(crate) fn put_first(&mut self, first: &str, second: &str) {
+        if let Some(needed) = self.needs.get_mut(first) {
+            needed.remove(second);
+        }
+        self.add(second.to_owned(), first.to_owned());
+    }
+
+    /// Lets the `new` members of a cluster share a step, because none can become ready alone.
+    pub(crate) fn start_together<'a>(&mut self, new: impl Iterator<Item = &'a str>) {
+        self.new.extend(new.map(str::to_owned));
     }
 
     /// Adds those of another stack.
@@ -108,7 +123,8 @@ impl Dependencies {
         }
         let mut steps: BTreeMap<_, Vec<&str>> = BTreeMap::new();
         for (service, node) in updated.iter().zip(nodes) {
-            let member = self.is_member(service).then_some(service);
+            let member =
+                (self.is_member(service) && !self.new.contains(*service)).then_some(service);
             steps.entry((depths[node], member.is_none(), member)).or_default().push(service);
         }
         steps.into_values().collect()

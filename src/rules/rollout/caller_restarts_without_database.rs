@@ -1,0 +1,158 @@
+//! Service restarts while its database is down.
+//!
+//! ## Why
+//!
+//! Swarm ignores `depends_on`, and updates all services at the same time. If a program exits because its database
+//! is down, Swarm rolls a good release back, or pauses the update and leaves both versions running. A single task
+//! that Swarm starts again is not reported.
+//!
+//! ## Example
+//!
+//! ```yaml old.yml
+//! services:
+//!   api:
+//!     image: example/api:1.4
+//!     environment: {DB_HOST: db}
+//!     deploy: {update_config: {failure_action: rollback}}
+//!   db:
+//!     image: postgres:17.4
+//!     environment: {POSTGRES_PASSWORD_FILE: /run/secrets/db}
+//!     secrets: [db]
+//!     volumes: ["data:/var/lib/postgresql/data"]
+//!     stop_grace_period: 1m
+//!     deploy: {placement: {constraints: [node.hostname == w1]}}
+//! volumes: {data: {}}
+//! secrets: {db: {external: true}}
+//! ```
+//!
+//! ```yaml bad
+//! services:
+//!   api:
+//!     image: example/api:1.5
+//!     environment: {DB_HOST: db}
+//!     deploy: {update_config: {failure_action: rollback}}
+//!   db:
+//!     image: postgres:17.5
+//!     environment: {POSTGRES_PASSWORD_FILE: /run/secrets/db}
+//!     secrets: [db]
+//!     volumes: ["data:/var/lib/postgresql/data"]
+//!     stop_grace_period: 1m
+//!     deploy: {placement: {constraints: [node.hostname == w1]}}
+//! volumes: {data: {}}
+//! secrets: {db: {external: true}}
+//! ```
+//!
+//! ## Fix
+//!
+//! Let the program wait for its database, run the commands that `swarm-plan diff main --show steps` prints, or
+//! deploy the change of the database first:
+//!
+//! ```yaml good
+//! services:
+//!   api:
+//!     image: example/api:1.4
+//!     environment: {DB_HOST: db}
+//!     deploy: {update_config: {failure_action: rollback}}
+//!   db:
+//!     image: postgres:17.5
+//!     environment: {POSTGRES_PASSWORD_FILE: /run/secrets/db}
+//!     secrets: [db]
+//!     volumes: ["data:/var/lib/postgresql/data"]
+//!     stop_grace_period: 1m
+//!     deploy: {placement: {constraints: [node.hostname == w1]}}
+//! volumes: {data: {}}
+//! secrets: {db: {external: true}}
+//! ```
+//!
+//! ## Source
+//!
+//! Observed on Engine 28.5.2: 43 of 48 such updates were paused or rolled back, and 0 of 24 with the database first.
+
+use swarm_plan_core::image::Kind;
+use swarm_plan_core::plan::diff::Diff;
+use swarm_plan_core::stack::Stack;
+
+use crate::rules::clusters::store;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::order::Dependencies;
+use crate::rules::rollout::restarts::{Restart, SEE_STEPS};
+use crate::rules::services::{
+    command_line, is_checked, may_be_job, named, rolls_back, start_first, update,
+};
+use crate::rules::words::listed;
+
+pub(crate) const RULE: Rule = Rule {
+    id: "caller-restarts-without-database",
+    summary: "service restarts while its database is down",
+    group: Group::Rollout,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Change(check),
+    ..Rule::USUAL
+};
+
+pub(crate) const TRAITS: Traits = Traits { can_be_planned: true, ..Traits::STOPS_NOTHING };
+
+/// Parts of commands that wait for another service.
+const WAITING: [&str; 7] =
+    ["dockerize", "nc -z", "pg_isready", "until ", "wait-for", "wait4x", "wait_for"];
+
+fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
+    let stack = deployment.stack;
+    let (mut databases, others): (Vec<_>, Vec<_>) =
+        Restart::all(diff, stack).into_iter().partition(|it| store(it.service).is_some());
+    databases.retain(|it| {
+        it.is_outage() && store(it.service).is_some_and(|it| it.kind == Kind::Database)
+    });
+    if databases.is_empty() || others.is_empty() {
+        return;
+    }
+    let dependencies = Dependencies::of(stack, found.calls());
+    // The other members of a cluster answer meanwhile, or else that is the finding.
+    for database in databases.iter().filter(|it| !dependencies.is_member(&it.change.name)) {
+        let calls = |it: &&Restart| {
+            dependencies.needs_of(&it.change.name).any(|it| it == database.change.name)
+        };
+        let mut harmed = others
+            .iter()
+            .filter(calls)
+            .filter_map(|it| Some((it.service, lasting_harm(it, stack)?)));
+        let Some((caller, harm)) = harmed.next() else { continue };
+        let (name, database) = (named(caller), named(database.service));
+        let finding = found.report(
+            &caller.name,
+            format!("{name} restarts while {database} is down; if it exits then, {harm}"),
+        );
+        finding.service = Some(caller.name.value.clone());
+        finding.help(format!("deploy {database} first; {SEE_STEPS}"));
+        let more: Vec<&str> = harmed.map(|(it, _)| it.name.value.as_str()).collect();
+        if !more.is_empty() {
+            finding.note(format!("This also affects {}.", listed(more)));
+        }
+    }
+}
+
+/// Returns what a failed start leaves behind, unless the service recovers by itself.
+fn lasting_harm(restart: &Restart, stack: &Stack) -> Option<&'static str> {
+    let service = restart.service;
+    if command_line(service).any(|word| WAITING.iter().any(|it| word.contains(it))) {
+        return None;
+    }
+    let ratio = update(service).and_then(|it| it.max_failure_ratio.as_ref());
+    let goes_on = may_be_job(service)
+        || service.failure_action().may_be(|it| it == "continue")
+        || ratio.is_some_and(|it| it.place.is_unset() || it.value >= 1.0);
+    let has_more_rounds = restart.tasks().is_some()
+        && !restart.has_one_round()
+        && !service.update_parallelism().is_unknown();
+    let keeps_old_task =
+        has_more_rounds || start_first(service).is_some() && is_checked(service, stack);
+    if !goes_on && rolls_back(service) {
+        Some("Swarm rolls it back")
+    } else if !goes_on && keeps_old_task {
+        Some("its update pauses halfway")
+    } else {
+        service.restart_condition().is(|it| it == "none").then_some("Swarm does not start it again")
+    }
+}

@@ -1,0 +1,83 @@
+//! Deploy takes half or more of a cluster down at the same time.
+//!
+//! ## Why
+//!
+//! Swarm updates all services at the same time, also with `--detach=false`, so a cluster with a service for each
+//! member loses its majority. If the health checks need that majority, it can stay down, because only healthy tasks
+//! are in DNS. Members share an image, have numbered names, and name each other or run a known clustered program.
+//!
+//! ## Example
+//!
+//! ```yaml old.yml
+//! services:
+//!   kv1: {image: "example/kv:3.1", environment: {PEERS: "kv1,kv2,kv3"}}
+//!   kv2: {image: "example/kv:3.1", environment: {PEERS: "kv1,kv2,kv3"}}
+//!   kv3: {image: "example/kv:3.1", environment: {PEERS: "kv1,kv2,kv3"}}
+//! ```
+//!
+//! ```yaml bad
+//! services:
+//!   kv1: {image: "example/kv:3.2", environment: {PEERS: "kv1,kv2,kv3"}}
+//!   kv2: {image: "example/kv:3.2", environment: {PEERS: "kv1,kv2,kv3"}}
+//!   kv3: {image: "example/kv:3.2", environment: {PEERS: "kv1,kv2,kv3"}}
+//! ```
+//!
+//! ## Fix
+//!
+//! Run the commands that `swarm-plan diff main --show steps` prints, or change one member in each deploy:
+//!
+//! ```yaml good
+//! services:
+//!   kv1: {image: "example/kv:3.2", environment: {PEERS: "kv1,kv2,kv3"}}
+//!   kv2: {image: "example/kv:3.1", environment: {PEERS: "kv1,kv2,kv3"}}
+//!   kv3: {image: "example/kv:3.1", environment: {PEERS: "kv1,kv2,kv3"}}
+//! ```
+//!
+//! ## Source
+//!
+//! Observed on Engine 28.5.2: one deploy stopped all three members of etcd in 9 of 9 runs.
+
+use rustc_hash::FxHashSet;
+use swarm_plan_core::plan::diff::Diff;
+
+use crate::rules::clusters::clusters;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::rollout::restarts::{Restart, SEE_STEPS};
+use crate::rules::words::listed;
+
+pub(crate) const RULE: Rule = Rule {
+    id: "cluster-restarts-together",
+    summary: "deploy takes half or more of a cluster down at the same time",
+    group: Group::Rollout,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Change(check),
+    ..Rule::USUAL
+};
+
+pub(crate) const TRAITS: Traits = Traits { can_be_planned: true, ..Traits::STOPS_NOTHING };
+
+fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
+    let outages = Restart::all(diff, deployment.stack).into_iter().filter(Restart::is_outage);
+    let outages: FxHashSet<&str> = outages.map(|it| it.service.name.value.as_str()).collect();
+    if outages.len() < 2 {
+        return;
+    }
+    for members in clusters(deployment.stack) {
+        let down: Vec<_> =
+            members.iter().filter(|it| outages.contains(it.name.value.as_str())).collect();
+        if down.len() < 2 || down.len() * 2 < members.len() {
+            continue;
+        }
+        let names = listed(down.iter().map(|it| it.name.value.as_str()));
+        let message = format!(
+            "{names} are down at the same time: {} of the {} members of a cluster",
+            down.len(),
+            members.len()
+        );
+        let finding = found.report(&down[0].name, message);
+        finding.service = Some(down[0].name.value.clone());
+        finding.help(format!("deploy them one by one; {SEE_STEPS}"));
+    }
+}

@@ -1,0 +1,21 @@
+# Each changed service is in one step, and no step prunes. If a script supplies values, there are no commands.
+. "$LIB/lib.sh"
+put stack.yml <<'END'
+services:
+  web: {image: "example/web:1.0", depends_on: [api]}
+  api: {image: "example/api:2.0", environment: {DB_HOST: db}}
+  db: {image: "example/db:1.0"}
+  old: {image: "example/old:1.0"}
+END
+echo 'docker --context live stack deploy --prune --with-registry-auth -c stack.yml shop' > deploy.sh
+commit
+sed -i 's/:1.0/:1.1/; /old:/d' stack.yml
+run diff main; lacks 'only db|safe order'
+run diff main --show updates; says 'at the same time.* shop_db [^ ]+ shop_web'; says 'db → web'
+run diff main --format json; says '"safe_order": \[ \[ "shop_db" \], \[ "shop_web" \] \]'
+for format in markdown html; do run diff main --show steps --format $format; says 'only db shop'; done
+run diff main --show steps; lacks 'deploy --prune|only api'; says 'No step removes shop_old'
+says 'only db shop \| swarm-plan watch -- docker --context live stack deploy --with-registry-auth -c - shop && .*only web shop'
+sed -i 's/web:1.1/web:${TAG}/' stack.yml
+sed -i '1i export TAG=1.1' deploy.sh
+run diff main --show steps; says 'deploy.sh supplies its values.* 1. db 2. web'; lacks 'config -c'
