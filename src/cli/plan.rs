@@ -13,6 +13,7 @@ use crate::analysis::outcome::{self, DeploySign, PlanBasis};
 use crate::analysis::settings;
 use crate::analysis::simulation;
 use crate::cli::args::{self, DeployWords, Global, Stack};
+use crate::cli::check::no_stacks;
 use crate::cli::error::{self, Error};
 use crate::cli::outcome::Outcome;
 use crate::cli::project::Projects;
@@ -112,7 +113,7 @@ pub(super) fn run(
         deploys = running_stacks::deploys(name, &args.live.engine, &mut projects, global)?;
     }
     if deploys.is_empty() {
-        return Err(choose::none(&args.stack));
+        return Err(no_stacks(&args.stack, &mut projects));
     }
     for deploy in &mut deploys {
         deploy.requested_flags = args.deploy.flags(args.prune);

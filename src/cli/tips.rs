@@ -32,6 +32,21 @@ const FOR_OPTIONS: &[(&[&str], &[&str], &str)] = &[
     (ANY, &["--exclude"], "list the files under `exclude` in swarm-plan.toml"),
     (ANY, &["--config"], "pass a stack file with `-c`, or a swarm-plan.toml with `--settings`"),
     (ANY, &["-e", "--env"], "set the variable in your shell, or pass a file with `--env-file`"),
+    (
+        &["check", "diff", "plan", "ports"],
+        &["--inventory", "-i"],
+        "pass the inventory with `--nodes FILE`",
+    ),
+    (
+        &["diff"],
+        &["--detailed-exitcode"],
+        "`--exit-code` exits with 1 if the deploy changes anything",
+    ),
+    (
+        &["check", "plan"],
+        &["--detailed-exitcode"],
+        "`swarm-plan diff --exit-code` exits with 1 if the deploy changes anything",
+    ),
     (ANY, &["--watch"], "the language server, `swarm-plan lsp`, checks files while you edit them"),
     (ANY, &["--exit-zero"], "to accept exit code 1, add `|| [ $? = 1 ]` in your shell"),
     (

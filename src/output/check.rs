@@ -11,11 +11,11 @@ use termcolor::WriteColor;
 use crate::analysis::not_checked::NotChecked;
 use crate::deployers::Tool;
 use crate::output::Mark;
-use crate::output::Novelty;
 use crate::output::{
-    Checked, WIDTH, checkstyle, from_folder, github, gitlab, human, json, junit, mask, not_checked,
+    Checked, WIDTH, checkstyle, from_folder, github, gitlab, human, json, junit, mask,
     pull_request, sarif, short,
 };
+use crate::output::{Novelty, Quoted};
 use crate::repository::project::Evidence;
 use crate::rules::framework::diagnostic::Severity;
 
@@ -162,9 +162,9 @@ impl CheckFormat {
         !matches!(self, Self::Human | Self::Short | Self::Github)
     }
 
-    /// Returns whether a report is a summary. It quotes only the findings whose harm is at least a failure.
-    pub(crate) fn sums_up(self, report: CheckView) -> bool {
-        self == Self::Human && human::sums_up(report)
+    /// Returns which messages a report can show.
+    pub(crate) fn quoted(self, report: CheckView) -> Quoted {
+        if self == Self::Human { Quoted::of(report) } else { Quoted::All }
     }
 
     /// Writes a report.
@@ -190,10 +190,7 @@ impl CheckFormat {
             .collect();
         let report = CheckView { stacks: &stacks, ..report };
         match self {
-            Self::Human => {
-                human::write(report, extras, gaps, out)?;
-                not_checked::human(gaps, report.width, out)
-            }
+            Self::Human => human::write(report, extras, gaps, out),
             Self::Short => short::write(report, extras, out),
             Self::Json => json::write(report, extras, out),
             Self::Sarif => sarif::write(report, out),

@@ -11,6 +11,7 @@ use crate::analysis::outcome;
 use crate::output::escaped;
 use crate::output::markdown::{code, with_code};
 use crate::output::signs::Sign;
+use crate::output::style::Style;
 use crate::output::text::wrap_to;
 use crate::rules;
 use crate::rules::framework::copies::Copies;
@@ -124,8 +125,12 @@ impl ShownConcern {
         let wrap = |text: &str, column, indent| wrap_to(text, column, indent, width);
         write!(out, "  ")?;
         self.mark().color_text(severity.word(), out)?;
-        writeln!(out, ": {}", wrap(&escaped(message), severity.word().len() + 4, 4))?;
-        writeln!(out, "    {}", wrap(&format!("{}  {rule}", escaped(&self.place())), 4, 4))?;
+        Style::Prose.write_line(
+            &format!(": {}", wrap(&escaped(message), severity.word().len() + 4, 4)),
+            out,
+        )?;
+        write!(out, "    ")?;
+        Style::Dim.write_line(&wrap(&format!("{}  {rule}", escaped(&self.place())), 4, 4), out)?;
         match &self.help {
             Some(help) => writeln!(out, "    help: {}", wrap(&escaped(help), 10, 6)),
             None => Ok(()),

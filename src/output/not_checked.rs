@@ -6,11 +6,13 @@ use std::fmt::Write as _;
 use std::io::{self, Write};
 
 use swarm_plan_core::plural::{count, plural};
+use termcolor::WriteColor;
 
 use crate::analysis::not_checked::{Gap, Kind, NotChecked};
 use crate::output::escaped;
 use crate::output::markdown::{plain, with_code};
 use crate::output::plan::escaped_html;
+use crate::output::style::Style;
 use crate::output::text::{padded, shortened, wrap_to};
 use crate::rules::engines;
 
@@ -22,6 +24,9 @@ const NAMED: usize = 3;
 
 /// The columns of the indentation, and of the space before a remedy.
 const MARGIN: usize = 2;
+
+/// Stands for a remedy that has no room.
+const SEE_VERBOSE: &str = "see -v";
 
 /// Returns the clause that ends a verdict, such as `; images not checked`, or an empty string.
 pub(super) fn clause(not_checked: &NotChecked) -> String {
@@ -148,6 +153,28 @@ impl Line<'_> {
         }
     }
 
+    /// Returns the cause without its advice, or the first of two ways.
+    fn short_remedy(&self) -> &str {
+        let parts = self.remedy.split_once("; ").or_else(|| self.remedy.split_once(", or "));
+        parts.map_or(&self.remedy, |(first, _)| first)
+    }
+
+    /// Returns the subject, and as much of the remedy as fits next to it in `width` columns. A cause may fill a wide terminal.
+    fn in_one_row(&self, width: usize) -> (String, String) {
+        let has_cause = !self.kind.remedy().starts_with(&self.remedy);
+        let width = if has_cause { width } else { width.min(WIDEST) };
+        let room = |remedy: &str| width.saturating_sub(2 * MARGIN + columns(remedy));
+        let mut remedies = [self.remedy.as_str(), self.short_remedy()].into_iter();
+        let row = remedies.find_map(|it| Some((self.subject_within(room(it))?, it.to_owned())));
+        row.unwrap_or_else(|| (self.subject_cut_to(room(SEE_VERBOSE)), SEE_VERBOSE.to_owned()))
+    }
+
+    /// Writes up to `most` names, and the remedy below them.
+    fn write_in_full(&self, most: usize, width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
+        write!(out, "  {}\n      ", wrap_to(&self.subject(most), MARGIN, 2 * MARGIN, width))?;
+        Style::Dim.write_line(&wrap_to(&self.remedy, 6, 6, width), out)
+    }
+
     /// Returns the subject with as many names as fit in `room` columns, if one does.
     fn subject_within(&self, room: usize) -> Option<String> {
         (1..=NAMED).rev().map(|most| self.subject(most)).find(|it| columns(it) <= room)
@@ -194,6 +221,67 @@ pub(super) fn human_in_full(
     out: &mut dyn Write,
 ) -> io::Result<()> {
     section(&lines(not_checked), width.min(WIDEST), out)
+}
+
+/// Like [`human`], but no name is left out.
+pub(super) fn human_with_all_names(
+    not_checked: &NotChecked,
+    width: usize,
+    out: &mut dyn WriteColor,
+) -> io::Result<()> {
+    let (lines, width) = (unusual_lines(not_checked), width.min(WIDEST));
+    if !lines.is_empty() {
+        writeln!(out, "\nNot checked:")?;
+    }
+    lines.iter().try_for_each(|it| it.write_in_full(it.gaps.len(), width, out))
+}
+
+/// Writes the section of `check`, in which each kind takes one line. If it `may_suggest` a command, one line can have one.
+pub(super) fn brief(
+    not_checked: &NotChecked,
+    width: usize,
+    mut may_suggest: bool,
+    out: &mut dyn WriteColor,
+) -> io::Result<()> {
+    // Someone who asks for a lookup needs the whole reason why it failed.
+    let (lookups, lines): (Vec<_>, Vec<_>) =
+        unusual_lines(not_checked).into_iter().partition(|it| it.kind == Kind::ImageLookups);
+    if !lines.is_empty() || !lookups.is_empty() {
+        writeln!(out, "\nNot checked:")?;
+    }
+    let mut rows = Vec::new();
+    for mut line in by_kind(lines) {
+        let has_command = line.remedy.contains("`swarm-plan ") || line.remedy.contains("`check ");
+        if has_command && !std::mem::take(&mut may_suggest) {
+            line.remedy = line.short_remedy().to_owned();
+        }
+        rows.push(line.in_one_row(width));
+    }
+    let longest = rows.iter().map(|(subject, _)| columns(subject)).max().unwrap_or_default();
+    let room = |remedy: &str| width.min(WIDEST).saturating_sub(2 * MARGIN + columns(remedy));
+    let has_column = rows.iter().all(|(_, remedy)| longest <= room(remedy));
+    for (subject, remedy) in &rows {
+        // Remedies that cannot start in one column end in one.
+        write!(out, "  {}  ", padded(subject, if has_column { longest } else { room(remedy) }))?;
+        Style::Dim.write_line(remedy, out)?;
+    }
+    lookups.iter().try_for_each(|it| it.write_in_full(NAMED, width, out))
+}
+
+/// Joins the lines that differ only in their cause. Among skipped files, those for Compose are a kind of their own.
+fn by_kind(lines: Vec<Line<'_>>) -> Vec<Line<'_>> {
+    let mut joined: Vec<Line> = Vec::new();
+    for line in lines {
+        if line.kind != Kind::SkippedFiles
+            && let Some(first) = joined.iter_mut().find(|it| it.kind == line.kind)
+        {
+            first.gaps.extend(line.gaps);
+            SEE_VERBOSE.clone_into(&mut first.remedy);
+        } else {
+            joined.push(line);
+        }
+    }
+    joined
 }
 
 fn section(lines: &[Line], width: usize, out: &mut dyn Write) -> io::Result<()> {

@@ -109,7 +109,7 @@ pub(crate) use security::insecure_admin_interface::admin_ports;
 /// The IDs of the rules that code outside of the rules treats in a special way.
 pub(crate) mod id {
     use crate::rules::{
-        compose, network, refusals, security, storage, suppressions, swarm, variables,
+        compose, network, refusals, secrets, security, storage, suppressions, swarm, variables,
     };
 
     pub(crate) const COMPOSE_ONLY_KEY: &str = refusals::COMPOSE_ONLY_KEY.rule.id;
@@ -127,6 +127,7 @@ pub(crate) mod id {
     pub(crate) const REQUIRED_VARIABLE_MISSING: &str = refusals::REQUIRED_VARIABLE_MISSING.rule.id;
     pub(crate) const ROUTE_LOSES_PROTECTION: &str = security::route_loses_protection::RULE.id;
     pub(crate) const ROUTE_REMOVED: &str = network::route_removed::RULE.id;
+    pub(crate) const SECRET_FROM_VARIABLE: &str = secrets::secret_from_variable::RULE.id;
     pub(crate) const UNSET_VARIABLE: &str = variables::unset_variable::RULE.id;
     pub(crate) const UNUSED_IGNORE: &str = suppressions::unused_ignore::RULE.id;
     pub(crate) const YAML_SYNTAX: &str = refusals::YAML_SYNTAX.rule.id;

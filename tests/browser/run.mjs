@@ -144,6 +144,29 @@ const tests = {
     }
   },
 
+  async "the page of a diff has one banner, marked values, and a timeline for each stack"() {
+    const cwd = mkdtempSync(join(work, "change-"));
+    const write = (web, db) => {
+      writeFileSync(join(cwd, "blog.yml"), `services: {web: {image: "example/web:\${TAG}", command: "<b>${web}"}}`);
+      writeFileSync(join(cwd, "shop.yml"), `services: {web: {image: "nginx:${web}"}, same: {image: "nginx:1.27"},
+        db: {image: "postgres:${db}", volumes: ["data:/var/lib/postgresql/data"]}}\nvolumes: {data: {}}`);
+    };
+    writeFileSync(join(cwd, "nodes.yml"), "nodes: {m1: manager}");
+    writeFileSync(join(cwd, "deploy.sh"), "docker stack deploy -c shop.yml shop\ndocker stack deploy -c blog.yml blog\n");
+    write("1.28", 16);
+    spawnSync("sh", ["-c", "git init -q && git add . && git -c user.name=test -c user.email=test@example.org commit -qm first"], { cwd });
+    write("1.29", 17);
+    for (const [stacks, drawn] of [[["shop"], ["shop_web"]], [[], ["shop_web", "blog_web"]]]) {
+      const { page, done } = await open("change", spawnSync(program, ["diff", "HEAD", ...stacks, "--format", "html"], { cwd, encoding: "utf8" }).stdout);
+      assert.match(await page.locator(".verdict").innerText(), /PostgreSQL 17[^]*dump the data/);
+      assert.deepEqual(await page.locator(".change", { hasText: "postgres:16" }).locator("del, ins").allInnerTexts(), ["postgres:16", "17"]);
+      assert.deepEqual(await page.locator("[data-update]:visible").evaluateAll((them) => them.map((it) => it.dataset.update)), drawn);
+      assert.doesNotMatch(await page.locator("main").innerText(), /`/);
+      assert.equal(await page.locator("ins b").count(), 0);
+      await done();
+    }
+  },
+
   async "all columns of plan and diff are visible at 390 pixels"() {
     const diffs = join(stories, "../diff");
     const pages = names.map((it) => [`plan-${it}`, plan(join(stories, it), "html")]);
@@ -159,6 +182,7 @@ const tests = {
     pages.push(["plan-long-names", plan(work, "html")], ["diff-long-names", diff(work)]);
     for (const [name, text] of pages) {
       const { page, done } = await open(name, text, { viewport: { width: 390, height: 800 } });
+      await openAll(page);
       if (await page.locator(".node").count()) await page.locator(".node").last().click();
       await openAll(page);
       const problems = await page.evaluate(() => [...document.querySelectorAll("tbody tr > *")].flatMap((cell) => {

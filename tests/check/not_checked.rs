@@ -65,7 +65,7 @@ fn a_long_name_does_not_widen_the_section() {
         let report = repository(&[SCRIPT, ("stack.yml", PLAIN), (&path, PLAIN)]).run("check").out;
         let lines = section(&report);
         assert!(lines.iter().all(|it| it.chars().count() <= 100), "{report}");
-        assert!(report.contains("a/compose.yml") && report.contains("pass the file"), "{report}");
+        assert!(report.contains("a/compose.yml") && lines.len() == 1, "{report}");
     }
 }
 

@@ -60,7 +60,7 @@ fn repeated_findings_are_grouped() {
     assert!(printed.contains(" = also in lines 3 and 4\n"), "{printed}");
     assert!(printed.contains(" = also in lines 3 (`x/b`) and 4 (`x/c`)\n"), "{printed}");
     assert_eq!(printed.matches("-->").count(), 2, "{printed}");
-    assert!(printed.ends_with("\n\n3 warnings and 3 info in stack.yml\n"), "{printed}");
+    assert!(printed.ends_with("\n\n! 3 warnings and 3 info in stack.yml\n"), "{printed}");
 }
 
 /// Findings whose help differs only in names are grouped, but different spelling suggestions are
@@ -122,7 +122,9 @@ fn report_with_many_findings_omits_notes() {
     let directory = copied("output/logs");
     let output = run(directory.path(), &["check", "stack.yml"]);
     expect_file("fixtures/output/logs.txt", out(&output));
-    assert!(out(&output).contains("\n3 errors, 2 warnings and 3 info in stack.yml (--show all);"));
+    assert!(
+        out(&output).contains("\n✗ 3 errors, 2 warnings and 3 info in stack.yml (--show all);")
+    );
     let info = run(directory.path(), &["check", "stack.yml", "--show", "info"]);
     assert!(out(&info).contains("\ninfo: "), "{}", out(&info));
     let all = run(directory.path(), &["check", "stack.yml", "--show", "all"]);
@@ -151,8 +153,8 @@ fn suggested_commands_run_as_pasted() {
     for args in
         [&["check", "-n", "../nodes.yml", "--", "-stack.yml"][..], &["check", "../it's a shop"]]
     {
-        let output = run(&path, args);
-        let (_, next) = crate::support::answer(out(&output)).split_once("\nNext:\n").unwrap();
+        let output = run(&path, &[&["-v"], args].concat());
+        let (_, next) = crate::support::answer(out(&output)).split_once("\nNext: ").unwrap();
         let commands: Vec<_> =
             next.lines().map(|it| it.trim().split("  ").next().unwrap()).collect();
         assert!(commands.len() > 1, "{next}");

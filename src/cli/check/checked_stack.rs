@@ -6,6 +6,11 @@ use crate::deployers::Tool;
 use crate::output::{About, Checked, Mark};
 use crate::repository::project::Evidence;
 use crate::rules::framework::diagnostic::Diagnostic;
+use crate::rules::id;
+
+/// Explains why a file can fail although its directory passes.
+const NAMED_FILE: &str = "Nothing deploys the file that you named, so only the variables of this shell count. \
+    Without its name, `check` assumes that a deploy sets them.";
 
 /// The listed and the unlisted findings of a stack.
 pub(super) struct CheckedStack {
@@ -40,6 +45,16 @@ impl CheckedStack {
             }
         }
         let deploy = &chosen[report.index];
+        let is_unset = |it: &&mut Diagnostic| {
+            [id::UNSET_VARIABLE, id::REQUIRED_VARIABLE_MISSING].contains(&it.rule)
+        };
+        if deploy.is_named
+            && !deploy.strict
+            && let Some(worst) =
+                diagnostics.iter_mut().rev().filter(is_unset).max_by_key(|it| it.severity)
+        {
+            worst.note(NAMED_FILE);
+        }
         let (about, tool, evidence) = (deploy.about(), deploy.method.tool(), deploy.evidence);
         Self { report, about, tool, evidence, diagnostics, marks, unshown, accepted }
     }

@@ -15,7 +15,7 @@ use crate::cli::diff;
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::terminal::{self, Terminal};
-use crate::output::{CheckExtras, CheckFormat, CheckView, GateReport};
+use crate::output::{CheckExtras, CheckFormat, CheckView, GateReport, Quoted};
 use crate::rules::framework::diagnostic::Severity;
 use crate::secrecy::redact;
 
@@ -97,7 +97,7 @@ impl<'a> Gate<'a> {
         terminal: &mut Terminal,
     ) -> Result<Outcome, Error> {
         self.report.is_incomplete |= failed;
-        let (stacks, marks) = (redacted_views(checked, false), &marks(checked));
+        let (stacks, marks) = (redacted_views(checked, Quoted::All), &marks(checked));
         let view = CheckView { stacks: &stacks, ..view };
         let not_checked = &NotChecked::default();
         let extras = CheckExtras { tools: &[], labels: &[], not_checked, marks, novelty: None };

@@ -1,13 +1,17 @@
 //! Messages about the files that the search for stacks selected or skipped.
 
 use std::borrow::Cow;
+use std::collections::BTreeSet;
 use std::fmt::Write as _;
 use std::path::Path;
 
 use crate::analysis::not_checked::{Gap, Kind, NotChecked};
-use crate::cli::terminal;
+use crate::cli::args::Stack;
+use crate::cli::error::Error;
+use crate::cli::project::{Projects, Reach};
+use crate::cli::{choose, terminal};
 use crate::deploy::read_text;
-use crate::output::{About, escaped};
+use crate::output::{About, escaped, few};
 use crate::repository::project::{LeftOut, Reason, is_retired, resembles_stack};
 
 /// The maximum number of skipped files listed in the error "no stack files found".
@@ -54,8 +58,23 @@ pub(super) fn describe_checked(stack: &About) -> String {
     )
 }
 
-/// Returns the error message for a search that found no stack.
-pub(super) fn no_stacks_message(left_out: &[LeftOut]) -> String {
+/// Returns the error for a command that finds no stack with these options.
+pub(in crate::cli) fn no_stacks(args: &Stack, projects: &mut Projects) -> Error {
+    if args.name.is_some() {
+        return choose::none(args);
+    }
+    match projects.left_out(&projects.here.clone()) {
+        Ok(left_out) => Error::usage(no_stacks_message(&left_out, "-c FILE", projects)),
+        Err(error) => error,
+    }
+}
+
+/// Says why a search found no stack, and where the repository has some. `usage` shows how to pass a file.
+pub(super) fn no_stacks_message(
+    left_out: &[LeftOut],
+    usage: &str,
+    projects: &mut Projects,
+) -> String {
     let mut text = "no stack files found".to_owned();
     for file in left_out.iter().take(MAX_LISTED_FILES) {
         text.push_str("\n  ");
@@ -64,9 +83,23 @@ pub(super) fn no_stacks_message(left_out: &[LeftOut]) -> String {
     if left_out.len() > MAX_LISTED_FILES {
         let _ = write!(text, "\n  and {} more", left_out.len() - MAX_LISTED_FILES);
     }
-    match left_out {
-        [] => text + "; pass a file: swarm-plan check FILE",
-        _ => text + "\nTo check a file anyway, pass it: swarm-plan check FILE",
+    if left_out.iter().any(|it| it.reason == Reason::NoSign) {
+        text.push_str("\n`swarm-plan convert` writes a stack file for a Compose project.");
+    }
+    if let Ok(project) = projects.around(&projects.here.clone(), Reach::Whole) {
+        let files: BTreeSet<_> = project.stacks.iter().filter_map(|it| it.files.first()).collect();
+        if !files.is_empty() {
+            let _ = write!(
+                text,
+                "\nThe repository has {}; run the command at its root.",
+                few(&Vec::from_iter(files))
+            );
+        }
+    }
+    if text.contains('\n') {
+        format!("{text}\nTo check a file anyway, pass it: {usage}")
+    } else {
+        format!("{text}; pass a file: {usage}")
     }
 }
 

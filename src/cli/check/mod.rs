@@ -14,7 +14,7 @@ mod repeated_options;
 mod stack_selection;
 
 pub(super) use arguments::{Arguments, Section};
-pub(super) use left_out::{is_worth_naming, not_checked as skipped_files};
+pub(super) use left_out::{is_worth_naming, no_stacks, not_checked as skipped_files};
 
 use std::path::Path;
 
@@ -34,7 +34,7 @@ use crate::cli::terminal::{self, Terminal};
 use crate::deploy;
 use crate::output::Novelty;
 use crate::output::{CheckExtras, CheckFormat, CheckView, Checked, Show};
-use crate::output::{Mark, is_quoted};
+use crate::output::{Mark, Quoted};
 use crate::repository::disk::Disk;
 use crate::repository::project::root_of;
 use crate::rules::framework::diagnostic::Severity;
@@ -177,7 +177,7 @@ fn write(
     let extras =
         CheckExtras { tools: &tools, labels: &labels, not_checked: &gaps, marks: &marks, novelty };
     let write = |out: &mut dyn WriteColor| {
-        let stacks = redacted_views(checked, format.sums_up(report));
+        let stacks = redacted_views(checked, format.quoted(report));
         format.write_with(CheckView { stacks: &stacks, ..report }, Some(extras), out)
     };
     match fixer.map_or(StdoutContent::Findings, Fixer::stdout) {
@@ -196,10 +196,12 @@ fn write(
 
 /// Returns the stacks with their secrets located. That is expensive, so a summary does it only for the stacks
 /// that it quotes.
-fn redacted_views(checked: &[CheckedStack], is_summary: bool) -> Vec<Checked<'_>> {
+fn redacted_views(checked: &[CheckedStack], quoted: Quoted) -> Vec<Checked<'_>> {
     parallel::in_parallel(checked.iter().collect(), |stack: &CheckedStack| {
         let mut findings = stack.diagnostics.iter().zip(&stack.marks);
-        if !is_summary || findings.any(|(it, mark)| is_quoted(mark.harm, it.severity)) {
+        if quoted == Quoted::All
+            || findings.any(|(it, mark)| quoted.includes(mark.harm, it.severity))
+        {
             stack.redacted_view()
         } else {
             stack.summary_view()

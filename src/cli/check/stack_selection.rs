@@ -96,7 +96,11 @@ pub(super) fn select(args: &Arguments, global: &Global) -> Result<Selected, Erro
     // A change can add the stacks of its base, or remove the last one.
     let has_removed = change.as_ref().is_some_and(|it| it.removed().next().is_some());
     if stacks.chosen.is_empty() && !args.changed && !has_removed {
-        return Err(Error::usage(left_out::no_stacks_message(&left_out)));
+        return Err(Error::usage(left_out::no_stacks_message(
+            &left_out,
+            "swarm-plan check FILE",
+            &mut projects,
+        )));
     }
     let mut skipped = given_up;
     if let Some(change) = change.as_ref().filter(|it| args.changed || it.has_base()) {

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use swarm_plan_core::cluster::running::Running;
 use swarm_plan_core::cluster::snapshot::Snapshot;
+use swarm_plan_core::value::shell;
 
 use crate::cli::args::Global;
 use crate::cli::diff::arguments::Arguments;
@@ -12,7 +13,7 @@ use crate::cli::diff::pair::{Old, Pair, Remainder};
 use crate::cli::diff::revision;
 use crate::cli::error::Error;
 use crate::cli::project::Projects;
-use crate::cli::{choose, live};
+use crate::cli::{check, choose, live};
 use crate::deploy::lookups;
 use crate::deploy::report::{Baseline, Stacks};
 use crate::deploy::{self, LiveSwarm, StackDeploy, Workspace, neighbors};
@@ -41,6 +42,9 @@ pub(super) fn take_revision(args: &mut Arguments, projects: &mut Projects) -> Re
         || !args.stack.files.is_empty();
     let root = root_of(&projects.here, &Disk);
     let is_known = |it: &str| history::commit_of(&root, it).is_some();
+    if !has_old && let Some(message) = misplaced_side(&args.sides, &root, projects)? {
+        return Err(Error::usage(message));
+    }
     let words = args.sides.clone().into_iter().enumerate();
     for (index, word) in words.filter(|it| !has_old && !it.1.exists() && !deploy::is_stdin(&it.1)) {
         let name = word.to_string_lossy().into_owned();
@@ -72,6 +76,52 @@ pub(super) fn take_revision(args: &mut Arguments, projects: &mut Projects) -> Re
         return Err(Error::usage(format!("`{option}` needs `--git REVISION`")));
     }
     Ok(())
+}
+
+/// Explains arguments that name a side in a way that `diff` does not take: a snapshot, `REVISION:FILE`, or two revisions.
+fn misplaced_side(
+    words: &[PathBuf],
+    root: &Path,
+    projects: &mut Projects,
+) -> Result<Option<String>, Error> {
+    let is_known = |it: &str| history::commit_of(root, it).is_some();
+    let mut absent = Vec::new();
+    for word in words {
+        let name = word.to_string_lossy();
+        if word.exists() {
+            let is_json = word.is_file() && word.extension().is_some_and(|it| it == "json");
+            if is_json && deploy::read_text(word).is_ok_and(|it| Snapshot::read(&it).is_ok()) {
+                return Ok(Some(format!(
+                    "{name} is a snapshot; compare with it by `--snapshot {}`",
+                    shell::word(&name)
+                )));
+            }
+        } else if let Some((revision, _)) = name.split_once(':')
+            && is_known(revision)
+        {
+            let revision = shell::word(revision);
+            return Ok(Some(format!(
+                "there is no file `{name}`; name only the revision, as in `swarm-plan diff {revision}`"
+            )));
+        } else {
+            absent.push(name);
+        }
+    }
+    if let [old, new] = &absent[..]
+        && is_known(old)
+        && is_known(new)
+    {
+        for word in words {
+            if !choose::named(word, projects)?.is_empty() {
+                return Ok(None);
+            }
+        }
+        let old = shell::word(old);
+        return Ok(Some(format!(
+            "the new side is always the work tree, so check out `{new}`, and run `swarm-plan diff {old}`"
+        )));
+    }
+    Ok(None)
 }
 
 /// Finds the sides. Without a stack on the command line, all stacks below the current directory
@@ -106,12 +156,12 @@ pub(super) fn sides(
         let today = Stacks { chosen: deploys, others, baselines, workspace };
         let (pairs, rest) = revision::pairs(revision, today, is_named, (args, global), projects)?;
         if pairs.is_empty() {
-            return Err(choose::none(&args.stack));
+            return Err(check::no_stacks(&args.stack, projects));
         }
         return Ok(Sides { one: is_named && pairs.len() == 1, pairs, rest });
     }
     if deploys.is_empty() {
-        return Err(choose::none(&args.stack));
+        return Err(check::no_stacks(&args.stack, projects));
     }
     let old = swarm(&mut deploys, args, global)?;
     if let Old::Live(snapshot) = &old {

@@ -9,6 +9,7 @@ use swarm_plan_core::value::image;
 use crate::output::changes::document;
 use crate::output::changes::place::Place;
 use crate::output::changes::value::{SAVED_AS_HASH, written};
+use crate::output::style::Style;
 use crate::rules::framework::edit::lines::steps;
 
 /// One field that changes, or neighboring lines of a file.
@@ -50,6 +51,32 @@ impl Edit {
         let (section, key) = self.name.split_once(' ').filter(|it| it.0.ends_with("labels"))?;
         let object = key.match_indices('.').nth(3).map_or(0, |(end, _)| end + 1);
         Some(&self.name[..section.len() + object])
+    }
+
+    /// Returns each line in parts, of which the old and the new values have their styles.
+    pub(super) fn styled_lines(&self) -> Vec<Vec<(Style, &str)>> {
+        let mut above = Style::Plain;
+        let mut lines = Vec::new();
+        for line in &self.lines {
+            let marks = [
+                ("+ ", Style::New),
+                ("added", Style::New),
+                ("- ", Style::Old),
+                ("removed", Style::Old),
+                ("  ", above),
+            ];
+            above = marks
+                .into_iter()
+                .find(|(mark, _)| line.starts_with(mark))
+                .map_or(Style::Plain, |(_, style)| style);
+            lines.push(match line.split(" → ").collect::<Vec<_>>()[..] {
+                [old, new] if above == Style::Plain => {
+                    vec![(Style::Old, old), (Style::Plain, " → "), (Style::New, new)]
+                }
+                _ => vec![(above, line.as_str())],
+            });
+        }
+        lines
     }
 
     /// What its copies in other services and files have in common.

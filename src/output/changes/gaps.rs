@@ -1,15 +1,17 @@
 //! What a comparison did not check. It takes one line, and none if the change has no part in it.
 
 use std::collections::BTreeSet;
-use std::io::{self, Write};
+use std::io;
 
 use swarm_plan_core::plan::diff::Outcome;
 use swarm_plan_core::plural::count;
+use termcolor::WriteColor;
 
 use crate::analysis::not_checked::{GivenUp, Kind, NotChecked};
 use crate::output::changes::{Reviewed, View};
 use crate::output::markdown::with_code;
 use crate::output::not_checked;
+use crate::output::style::Style;
 use crate::output::text::wrap_to;
 
 /// The gaps of one or more stacks.
@@ -102,14 +104,15 @@ impl Gaps {
     }
 
     /// Writes the line or the whole section for a terminal, after an empty line.
-    pub(super) fn write(&self, view: View, out: &mut dyn Write) -> io::Result<()> {
+    pub(super) fn write(&self, view: View, out: &mut dyn WriteColor) -> io::Result<()> {
         if view.shows_all() {
             return not_checked::human_in_full(&self.all, view.room(), out);
         }
         let Some(line) = self.line() else { return Ok(()) };
         // The option is kept on one line.
         let text = wrap_to(&format!("{line} (--show=all)"), 0, 2, view.room());
-        writeln!(out, "\n{}(--show all)", text.trim_end_matches("(--show=all)"))
+        write!(out, "\n{}", text.trim_end_matches("(--show=all)"))?;
+        Style::Dim.write_line("(--show all)", out)
     }
 
     /// Like [`Self::write`], for a comment.

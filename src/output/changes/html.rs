@@ -1,9 +1,10 @@
-//! The diff as a self-contained HTML page, followed by the plan if there is one.
+//! The diff as a self-contained HTML page, with the timeline and the nodes of each stack that has a plan.
 
+use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::io;
 
-use termcolor::{NoColor, WriteColor};
+use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
 use crate::output::changes::answer::{Answer, Reached};
@@ -11,89 +12,149 @@ use crate::output::changes::blocks::{Block, Target};
 use crate::output::changes::body::{AFTER_HALT, Body};
 use crate::output::changes::headline::Headline;
 use crate::output::changes::problem::ListedProblem;
-use crate::output::changes::{Comparison, left};
-use crate::output::plan::{STYLE, escaped_html as text};
+use crate::output::changes::{Reviewed, left};
+use crate::output::plan::{STYLE, SwarmPage, escaped_html as text};
 use crate::output::signs::Sign;
-use crate::output::{PlanFormat, escaped, not_checked};
+use crate::output::style::{Style, split_at_code};
+use crate::output::{escaped, not_checked};
 
 /// The CSS that the diff adds to that of the plan.
 const OWN: &str = include_str!("changes.css");
 
-/// The tag that opens the changes of a page.
-const MAIN: &str = "<main class=\"changes\">";
+/// The script that draws the plans with the sections of their own page.
+const SCRIPT: &str = include_str!("changes.js");
 
 const HEAD: &str = "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n\
     <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
     <meta name=\"color-scheme\" content=\"light dark\">\n\
     <meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src \
-    'unsafe-inline'; img-src data:; base-uri 'none'; form-action 'none'\">\n\
+    'unsafe-inline'; script-src 'unsafe-inline'; img-src data:; base-uri 'none'; form-action 'none'\">\n\
     <link rel=\"icon\" href=\"data:,\">\n";
 
+/// The plan of one stack, as the JSON that the script reads.
+pub(super) struct PlanData(String);
+
+impl PlanData {
+    /// Returns `None` if the nodes are not known.
+    pub(super) fn of(reviewed: &Reviewed, answer: &Answer) -> io::Result<Option<Self>> {
+        let Some(plan) = reviewed.plan else { return Ok(None) };
+        let broken = reviewed.review.concerns.iter().filter_map(|it| {
+            Some((
+                reviewed.diff.specs.services.get(it.service.as_ref()?)?.name.clone(),
+                it.broken()?,
+            ))
+        });
+        let broken: BTreeMap<_, _> = broken.collect();
+        let mut data = SwarmPage::data_of_diff(plan, &answer.swarm, &answer.entrances, &broken)?;
+        data["label"] = answer.content.label.as_str().into();
+        data["stops"] = answer.content.halt.is_some().into();
+        let restarting = answer.content.rows.iter().filter(|it| it.sign == Sign::Restart);
+        data["restarting"] = restarting.map(|it| it.name.as_str()).collect();
+        data["failing"] = broken.into_keys().collect();
+        // Escape `<`, so that a name cannot close the enclosing script element.
+        Ok(Some(Self(data.to_string().replace('<', "\\u003c"))))
+    }
+}
+
 pub(super) fn write(
-    comparison: &Comparison,
+    reviewed: &Reviewed,
     answer: &Answer,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
     let remark = answer.remark.map(|it| format!(". {it}")).unwrap_or_default();
-    let body = body(
+    let remark = format!("Compared with {}{remark}", reviewed.diff.running.name);
+    let plan = PlanData::of(reviewed, answer)?;
+    write_page(
         &Body::of(&[&answer.content]),
-        &format!("Compared with {}{remark}", comparison.diff.running.name),
-    );
-    let gaps = not_checked::html(&answer.gaps.all);
-    let Some(plan) = comparison.plan else {
-        let name = shown(comparison.diff.name);
-        writeln!(out, "{HEAD}<title>Changes: {name}</title>\n<style>{STYLE}{OWN}</style>")?;
-        return writeln!(out, "</head>\n<body>\n{body}{gaps}</body>\n</html>");
-    };
-    let mut page = NoColor::new(Vec::new());
-    PlanFormat::Html.write_for(plan, &answer.swarm, &answer.entrances, &mut page)?;
-    let page = String::from_utf8_lossy(page.get_ref()).into_owned();
-    let (head, rest) = page.split_once("</style>").unwrap_or(("", &page));
-    let (between, rest) = rest.split_once("<body>").unwrap_or(("", rest));
-    let (plan, rest) = rest.split_once("<svg hidden>").unwrap_or(("", rest));
-    write!(out, "{head}{OWN}</style>{between}<body>\n{body}{plan}{gaps}<svg hidden>{rest}")
+        &remark,
+        plan.as_ref().as_slice(),
+        &answer.gaps.all,
+        out,
+    )
 }
 
-/// Writes one page for several stacks. A `remark` follows the first line.
-pub(super) fn write_several(
-    report: &Body,
+/// Writes the page for one or more stacks. A `remark` ends the banner.
+pub(super) fn write_page(
+    body: &Body,
     remark: &str,
+    plans: &[&PlanData],
     gaps: &NotChecked,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
-    writeln!(out, "{HEAD}<title>Changes</title>\n<style>{STYLE}{OWN}</style>\n</head>\n<body>")?;
-    writeln!(out, "{}{}</body>\n</html>", body(report, remark), not_checked::html(gaps))
+    let label =
+        body.headline.label.as_ref().map(|it| format!(": {}", shown(it))).unwrap_or_default();
+    writeln!(
+        out,
+        "{HEAD}<title>Changes{label}</title>\n<style>{STYLE}{OWN}</style>\n</head>\n<body>"
+    )?;
+    let mut main = String::new();
+    fill(body, remark, !plans.is_empty(), &mut main).map_err(io::Error::other)?;
+    write!(out, "{main}{}", not_checked::html(gaps))?;
+    if !plans.is_empty() {
+        let data = plans.iter().map(|PlanData(it)| it.as_str()).collect::<Vec<_>>().join(",");
+        writeln!(
+            out,
+            "<svg hidden></svg>\n<script type=\"application/json\" id=\"data\">[{data}]</script>"
+        )?;
+        writeln!(out, "<script>{}{SCRIPT}</script>", SwarmPage::SECTIONS_SCRIPT)?;
+    }
+    writeln!(out, "</body>\n</html>")
 }
 
 fn shown(value: &str) -> String {
     text(&escaped(value))
 }
 
-fn body(report: &Body, remark: &str) -> String {
-    let mut page = String::new();
-    // Writing to a string cannot fail.
-    let _ = fill(report, remark, &mut page);
-    page
+/// Like [`shown`], for a sentence with code spans.
+fn prose(mut sentence: &str) -> String {
+    let mut html = String::new();
+    while let Some((before, code, after)) = split_at_code(sentence) {
+        html.extend([&shown(before), "<code>", &shown(code.trim_matches('`')), "</code>"]);
+        sentence = after;
+    }
+    html + &shown(sentence)
 }
 
-fn fill(body: &Body, remark: &str, page: &mut String) -> std::fmt::Result {
+/// Returns a line of an edit, with its old and its new value marked.
+fn marked(parts: &[(Style, &str)]) -> String {
+    let mut html = String::new();
+    for (style, value) in parts {
+        let (open, close) = match style {
+            Style::Old => ("<del>", "</del>"),
+            Style::New => ("<ins>", "</ins>"),
+            _ => ("", ""),
+        };
+        html.extend([open, &shown(value), close]);
+    }
+    html
+}
+
+fn fill(body: &Body, remark: &str, has_plan: bool, page: &mut String) -> std::fmt::Result {
     let Headline { sign, label, text } = &body.headline;
-    writeln!(page, "{MAIN}\n<header class=\"card verdict {}\">", class(*sign))?;
+    writeln!(page, "<main class=\"changes\">\n<header class=\"card verdict {}\">", class(*sign))?;
     writeln!(page, "<span class=\"sign\" aria-hidden=\"true\">{}</span><div>", sign.sign())?;
     let label = label.as_ref().map(|it| shown(it) + ": ").unwrap_or_default();
-    writeln!(page, "<h1>{label}<span class=\"said\">{}</span></h1>", shown(text))?;
+    writeln!(page, "<h1>{label}<span class=\"said\">{}</span></h1>", prose(text))?;
     body.problems.iter().take(1).try_for_each(|it| details(it, page))?;
-    writeln!(page, "<p class=\"soft\">{}</p></div></header>", shown(remark))?;
+    writeln!(page, "<p class=\"soft\">{}</p></div></header>", prose(remark))?;
     for problem in body.problems.iter().skip(1) {
         let (class, sign, text) =
-            (class(problem.sign), problem.sign.sign(), shown(&problem.sentence(body.has_several)));
-        writeln!(page, "<div class=\"card change\"><b class=\"{class}\">{sign}</b> <b>{text}</b>")?;
+            (class(problem.sign), problem.sign.sign(), prose(&problem.sentence(body.has_several)));
+        writeln!(
+            page,
+            "<div class=\"card problem\"><b class=\"{class}\">{sign}</b><div><b>{text}</b>"
+        )?;
         details(problem, page)?;
-        writeln!(page, "</div>")?;
+        writeln!(page, "</div></div>")?;
     }
-    body.blocks(Reached::Yes).iter().try_for_each(|it| block(it, page))?;
-    body.remedies.iter().try_for_each(|it| writeln!(page, "<p>{}</p>", shown(it)))?;
-    body.halts.iter().try_for_each(|it| writeln!(page, "<p class=\"halt\">{}</p>", shown(it)))?;
+    let blocks = body.blocks(Reached::Yes);
+    if !blocks.is_empty() {
+        writeln!(page, "<h2>Changes</h2>")?;
+    }
+    blocks.iter().try_for_each(|it| block(it, page))?;
+    body.halts
+        .iter()
+        .try_for_each(|it| writeln!(page, "<p class=\"card halt\">{}</p>", prose(it)))?;
     for (reached, title) in AFTER_HALT {
         let blocks = body.blocks(reached);
         if !blocks.is_empty() {
@@ -103,23 +164,35 @@ fn fill(body: &Body, remark: &str, page: &mut String) -> std::fmt::Result {
     }
     for listing in &body.order {
         let lines: Vec<String> = listing.lines.iter().map(|it| shown(it)).collect();
-        writeln!(page, "<p>{}</p>", shown(&listing.text))?;
+        writeln!(page, "<div class=\"card\"><p>{}</p>", prose(&listing.text))?;
         if !lines.is_empty() {
-            writeln!(page, "<pre class=\"card mono scroll\">{}</pre>", lines.join("\n"))?;
+            writeln!(page, "<pre class=\"mono scroll\">{}</pre>", lines.join("\n"))?;
         }
+        writeln!(page, "</div>")?;
     }
-    if let Some(text) = &body.unread {
-        writeln!(page, "<p class=\"soft\">{}</p>", shown(text))?;
+    for text in body.remedies.iter().copied().chain(&body.unread) {
+        writeln!(page, "<p class=\"card change\">{}</p>", prose(text))?;
+    }
+    if has_plan {
+        writeln!(page, "<div id=\"plans\"></div>")?;
+    } else if blocks.iter().flat_map(|it| &it.targets).any(|it| it.sign == Sign::Restart) {
+        writeln!(
+            page,
+            "<p class=\"soft remark\">For a timeline of the updates, list your nodes in <code>nodes.yml</code>.</p>"
+        )?;
     }
     if !body.left.is_empty() {
-        writeln!(page, "<h2>Not removed</h2>\n<ul>")?;
+        writeln!(page, "<h2>Not removed</h2>\n<ul class=\"card\">")?;
         for group in &body.left {
-            writeln!(page, "<li>{}</li>", shown(&left::sentence(group, true)))?;
+            writeln!(page, "<li>{}</li>", prose(&left::sentence(group, true)))?;
         }
         writeln!(page, "</ul>")?;
     }
     if !body.unchanged.is_empty() {
-        writeln!(page, "<details class=\"card change\"><summary>Unchanged</summary>\n<ul>")?;
+        writeln!(
+            page,
+            "<details class=\"section\"><summary><h2>Unchanged</h2></summary>\n<ul class=\"card\">"
+        )?;
         for (object, names) in &body.unchanged {
             writeln!(page, "<li>{}: {}</li>", object.word(), shown(&names.join(", ")))?;
         }
@@ -133,28 +206,31 @@ fn details(problem: &ListedProblem, page: &mut String) -> std::fmt::Result {
     if let Some(code) = problem.code() {
         writeln!(
             page,
-            "<p class=\"soft\">{} {}</p>",
+            "<p class=\"soft\">{} · {}</p>",
             shown(&problem.places.join(" ")),
             shown(&code)
         )?;
     }
     let help = problem.help.iter().map(|it| format!("Help: {it}"));
     help.chain(problem.notes.iter().cloned())
-        .try_for_each(|it| writeln!(page, "<p>{}</p>", shown(&it)))
+        .try_for_each(|it| writeln!(page, "<p>{}</p>", prose(&it)))
 }
 
 fn block(block: &Block, page: &mut String) -> std::fmt::Result {
     let target = |it: &Target| {
         let (class, sign, word) = (class(it.sign), it.sign.sign(), it.word);
-        let (names, effect) = (shown(&it.names.join(", ")), shown(&it.effect));
+        let (names, effect) = (shown(&it.names.join(", ")), prose(&it.effect));
         let place = it.place.as_deref().map(shown).unwrap_or_default();
         format!(
             "<b class=\"{class}\">{sign} {word}</b> <b>{names}</b> {effect} <span class=\"soft\">{place}</span>"
         )
     };
     let head = block.targets.iter().map(target).collect::<Vec<_>>().join("<br>");
-    let fixes = block.fixes.iter().map(|it| format!("Fix: {it}"));
-    let notes: Vec<_> = block.notes.iter().cloned().chain(fixes).collect();
+    let fixes = block.fixes.iter().map(|fix| {
+        let command = fix.command.as_ref().map(|it| format!(": <code>{}</code>", shown(it)));
+        format!("Fix: {}{}", prose(&fix.text), command.unwrap_or_default())
+    });
+    let notes: Vec<_> = block.notes.iter().map(|it| prose(it)).chain(fixes).collect();
     if block.edits.is_empty() && notes.is_empty() {
         return writeln!(page, "<p class=\"card change\">{head}</p>");
     }
@@ -162,15 +238,15 @@ fn block(block: &Block, page: &mut String) -> std::fmt::Result {
     if !block.edits.is_empty() {
         writeln!(page, "<div class=\"scroll\"><table><tbody>")?;
         for (edit, place) in &block.edits {
-            let lines: Vec<_> = edit.lines.iter().map(|it| shown(it)).collect();
+            let lines: Vec<_> = edit.styled_lines().iter().map(|it| marked(it)).collect();
             let (name, value) = (shown(&edit.name), lines.join("<br>"));
             let place = place.as_deref().map(shown).unwrap_or_default();
-            writeln!(page, "<tr><th scope=\"row\">{name}</th><td>{value}</td>")?;
+            writeln!(page, "<tr><th scope=\"row\">{name}</th><td class=\"mono\">{value}</td>")?;
             writeln!(page, "<td class=\"soft\">{place}</td></tr>")?;
         }
         writeln!(page, "</tbody></table></div>")?;
     }
-    notes.iter().try_for_each(|it| writeln!(page, "<p>{}</p>", shown(it)))?;
+    notes.iter().try_for_each(|it| writeln!(page, "<p>{it}</p>"))?;
     writeln!(page, "</details>")
 }
 

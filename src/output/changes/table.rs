@@ -1,6 +1,7 @@
 //! Lays out the edits for a terminal. A sign starts each block.
 
 use std::io;
+use std::ops::Range;
 
 use termcolor::WriteColor;
 
@@ -8,7 +9,8 @@ use crate::output::changes::View;
 use crate::output::changes::blocks::Block;
 use crate::output::escaped;
 use crate::output::signs::Sign;
-use crate::output::text::{padded, wrap_to};
+use crate::output::style::Style;
+use crate::output::text::wrap_to;
 
 /// The column of the names of objects, which leaves room for the sign and the longest word. Counted from zero.
 const NAMES: usize = 11;
@@ -32,13 +34,38 @@ pub(super) struct Table {
     lines: Vec<Line>,
 }
 
+/// Escaped text, or a line of it.
 #[derive(Default)]
 struct Line {
-    /// The color of the columns before [`NAMES`].
-    sign: Option<Sign>,
     text: String,
+    /// Each style with the byte at which it starts.
+    styles: Vec<(usize, Style)>,
     /// Aligned to the right.
     place: Option<String>,
+}
+
+impl Line {
+    /// Escapes and joins some parts.
+    fn of(parts: &[(Style, &str)]) -> Self {
+        let mut line = Self::default();
+        for (style, text) in parts {
+            line.push(*style, &escaped(text));
+        }
+        line
+    }
+
+    fn push(&mut self, style: Style, text: &str) {
+        self.styles.push((self.text.len(), style));
+        self.text.push_str(text);
+    }
+
+    /// Returns the parts of a range of bytes.
+    fn parts(&self, range: Range<usize>) -> impl Iterator<Item = (Style, &str)> {
+        let ends = self.styles.iter().skip(1).map(|(start, _)| *start).chain([self.text.len()]);
+        self.styles.iter().zip(ends).filter_map(move |(&(start, style), end)| {
+            Some((style, self.text.get(start.max(range.start)..end.min(range.end))?))
+        })
+    }
 }
 
 impl Table {
@@ -46,7 +73,15 @@ impl Table {
         let mut table = Self { width, lines: Vec::new() };
         let targets = blocks.iter().flat_map(|it| &it.targets).filter(|it| !it.effect.is_empty());
         let effects = table.column(targets.map(|it| NAMES + columns(&it.names.join(", "))));
+        let mut follows_details = false;
         for block in blocks {
+            // Blocks that are only a heading stay together.
+            let has_details =
+                !(block.edits.is_empty() && block.notes.is_empty() && block.fixes.is_empty());
+            if !table.is_empty() && (follows_details || has_details) {
+                table.lines.push(Line::default());
+            }
+            follows_details = has_details;
             table.add_block(block, effects);
         }
         table
@@ -70,8 +105,9 @@ impl Table {
                 Some(_) => String::new(),
             };
             self.add_row(target.sign, &head, &target.names.join(", "));
-            let effect = Some(&target.effect).filter(|it| !it.is_empty());
-            self.add_cell(effect, (effects, NAMES + GAP), target.place.as_deref(), None);
+            let effect =
+                (!target.effect.is_empty()).then(|| Line::of(&[(Style::Plain, &target.effect)]));
+            self.add_cell(effect.as_slice(), (effects, NAMES + GAP), target.place.as_deref(), None);
         }
         let names = names(block);
         let values = self.column(names.iter().map(|it| it.start + columns(it.text)));
@@ -81,12 +117,13 @@ impl Table {
         for ((edit, place), name) in block.edits.iter().zip(names) {
             if let Some(heading) = name.heading {
                 self.lines.push(Line::default());
-                self.append(&escaped(heading), EDITS, EDITS + GAP);
+                self.append(&Line::of(&[(Style::Plain, heading)]), EDITS, EDITS + GAP);
                 above = Some(self.lines.len() - 1);
             }
             self.lines.push(Line::default());
-            self.append(&escaped(name.text), name.start, name.start + GAP);
-            self.add_cell(&edit.lines, (values, name.start + GAP), place.as_deref(), above.take());
+            self.append(&Line::of(&[(Style::Plain, name.text)]), name.start, name.start + GAP);
+            let lines: Vec<_> = edit.styled_lines().iter().map(|it| Line::of(it)).collect();
+            self.add_cell(&lines, (values, name.start + GAP), place.as_deref(), above.take());
         }
         for note in &block.notes {
             self.add_note(note);
@@ -98,42 +135,46 @@ impl Table {
                 // A command is never wrapped, so that it can be copied.
                 Some(command) => {
                     self.add_note(&format!("Fix: {}:", fix.text));
-                    let text = " ".repeat(EDITS + GAP) + &escaped(command);
-                    self.lines.push(Line { text, ..Line::default() });
+                    self.lines.push(Line::of(&[
+                        (Style::Plain, &" ".repeat(EDITS + GAP)),
+                        (Style::Plain, command),
+                    ]));
                 }
             }
         }
     }
 
     /// Adds a line whose `head` has the color of a sign.
-    pub(super) fn add_row(&mut self, sign: Sign, head: &str, text: &str) {
-        let sign = Some(sign).filter(|_| !head.is_empty());
-        self.lines.push(Line { sign, text: head.to_owned(), place: None });
-        self.append(&escaped(text), NAMES, NAMES);
+    fn add_row(&mut self, sign: Sign, head: &str, names: &str) {
+        self.lines.push(Line::of(&[(Style::Sign(sign), head)]));
+        self.append(&Line::of(&[(Style::Strong, names)]), NAMES, NAMES);
     }
 
     /// Adds a sentence below the last row.
     pub(super) fn add_note(&mut self, note: &str) {
         let text = " ".repeat(EDITS) + &wrap_to(&escaped(note), EDITS, EDITS + GAP, self.width);
-        self.lines.extend(text.lines().map(|it| Line { text: it.to_owned(), ..Line::default() }));
+        self.lines.extend(text.lines().map(|it| Line {
+            text: it.to_owned(),
+            styles: vec![(0, Style::Prose)],
+            place: None,
+        }));
     }
 
     /// Adds texts below each other. They start next to the last name, in the column `beside` or later, or in the column
     /// `below` if that leaves too little room. The place can also go to the line with the index `above`.
-    fn add_cell<'a>(
+    fn add_cell(
         &mut self,
-        texts: impl IntoIterator<Item = &'a String>,
+        texts: &[Line],
         (beside, below): (usize, usize),
         place: Option<&str>,
         above: Option<usize>,
     ) {
-        let texts: Vec<_> = texts.into_iter().map(|it| escaped(it)).collect();
         let (name, beside) = (self.lines.len() - 1, beside.max(self.end() + GAP));
-        let longest = texts.iter().map(|it| columns(it)).max().unwrap_or(0);
-        let is_beside = beside + longest <= self.width || beside <= self.width / 4;
+        let longest = texts.iter().map(|it| columns(&it.text)).max().unwrap_or(0);
+        let is_beside = beside + longest <= self.width || beside <= self.width / 3;
         let start = if is_beside { beside } else { below };
         let mut ends = Vec::new();
-        for text in &texts {
+        for text in texts {
             if !(is_beside && ends.is_empty()) {
                 self.lines.push(Line::default());
             }
@@ -156,14 +197,18 @@ impl Table {
     }
 
     /// Continues the last line at the column `start`, and further lines at `indent`.
-    fn append(&mut self, mut text: &str, mut start: usize, indent: usize) {
+    fn append(&mut self, source: &Line, mut start: usize, indent: usize) {
+        let mut offset = 0;
         while let Some(line) = self.lines.last_mut() {
-            let (first, rest) = split(text, self.width.saturating_sub(start));
-            line.text = padded(&line.text, start) + first;
+            let (first, rest) = split(&source.text[offset..], self.width.saturating_sub(start));
+            line.push(Style::Plain, &" ".repeat(start.saturating_sub(columns(&line.text))));
+            source
+                .parts(offset..offset + first.len())
+                .for_each(|(style, text)| line.push(style, text));
             if rest.is_empty() {
                 break;
             }
-            (text, start) = (rest, indent);
+            (offset, start) = (source.text.len() - rest.len(), indent);
             self.lines.push(Line::default());
         }
     }
@@ -174,18 +219,14 @@ impl Table {
             start + it.place.as_ref().map_or(0, |it| 2 * GAP + columns(it))
         };
         let edge = self.lines.iter().map(needed).max().unwrap_or(0).min(self.width);
-        for Line { sign, text, place } in &self.lines {
-            let text = place.as_ref().map_or_else(
-                || text.trim_end().to_owned(),
-                |it| padded(text, edge.saturating_sub(columns(it))) + it,
-            );
-            let mut rest = text.as_str();
-            if let Some(sign) = sign {
-                let head: String = text.chars().take(NAMES).collect();
-                sign.color_text(head.trim_end(), out)?;
-                rest = &text[head.trim_end().len()..];
+        for line in &self.lines {
+            let text = line.text.trim_end();
+            line.parts(0..text.len()).try_for_each(|(style, text)| style.write(text, out))?;
+            if let Some(place) = &line.place {
+                write!(out, "{}", " ".repeat(edge.saturating_sub(columns(text) + columns(place))))?;
+                Style::Dim.write(place, out)?;
             }
-            writeln!(out, "{rest}")?;
+            writeln!(out)?;
         }
         Ok(())
     }

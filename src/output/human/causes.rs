@@ -1,5 +1,5 @@
-//! A summary for reports with many findings. It lists each finding that stops a deploy or breaks something, counts
-//! the others by rule, and names the stacks with the most findings.
+//! A summary for reports about many findings or stacks. A few findings are all listed. Of many, it lists those that stop a
+//! deploy or break something, counts the others by rule, and names the stacks with the most.
 
 use indexmap::IndexMap;
 use rustc_hash::FxHashMap;
@@ -7,12 +7,13 @@ use std::collections::BTreeMap;
 use std::io;
 use swarm_plan_core::plural;
 
-use termcolor::{ColorSpec, WriteColor};
+use termcolor::WriteColor;
 
 use crate::output::CheckExtras;
 use crate::output::human::finding::color;
 use crate::output::human::{WIDTHS, count, files, repeated, words};
 use crate::output::mark::{Ranked, ranked};
+use crate::output::style::Style;
 use crate::output::{CheckView, Checked, escaped, place, text};
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
@@ -34,7 +35,7 @@ const MOST_LISTED: usize = 30;
 const COUNTS: usize = "  ERRORS  WARNINGS  INFO".len();
 
 /// Returns whether the report has too many findings to show each one.
-pub(in crate::output) fn needs_summary(report: CheckView) -> bool {
+pub(super) fn needs_summary(report: CheckView) -> bool {
     let (mut stacks, mut findings) = (0, 0);
     shortens(report)
         && counts(report).any(|it| {
@@ -70,6 +71,7 @@ pub(super) fn write(
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
     let names = names(report, extras);
+    let quoted = Quoted::of(report);
     let mut all = ranked(report, extras);
     all.retain(|it| it.finding.severity >= report.least || report.show.info);
     let mut sections: IndexMap<&str, Vec<Ranked>> = IndexMap::new();
@@ -77,13 +79,13 @@ pub(super) fn write(
         sections.entry(heading(it)).or_default().push(it);
     }
     for (heading, found) in sections {
-        bold(heading, out)?;
+        Style::Strong.write_line(heading, out)?;
         // Findings that read the same share an entry.
         let (mut listed, mut counted) = (IndexMap::<_, Vec<Ranked>>::new(), Vec::new());
         for it in found {
             let key =
                 (it.finding.rule, it.finding.severity, it.finding.message.as_str(), it.only_in);
-            if is_quoted(it.harm, it.finding.severity)
+            if quoted.includes(it.harm, it.finding.severity)
                 && (listed.len() < MOST_LISTED || listed.contains_key(&key))
             {
                 listed.entry(key).or_default().push(it);
@@ -96,12 +98,41 @@ pub(super) fn write(
         causes(report, &names, counted, out)?;
         writeln!(out)?;
     }
-    if report.stacks.len() > 1 { stacks(report, &names, out) } else { Ok(()) }
+    let has_table = report.show.stacks || quoted == Quoted::Failures;
+    if has_table && report.stacks.len() > 1 { stacks(report, &names, out) } else { Ok(()) }
 }
 
-/// Whether a summary can show the message of such a finding.
-pub(crate) fn is_quoted(harm: Harm, severity: Severity) -> bool {
-    harm >= Harm::Failure && severity >= Severity::Warning
+/// The findings whose messages a report can show. Their secrets must be located first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Quoted {
+    All,
+    /// Those of at least this severity.
+    From(Severity),
+    /// The errors and warnings that stop a deploy or break something.
+    Failures,
+}
+
+impl Quoted {
+    /// Decides for the report in a terminal.
+    pub(in crate::output) fn of(report: CheckView) -> Self {
+        let all = report.stacks.iter().flat_map(|it| it.diagnostics);
+        if !needs_summary(report) {
+            Self::All
+        } else if all.filter(|it| it.severity >= report.least).count() <= FINDINGS {
+            Self::From(report.least)
+        } else {
+            Self::Failures
+        }
+    }
+
+    /// Whether such a finding is among them.
+    pub(crate) fn includes(self, harm: Harm, severity: Severity) -> bool {
+        match self {
+            Self::All => true,
+            Self::From(least) => severity >= least,
+            Self::Failures => harm >= Harm::Failure && severity >= Severity::Warning,
+        }
+    }
 }
 
 fn heading(it: Ranked) -> &'static str {
@@ -123,21 +154,17 @@ fn message(report: CheckView, found: &[Ranked], out: &mut dyn WriteColor) -> io:
     let places =
         locations(report, &found.iter().map(|it| (it.at.0, it.finding)).collect::<Vec<_>>());
     let only_in = it.only_in.map(|it| format!(" in {it}")).unwrap_or_default();
-    let text = format!("{severity}: {}", it.finding.message());
-    let text = words::wrapped("  ", &text, report.text_width());
-    let (level, rest) = text.split_at("  ".len() + severity.word().len());
+    let width = report.text_width();
+    write!(out, "  ")?;
     out.set_color(&color(*severity))?;
-    write!(out, "{level}")?;
+    write!(out, "{severity}")?;
     out.reset()?;
-    writeln!(
-        out,
-        "{rest}\n{}",
-        words::wrapped(
-            "      ",
-            &format!("{places}{only_in}  {rule}"),
-            report.text_width().min(WIDTHS.1)
-        )
-    )
+    let message = format!(": {}", escaped(it.finding.message()));
+    Style::Prose.write_line(&text::wrap_to(&message, 2 + severity.word().len(), 4, width), out)?;
+    let places = words::wrapped("    ", &(places + &only_in), width.min(WIDTHS.1));
+    let end = places.lines().next_back().unwrap_or_default().chars().count();
+    let gap = if end + 2 + rule.len() <= width.min(WIDTHS.1) { "  " } else { "\n    " };
+    Style::Dim.write_line(&format!("{places}{gap}{}", escaped(rule)), out)
 }
 
 /// Groups the findings of one severity by rule, the largest group first. Each finding comes with
@@ -180,11 +207,13 @@ fn causes(
         writeln!(out, "{}", words::wrapped(&lead, title, report.text_width()))?;
         let places = match worst(found) {
             Some(Severity::Error) => format!("{rule} (error): {}", locations(report, found)),
+            _ if found.len() <= plural::NAMED => format!("{rule}: {}", locations(report, found)),
             _ => format!("{rule}: {}", places(report, names, found)),
         };
         let lead = " ".repeat(width + 2);
         // The list can be very long, so it is wrapped in a pipe too.
-        writeln!(out, "{}", words::wrapped(&lead, &places, report.text_width().min(WIDTHS.1)))?;
+        Style::Dim
+            .write_line(&words::wrapped(&lead, &places, report.text_width().min(WIDTHS.1)), out)?;
     }
     if causes.len() > most {
         writeln!(out, "{:width$}  and {} more", "", causes.len() - most)?;
@@ -192,7 +221,7 @@ fn causes(
     Ok(())
 }
 
-/// The most places in one file that a summary lists for a rule.
+/// The most places in one file that a summary lists for a rule with many findings.
 const PLACES_IN_FILE: usize = 3;
 
 /// The first lines with a finding in each file, which a terminal or an editor can open.
@@ -204,7 +233,8 @@ fn locations(report: CheckView, found: &[(usize, &Diagnostic)]) -> String {
     let mut locations: Vec<_> = found.iter().map(location).collect();
     locations.dedup();
     let by_file = locations.chunk_by(|left, right| left.0 == right.0);
-    let first = by_file.flat_map(|it| it.iter().take(PLACES_IN_FILE));
+    let most = if locations.len() <= FINDINGS { FINDINGS } else { PLACES_IN_FILE };
+    let first = by_file.flat_map(|it| it.iter().take(most));
     let shown: Vec<_> = first.map(|(file, line)| format!("{file}:{line}")).collect();
     match locations.len() - shown.len() {
         0 => shown.join(", "),
@@ -252,7 +282,12 @@ pub(in crate::output) fn names(report: CheckView, extras: Option<CheckExtras>) -
 
 /// Writes a table with the number of findings per stack, the worst stack first.
 fn stacks(report: CheckView, names: &[String], out: &mut dyn WriteColor) -> io::Result<()> {
-    let found = report.stacks.iter().zip(names).filter(|(it, _)| !it.diagnostics.is_empty());
+    let least = if report.show.stacks || report.show.info { Severity::Hint } else { report.least };
+    let found = report
+        .stacks
+        .iter()
+        .zip(names)
+        .filter(|(it, _)| it.diagnostics.iter().any(|it| it.severity >= least));
     let counts = found.map(|(it, name)| {
         let [hints, info, warnings, errors] = Severity::ALL.map(|of| count(it.diagnostics, of));
         ([errors, warnings, info + hints], escaped(name).into_owned())
@@ -264,19 +299,13 @@ fn stacks(report: CheckView, names: &[String], out: &mut dyn WriteColor) -> io::
     let room = report.width.saturating_sub(COUNTS).max(10);
     let shown: Vec<_> = shown.iter().map(|it| (it.0, words::cut(&it.1, room))).collect();
     let width = shown.iter().map(|it| it.1.chars().count()).max().unwrap_or_default().max(5);
-    bold(&format!("{:width$}  ERRORS  WARNINGS  INFO", "STACK"), out)?;
+    Style::Dim.write_line(&format!("{:width$}  ERRORS  WARNINGS  INFO", "STACK"), out)?;
     for ([errors, warnings, info], name) in &shown {
-        writeln!(out, "{name:width$}  {errors:6}  {warnings:8}  {info:4}")?;
+        Style::Strong.write(&text::padded(name, width), out)?;
+        writeln!(out, "  {errors:6}  {warnings:8}  {info:4}")?;
     }
     if !rest.is_empty() {
         writeln!(out, "and {} (--show stacks)", plural::count(rest.len(), "more stack"))?;
     }
-    writeln!(out)
-}
-
-fn bold(text: &str, out: &mut dyn WriteColor) -> io::Result<()> {
-    out.set_color(ColorSpec::new().set_bold(true))?;
-    write!(out, "{text}")?;
-    out.reset()?;
     writeln!(out)
 }

@@ -15,6 +15,7 @@ use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
 
 use crate::output::excerpt::{self, Line};
 use crate::output::human::{FindingGroup, repeated, words};
+use crate::output::style::Style;
 use crate::output::uri::encoded;
 use crate::output::{CheckView, Checked, Mark, escaped, place};
 use crate::rules;
@@ -46,10 +47,7 @@ pub(super) fn write(
     let message = words::wrapped(&lead, it.message(), report.text_width());
     out.set_color(&color(it.severity))?;
     write!(out, "{}", it.severity)?;
-    out.set_color(ColorSpec::new().set_bold(true))?;
-    write!(out, "{}", &message[it.severity.word().len()..])?;
-    out.reset()?;
-    writeln!(out)?;
+    Style::Strong.write_line(&message[it.severity.word().len()..], out)?;
 
     let spans: Vec<Span> =
         std::iter::once(it.span).chain(labels.iter().map(|it| it.span)).collect();
@@ -67,13 +65,13 @@ pub(super) fn write(
         let shown = escaped(name);
         let length = margin + 5 + shown.chars().count() + format!(":{line}:{column}").len();
         border_text(&format!("{:margin$}{arrow} ", ""), out)?;
-        write!(out, "{}:{line}:{column}", link(links, name, &shown))?;
+        Style::Dim.write(&format!("{}:{line}:{column}", link(links, name, &shown)), out)?;
         if arrow == "-->" {
             let is_wide = length.saturating_add(2 + it.rule.len()) > report.width;
             let gap = if is_wide { format!("\n{:1$}", "", margin + 4) } else { "  ".to_owned() };
             let entry = rules::find(it.rule).filter(|_| links.is_some());
             let rule = entry.map(|entry| linked(&entry.address(), it.rule));
-            write!(out, "{gap}{}", rule.as_deref().unwrap_or(it.rule))?;
+            Style::Dim.write(&(gap + rule.as_deref().unwrap_or(it.rule)), out)?;
         }
         writeln!(out)?;
         lines.iter().try_for_each(|it| layout.line(it, out))?;
@@ -215,10 +213,6 @@ pub(super) fn color(severity: Severity) -> ColorSpec {
         Severity::Warning => Color::Yellow,
         Severity::Info | Severity::Hint => Color::Cyan,
     };
-    bold(color)
-}
-
-pub(super) fn bold(color: Color) -> ColorSpec {
     ColorSpec::new().set_fg(Some(color)).set_bold(true).clone()
 }
 

@@ -8,8 +8,8 @@ mod repeated;
 mod verdict;
 mod words;
 
-pub(crate) use causes::is_quoted;
-pub(super) use causes::{names, needs_summary as sums_up, of as causes};
+pub(crate) use causes::Quoted;
+pub(super) use causes::{names, of as causes};
 pub(super) use verdict::sentence;
 
 use std::io;
@@ -20,7 +20,8 @@ use crate::analysis::not_checked::NotChecked;
 use crate::output::CheckExtras;
 use crate::output::Novelty;
 use crate::output::mark::ranked;
-use crate::output::{CheckView, Checked, escaped, place};
+use crate::output::style::Style;
+use crate::output::{CheckView, Checked, escaped, not_checked, place};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::inventory::invalid_inventory;
 
@@ -41,13 +42,19 @@ pub(super) fn write(
     }
     let labels = extras.map(|it| it.labels).unwrap_or_default();
     match extras.and_then(|it| it.novelty) {
-        Some(novelty) => verdict::of_change(report, novelty.verdict(report, labels), out)?,
+        Some(novelty) => verdict::with_sign(report, novelty.verdict(report, labels), out)?,
         None if report.stacks.is_empty() && extras.is_some() => {
-            verdict::of_change(report, Novelty::default().verdict(report, labels), out)?;
+            verdict::with_sign(report, Novelty::default().verdict(report, labels), out)?;
         }
         None => verdict::write(report, gaps, by_cause, out)?,
     }
-    next::write(report, extras, by_cause, out)
+    let commands = next::suggestions(report, extras, by_cause);
+    next::write(report, &commands, out)?;
+    if report.whole {
+        not_checked::human_with_all_names(gaps, report.width, out)
+    } else {
+        not_checked::brief(gaps, report.width, commands.is_empty(), out)
+    }
 }
 
 /// With more findings than this, notes are shown only in the full report.
@@ -127,7 +134,7 @@ fn info(report: CheckView, out: &mut dyn WriteColor) -> io::Result<()> {
             out.set_color(&finding::color(it.severity))?;
             write!(out, "{}", it.severity)?;
             out.reset()?;
-            writeln!(out, "{}", &text[it.severity.word().len()..])?;
+            Style::Prose.write_line(&text[it.severity.word().len()..], out)?;
             any = true;
         }
     }

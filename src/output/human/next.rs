@@ -7,36 +7,37 @@ use swarm_plan_core::plural;
 use termcolor::WriteColor;
 
 use crate::deployers::command::Command;
-use crate::output::human::{WIDTHS, causes, files};
+use crate::output::human::files;
+use crate::output::style::Style;
 use crate::output::{Again, CheckExtras, CheckView, Checked, escaped};
 use crate::repository::project::Evidence;
 use crate::rules::framework::diagnostic::{Diagnostic, Safety, Severity};
 use crate::rules::{self, id};
 
-/// From this number of errors on, a report offers a way to leave the old ones for later. A summary does so for any.
+/// From this number of errors on, a report offers a way to leave the old ones for later.
 const MANY_ERRORS: usize = 3;
 
-pub(super) fn write(
+/// A command, and what it is for.
+pub(super) struct Suggestion {
+    command: String,
+    purpose: String,
+}
+
+/// Returns the commands that help with a report, the most useful first. A summary is `by_cause`.
+pub(super) fn suggestions(
     report: CheckView,
     extras: Option<CheckExtras>,
     by_cause: bool,
-    out: &mut dyn WriteColor,
-) -> io::Result<()> {
-    let Some(again) = report.again else { return Ok(()) };
+) -> Vec<Suggestion> {
     let all = || report.stacks.iter().flat_map(|it| it.diagnostics);
-    let Some(worst) = all().map(|it| it.severity).max().filter(|it| *it >= report.least) else {
-        return Ok(());
+    let worst = all().map(|it| it.severity).max().filter(|it| *it >= report.least);
+    let (Some(again), Some(worst)) = (report.again, worst) else { return Vec::new() };
+    let mut commands = Vec::new();
+    let mut offer = |command: String, purpose: &str| {
+        commands.push(Suggestion { command, purpose: purpose.to_owned() })
     };
-    let mut commands: Vec<(String, String)> = Vec::new();
-    let mut offer = |command: String, what: &str| commands.push((command, what.to_owned()));
     // A second command could not read standard input again.
     if !again.paths.iter().chain(&again.options).any(|it| it == "-") {
-        if by_cause && report.stacks.len() == 1 {
-            offer(again.with(&["--show", "all"]), "show every finding");
-        } else if let Some(file) = worst_stack(report).filter(|_| by_cause) {
-            let one = Again { paths: vec![file], ..again.clone() };
-            offer(one.with(&[]), "show the findings of one stack");
-        }
         if let Some(files) = compose_project(report) {
             let command = Command::local("swarm-plan convert").arguments(files).to_string();
             offer(escaped(&command).into_owned(), "write a stack file for Swarm");
@@ -47,35 +48,46 @@ pub(super) fn write(
         if safe > 0 {
             offer(narrowed.with(&["--fix"]), &format!("fix {}", plural::count(safe, "finding")));
         }
-        if others > 0 && (safe == 0 || !by_cause) {
-            let what = format!("fix {}; needs review", plural::count(safe + others, "finding"));
-            offer(narrowed.with(&["--fix", "--unsafe-fixes"]), &what);
+        let errors = all().filter(|it| it.severity == Severity::Error).count();
+        if errors >= MANY_ERRORS && again.is_of_whole_repository() {
+            offer(again.with(&["--new"]), "report only what you add to the last commit");
+        }
+        if by_cause && report.stacks.len() == 1 {
+            offer(again.with(&["--show", "all"]), "show every finding");
+        } else if by_cause && let Some(file) = worst_stack(report) {
+            let one = Again { paths: vec![file], ..again.clone() };
+            offer(one.with(&[]), "show the findings of one stack");
+        }
+        if others > 0 {
+            let purpose = format!("fix {}; needs review", plural::count(safe + others, "finding"));
+            offer(narrowed.with(&["--fix", "--unsafe-fixes"]), &purpose);
         }
     }
-    let errors = all().filter(|it| it.severity == Severity::Error).count();
-    if (errors >= MANY_ERRORS || errors > 0 && by_cause) && again.is_of_whole_repository() {
-        offer(again.with(&["--new"]), "report only what you add to the last commit");
+    if let Some(first) = all().find(|it| it.severity == worst && rules::find(it.rule).is_some()) {
+        offer(format!("swarm-plan rules {}", first.rule), "explain a rule");
     }
-    let first = all().find(|it| it.severity == worst).map(|it| it.rule);
-    let most = causes::of(report, worst).first().map(|it| it.0);
-    if let Some(rule) = if by_cause { most } else { first }.filter(|it| rules::find(it).is_some()) {
-        offer(format!("swarm-plan rules {rule}"), "explain a rule");
-    }
-    if commands.is_empty() {
-        return Ok(());
-    }
-    writeln!(out, "\nNext:")?;
-    let longest = commands.iter().map(|it| it.1.len()).max().unwrap_or_default();
-    let room = report.width.min(WIDTHS.1).saturating_sub(4 + longest);
-    let widths = commands.iter().map(|it| it.0.chars().count());
-    let width = widths.filter(|it| *it <= room).max().unwrap_or_default();
-    for (command, what) in &commands {
-        // Never wrap a command, so that it can be copied.
-        if command.chars().count() > room {
-            writeln!(out, "  {command}\n      {what}")?;
+    commands
+}
+
+/// Writes the first command, or all of them in the full report. Each takes one line, so that it can be copied.
+pub(super) fn write(
+    report: CheckView,
+    commands: &[Suggestion],
+    out: &mut dyn WriteColor,
+) -> io::Result<()> {
+    const LEAD: &str = "Next: ";
+    let count = if report.whole { commands.len() } else { 1 };
+    for (index, Suggestion { command, purpose }) in commands.iter().take(count).enumerate() {
+        if index == 0 {
+            write!(out, "\n{LEAD}{command}")?;
         } else {
-            writeln!(out, "  {command:width$}  {what}")?;
+            write!(out, "{}{command}", " ".repeat(LEAD.len()))?;
         }
+        let purpose = format!("  {purpose}");
+        if LEAD.len() + command.chars().count() + purpose.len() <= report.width {
+            Style::Dim.write(&purpose, out)?;
+        }
+        writeln!(out)?;
     }
     Ok(())
 }

@@ -3,13 +3,16 @@
 
 use std::io;
 
+use indexmap::IndexSet;
 use swarm_plan_core::plural;
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
-use crate::output::human::{count, files, finding, is_brief, words};
+use crate::output::human::{count, files, is_brief, words};
+use crate::output::style::Style;
 use crate::output::{CheckView, Checked, Sign, escaped, not_checked, text};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::id;
 
 pub(super) fn write(
     report: CheckView,
@@ -24,32 +27,28 @@ pub(super) fn write(
         (true, false) => " (--show info)",
         _ => "",
     };
-    let (sign, color) = match worst(report) {
-        None => (Some(Sign::Works), finding::bold(Sign::Works.color())),
-        Some(worst) if by_stack => {
-            let sign = if worst == Severity::Error { Sign::Fails } else { Sign::Risk };
-            (Some(sign), finding::bold(sign.color()))
-        }
-        Some(worst) => (None, finding::color(worst)),
-    };
-    let lead = sign.map(|it| format!("{} ", it.sign())).unwrap_or_default();
-    out.set_color(&color)?;
     let text = text(report, by_stack, hint) + &not_checked::clause(gaps);
-    write!(out, "{}", words::wrapped(&lead, &text, report.text_width()))?;
-    out.reset()?;
-    writeln!(out)
+    let sign = match worst(report) {
+        None => Sign::Works,
+        Some(Severity::Error) => Sign::Fails,
+        Some(Severity::Warning) => Sign::Risk,
+        // Only `--fail-on` decides whether info passes.
+        Some(_) => {
+            return Style::Strong.write_line(&words::wrapped("", &text, report.text_width()), out);
+        }
+    };
+    with_sign(report, (sign, text), out)
 }
 
-/// Writes the verdict of a report about a change.
-pub(super) fn of_change(
+/// Writes a verdict after its sign.
+pub(super) fn with_sign(
     report: CheckView,
     (sign, text): (Sign, String),
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
-    out.set_color(&finding::bold(sign.color()))?;
-    write!(out, "{}", words::wrapped(&format!("{} ", sign.sign()), &text, report.text_width()))?;
-    out.reset()?;
-    writeln!(out)
+    sign.write(out)?;
+    write!(out, " ")?;
+    Style::Strong.write_line(&text::wrap_to(&escaped(&text), 2, 2, report.text_width()), out)
 }
 
 /// Returns the verdict without hints about command-line options.
@@ -72,6 +71,7 @@ fn text(report: CheckView, by_stack: bool, hint: &str) -> String {
         Some(_) if by_stack => of_stacks(report, &counts),
         Some(_) => format!("{} in {}{hint}", text::listed(&counts), place(report)),
     };
+    let text = text + &passed_secrets(report);
     let sum = |count: fn(&Checked) -> usize| report.stacks.iter().map(count).sum();
     let more = [
         (sum(|it| it.silenced.len()), "ignored by comments"),
@@ -80,6 +80,21 @@ fn text(report: CheckView, by_stack: bool, hint: &str) -> String {
     let more = more.into_iter().filter(|it: &(usize, _)| it.0 > 0);
     let more: Vec<_> = more.map(|(count, how)| format!("{count} {how}")).collect();
     if more.is_empty() { text } else { format!("{text}; {}", more.join(", ")) }
+}
+
+/// Returns the clause about secrets in the environment whose findings are only counted, or an empty string.
+fn passed_secrets(report: CheckView) -> String {
+    let all = report.stacks.iter().flat_map(|it| it.diagnostics);
+    match all
+        .filter(|it| {
+            it.rule == id::SECRET_FROM_VARIABLE && it.severity < report.least && !report.show.info
+        })
+        .count()
+    {
+        0 => String::new(),
+        1 => "; 1 secret is passed in the environment".to_owned(),
+        count => format!("; {count} secrets are passed in the environment"),
+    }
 }
 
 /// Returns a verdict such as `38 errors in 28 of 36 stacks, plus 55 warnings`.
@@ -106,7 +121,7 @@ fn counts<'a>(all: &(impl Iterator<Item = &'a Diagnostic> + Clone)) -> Vec<Strin
 /// Names the files if there is one stack, and otherwise counts the stacks. If the verdict is about
 /// problems, it also counts the stacks with findings.
 fn place(report: CheckView) -> String {
-    let [_] = report.stacks else {
+    let [stack] = report.stacks else {
         let found = report.stacks.iter().filter(|it| !it.diagnostics.is_empty()).count();
         let all = plural::count(report.stacks.len(), "stack");
         return if worst(report).is_none() || found == report.stacks.len() {
@@ -115,7 +130,16 @@ fn place(report: CheckView) -> String {
             format!("{found} of {all}")
         };
     };
-    let files = files(report, 0).into_iter().map(|it| match it.as_str() {
+    let mut files = files(report, 0);
+    // The findings can be in the inventory, an env file or a config.
+    let shown =
+        stack.diagnostics.iter().filter(|it| it.severity >= report.least || report.show.info);
+    let with_findings: IndexSet<_> =
+        shown.map(|it| &stack.sources.get(it.span.source).name).collect();
+    if with_findings.iter().any(|it| !files.contains(it)) {
+        files = with_findings.into_iter().cloned().collect();
+    }
+    let files = files.into_iter().map(|it| match it.as_str() {
         "-" | "<stdin>" => "standard input".to_owned(),
         _ => escaped(&it).into_owned(),
     });

@@ -2,9 +2,10 @@
 
 use std::io;
 
-use termcolor::{ColorSpec, WriteColor};
+use termcolor::WriteColor;
 
 use crate::output::signs::Sign;
+use crate::output::style::Style;
 use crate::output::text::{padded, wrap_to};
 use crate::output::{WIDTH, escaped};
 
@@ -31,13 +32,13 @@ impl Page<'_> {
     /// Writes a paragraph with every line indented by `indent` spaces.
     pub(in crate::output) fn line(&mut self, indent: usize, text: &str) -> io::Result<()> {
         let text = wrap_to(&escaped(text), indent, indent, self.prose());
-        writeln!(self.out, "{}{text}", " ".repeat(indent))
+        Style::Prose.write_line(&(" ".repeat(indent) + &text), self.out)
     }
 
     /// Like `line`, but indents the continuation lines by two more spaces.
     pub(in crate::output) fn entry(&mut self, indent: usize, text: &str) -> io::Result<()> {
         let text = wrap_to(&escaped(text), indent, indent + 2, self.prose());
-        writeln!(self.out, "{}{text}", " ".repeat(indent))
+        Style::Prose.write_line(&(" ".repeat(indent) + &text), self.out)
     }
 
     /// Writes a heading in bold.
@@ -61,7 +62,9 @@ impl Page<'_> {
     ) -> io::Result<()> {
         write!(self.out, "{}", " ".repeat(indent))?;
         sign.write(self.out)?;
-        writeln!(self.out, " {}", wrap_to(&escaped(text), indent + 2, indent + 2, self.prose()))
+        write!(self.out, " ")?;
+        Style::Prose
+            .write_line(&wrap_to(&escaped(text), indent + 2, indent + 2, self.prose()), self.out)
     }
 
     /// Writes the headline of a report.
@@ -87,15 +90,14 @@ impl Page<'_> {
             let name = padded(&escaped(name), width);
             let (column, below) = (indent + name.chars().count() + 2, indent + width + 2);
             let text = wrap_to(&escaped(text), column, below, self.prose());
-            writeln!(self.out, "{}{name}  {text}", " ".repeat(indent))?;
+            self.bold(&(" ".repeat(indent) + &name))?;
+            writeln!(self.out, "  {text}")?;
         }
         Ok(())
     }
 
     pub(in crate::output) fn bold(&mut self, text: &str) -> io::Result<()> {
-        self.out.set_color(ColorSpec::new().set_bold(true))?;
-        write!(self.out, "{text}")?;
-        self.out.reset()
+        Style::Strong.write(text, self.out)
     }
 
     /// Writes a table. If it does not fit, or the terminal is narrow, writes each row as a block of
@@ -110,16 +112,13 @@ impl Page<'_> {
         let heads: Vec<Cell> = table.heads.iter().map(|it| Cell::from(it.as_str())).collect();
         let heads = table.laid_out(&heads, &widths);
         let heads: String = heads.into_iter().map(|it| it.0 + &it.1).collect();
-        self.bold(heads.trim_end())?;
-        writeln!(self.out)?;
+        Style::Dim.write_line(heads.trim_end(), self.out)?;
         for row in &table.rows {
             let last = row.iter().rposition(|it| !it.text.is_empty()).map_or(0, |it| it + 1);
-            for (cell, (gap, text)) in row.iter().zip(table.laid_out(&row[..last], &widths)) {
+            for (column, (gap, text)) in table.laid_out(&row[..last], &widths).iter().enumerate() {
+                let usual = if column == 0 { Style::Strong } else { Style::Plain };
                 write!(self.out, "{gap}")?;
-                match cell.sign {
-                    Some(sign) => sign.color_text(&text, self.out)?,
-                    None => write!(self.out, "{text}")?,
-                }
+                row[column].sign.map_or(usual, Style::Sign).write(text, self.out)?;
             }
             writeln!(self.out)?;
         }
@@ -130,7 +129,7 @@ impl Page<'_> {
         for row in &table.rows {
             let mut cells = row.iter().zip(&table.heads);
             if let Some((first, _)) = cells.next() {
-                self.line(0, &first.text)?;
+                Style::Strong.write_line(&wrap_to(&first.text, 0, 0, self.prose()), self.out)?;
             }
             for (cell, head) in cells.filter(|it| !matches!(it.0.text.as_str(), "" | "-")) {
                 self.line(2, &format!("{}: {}", head.to_lowercase(), cell.text))?;

@@ -39,9 +39,10 @@ impl Overview<'_> {
             (_, [only]) if !only.report.is_empty() && only.loose.is_empty() => {
                 out.write_all(&only.report)
             }
-            (PlanFormat::Html, _) => html::write_several(
+            (PlanFormat::Html, _) => html::write_page(
                 &self.body(view),
                 &self.untouched(view).unwrap_or_default(),
+                &self.described(view).into_iter().flat_map(|it| &it.plan_data).collect::<Vec<_>>(),
                 &self.gaps().all,
                 out,
             ),

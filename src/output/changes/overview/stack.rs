@@ -12,6 +12,7 @@ use crate::deployers::command::{Command, SwarmSelection};
 use crate::output::changes::answer::{Answer, Content};
 use crate::output::changes::document::Document;
 use crate::output::changes::gaps::Gaps;
+use crate::output::changes::html::PlanData;
 use crate::output::changes::markdown::PlanText;
 use crate::output::changes::problem::Problem;
 use crate::output::changes::value::SecretFilter;
@@ -31,6 +32,8 @@ pub struct StackChange {
     /// The problems of its plan for a terminal, and its plan for a comment.
     pub(super) problems: Vec<u8>,
     pub(super) plan: PlanText,
+    /// Its plan for a page.
+    pub(super) plan_data: Option<PlanData>,
     /// Whether the command passes despite its problems.
     pub(super) is_excused: bool,
     /// Whether the change does nothing to it.
@@ -104,6 +107,7 @@ impl StackChange {
             report,
             problems: out.into_inner(),
             plan: PlanText::of(&answer, it.plan.filter(|_| format == PlanFormat::Markdown), view)?,
+            plan_data: if format == PlanFormat::Html { PlanData::of(it, &answer)? } else { None },
             is_untouched: it.review.is_untouched && !answer.content.problems.is_empty()
                 || has_only_old_risks(it, &answer.content),
             content: answer.content,
@@ -165,6 +169,7 @@ impl StackChange {
             report: Vec::new(),
             problems: Vec::new(),
             plan: PlanText::default(),
+            plan_data: None,
             is_excused: false,
             is_untouched: false,
             left: Vec::new(),

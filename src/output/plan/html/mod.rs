@@ -3,6 +3,7 @@
 
 mod map;
 
+use std::collections::BTreeMap;
 use std::io::{self, Write};
 
 use serde_json::{Value, json};
@@ -10,8 +11,9 @@ use swarm_plan_core::plan::Plan;
 use swarm_plan_core::plural::count;
 use termcolor::{NoColor, WriteColor};
 
+use crate::analysis::requests::Entrances;
 use crate::deployers::command::SwarmSelection;
-use crate::output::concern::{ShownConcern, verdict_word};
+use crate::output::concern::{Broken, ShownConcern, verdict_word};
 use crate::output::not_checked;
 use crate::output::plan::html::map::Map;
 use crate::output::plan::words::{self, Advice, ProblemText};
@@ -21,18 +23,7 @@ use crate::output::signs::Sign;
 const PAGE: &str = include_str!("page.html");
 pub(in crate::output) const STYLE: &str = include_str!("page.css");
 const MAP_STYLE: &str = include_str!("map.css");
-const SCRIPT: &str = concat!(
-    "\"use strict\";\n",
-    include_str!("elements.js"),
-    include_str!("view.js"),
-    include_str!("layout.js"),
-    include_str!("map.js"),
-    include_str!("failures.js"),
-    include_str!("nodes.js"),
-    include_str!("updates.js"),
-    include_str!("sections.js"),
-    include_str!("page.js")
-);
+const SCRIPT: &str = include_str!("page.js");
 
 /// The content of the page for one swarm.
 pub(in crate::output) struct SwarmPage {
@@ -48,6 +39,33 @@ pub(in crate::output) struct SwarmPage {
 }
 
 impl SwarmPage {
+    /// The functions that build the sections of a page.
+    pub(in crate::output) const SECTIONS_SCRIPT: &str = concat!(
+        "\"use strict\";\n",
+        include_str!("elements.js"),
+        include_str!("view.js"),
+        include_str!("layout.js"),
+        include_str!("map.js"),
+        include_str!("failures.js"),
+        include_str!("nodes.js"),
+        include_str!("updates.js"),
+        include_str!("sections.js"),
+    );
+
+    /// Returns the `plan` and the `answer` that the sections need on the page of a diff.
+    pub(in crate::output) fn data_of_diff(
+        plan: &Plan,
+        swarm: &SwarmSelection,
+        entrances: &Entrances,
+        broken: &BTreeMap<String, Broken>,
+    ) -> io::Result<Value> {
+        let extras = Some(PlanExtras { broken, ..PlanExtras::of_diff(plan, entrances) });
+        let mut document = NoColor::new(Vec::new());
+        json::write(plan, swarm, extras, &mut document)?;
+        let document: Value = serde_json::from_slice(document.get_ref())?;
+        Ok(json!({ "plan": document, "answer": answer(plan, swarm, extras) }))
+    }
+
     pub(in crate::output) fn new(
         plan: &Plan,
         swarm: &SwarmSelection,
@@ -106,7 +124,7 @@ pub(in crate::output) fn write_pages(
         match name {
             "title" => write!(out, "{}", escaped(&title))?,
             "style" => write!(out, "{STYLE}{MAP_STYLE}")?,
-            "script" => write!(out, "{SCRIPT}")?,
+            "script" => write!(out, "{}{SCRIPT}", SwarmPage::SECTIONS_SCRIPT)?,
             // Escape `<`, so that a name cannot close the enclosing script element.
             "data" => write!(out, "{}", data.replace('<', "\\u003c"))?,
             "answer" => write!(out, "{}", answers.replace('<', "\\u003c"))?,

@@ -1,0 +1,35 @@
+// Adds the plan of each stack to the page of a diff: what cannot be placed, the timeline, and the nodes after the deploy.
+
+/** The updates that this deploy starts. The simulation assumes that new tasks work, so the `failing` services are only named. */
+function timelineSection(view, restarting, failing) {
+  // If a service has an unknown value, the plan has its update only as the next one.
+  const update = view.plan.update.filter((it) => restarting.includes(it.service) && !failing.includes(it.service)).map((it) => ({ ...it, deploy: true }));
+  const { element } = buildUpdates({ ...view, answer: { ...view.answer, order: null }, plan: { ...view.plan, update } });
+  if (!element) return null;
+  element.open = true;
+  element.querySelector("h2").textContent = "Timeline";
+  const names = restarting.filter((it) => failing.includes(it));
+  if (names.length) element.firstChild.after(make("p", { class: "note bad" }, `Not drawn, because the update fails: ${few(names)}`));
+  return element;
+}
+
+/** The other sections of the plan, folded into one. */
+function outcomeSection(view, stops) {
+  const choose = (lost) => nodes.show(lost);
+  const nodes = view.plan.nodes.length ? buildNodes(view, choose) : null;
+  nodes?.show(null);
+  return section({ id: "outcome", title: stops ? "If the deploy did not stop" : "After the deploy", hint: "where the tasks run, and what if a node fails" },
+    stops ? problemsSection(view) : null, servicesSection(view, null), nodes?.element, pendingSection(view),
+    failuresSection(view, (it) => { choose(it); reveal(nodes.element); }),
+    placementSection(view), addressesSection(view), capacitySection(view), quorumSection(view));
+}
+
+(() => {
+  const stacks = JSON.parse(document.getElementById("data").textContent);
+  for (const { plan, answer, label, stops, restarting, failing } of stacks) {
+    const view = viewOf(plan, answer, null);
+    const sections = [!stops && problemsSection(view), !stops && timelineSection(view, restarting, failing), outcomeSection(view, stops)].filter(Boolean);
+    if (stacks.length > 1) for (const it of sections) it.querySelector("h2").append(`: ${label}`);
+    document.getElementById("plans").append(...sections);
+  }
+})();

@@ -1,0 +1,20 @@
+# Below the verdict, each kind of gap takes one line of a terminal, and one line has a command. `-v` has the rest.
+. "$LIB/lib.sh"
+put stack.yml <<'END'
+services:
+  web:
+    image: example/web:1.4
+    labels: {public: true}
+    command: ${THE_FIRST_OF_THE_LONG_NAMES} ${THE_SECOND} ${THE_THIRD} ${THE_VERY_LAST}
+    secrets: [the_long_name_of_a_database_password]
+    deploy: {placement: {constraints: [node.labels.disk == ssd]}}
+secrets:
+  the_long_name_of_a_database_password: {external: true}
+END
+echo 'docker stack deploy -c stack.yml shop' | put deploy.sh
+export COLUMNS=80
+run check; says '✗ 1 error'; once 'swarm-plan '; lacks THE_VERY_LAST
+gaps=$(sed '1,/^Not checked:/d' <<< "$out")
+[ "$(grep -c . <<< "$gaps")" = 3 ] || fail 'three kinds of gaps do not take three lines'
+! grep -E '.{81}' <<< "$gaps" || fail 'a line is too long'
+run check -v; says 'check --fix.*swarm-plan rules.*nodes export.*THE_VERY_LAST'

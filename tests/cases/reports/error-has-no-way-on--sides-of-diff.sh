@@ -1,0 +1,13 @@
+# A side that `diff` does not take in this form gets the form that works.
+. "$LIB/lib.sh"
+echo 'services: {web: {image: "example/web:1.4"}}' | put stack.yml
+echo 'docker stack deploy -c stack.yml shop' | put deploy.sh
+commit
+git tag v1
+sed -i 's/1\.4/1.5/' stack.yml; commit; git tag v2
+run diff v1 v2; exits 2; says 'check out `v2`, and run `swarm-plan diff v1`'
+run diff v1:stack.yml stack.yml; exits 2; says '`swarm-plan diff v1`'
+git tag shop
+run diff v1 shop; exits 0; says '1\.4 → 1\.5'
+run diff --detailed-exitcode; exits 2; says '`--exit-code`'
+run plan --inventory nodes.yml; exits 2; says '`--nodes FILE`'

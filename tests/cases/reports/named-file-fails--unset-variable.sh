@@ -1,0 +1,6 @@
+# A file that fails only if it is named says why.
+. "$LIB/lib.sh"
+echo 'services: {web: {image: "example/web:${TAG}"}}' | put stack.yml
+run check .; exits 0
+run check stack.yml; exits 1; says 'file that you named, so only the variables of this shell count'
+run check --strict; exits 1; lacks 'you named'
