@@ -2,7 +2,7 @@
 # Tests each installation method in a fresh directory, and checks a stack with the installed program.
 #
 # Part 1 follows the README in a clone, like a new user, without any swarm-plan package. Part 2 builds the
-# release packages, and runs the commands in docs/install.md against them instead of published packages.
+# release packages, and runs the commands of their README against them instead of published packages.
 # The program is compiled once, and without optimizations. `.ci/run all` also builds it from the packaged crates.
 set -euo pipefail
 project=$(cd "$(dirname "$0")/.." && pwd)
@@ -73,11 +73,12 @@ commit() {
     git commit --quiet -m "$2" > "$work/log" 2>&1 && got=passes || got=blocked
     [ "$got" = "$1" ] || fail "the hook: $2: $got"
 }
-# Follows the README to set up the hook in a new repository, and tests it. Arguments: NAME HOOK-REPOSITORY
+# Follows the README to set up the hook that installs its own program, and tests it. Arguments: NAME HOOK-REPOSITORY
 hook() {
     cd "$(mktemp -d -p "$work")" && git init --quiet
-    block "$work/clone/README.md" "## Check every commit" yaml | sed "s|repo: .*|repo: file://$2|" > .pre-commit-config.yaml
-    timed "$1" env PATH="$work/tools/bin:$PATH" PIP_NO_INDEX=1 sh -ec "$(block "$work/clone/README.md" "## Check every commit" sh)"
+    block "$work/clone/README.md" "## Check every commit" yaml | sed "s|repo: .*|repo: file://$2|; s/swarm-plan-system/swarm-plan/" > .pre-commit-config.yaml
+    timed "$1" env PATH="$work/tools/bin:$PATH" PIP_NO_INDEX=1 sh -ec "$(block "$work/clone/README.md" "## Check every commit" sh)
+        pre-commit install-hooks"
     echo "read me" > readme.txt
     commit passes "a commit without a stack"
     echo one > site.conf
@@ -176,7 +177,8 @@ registry=$!
 until [ -s "$work/registry" ]; do kill -0 "$registry" && sleep 0.1 || exit 1; done
 npm=(env "npm_config_registry=$(cat "$work/registry")" "npm_config_prefix=$work/npm" "npm_config_cache=$work/cache")
 
-block "$project/docs/install.md" "## From a published release" sh > "$work/commands"
+python3 "$project/.ci/readme.py" > "$work/published.md"
+block "$work/published.md" "## Install and run" sh > "$work/commands"
 while IFS= read -r line; do
     case $line in
     "pip install "*)
@@ -189,8 +191,8 @@ while IFS= read -r line; do
         main_job "$line" "$work/npm/bin/swarm-plan"
         manual "$line" "$work/npm"
         ;;
-    "cargo binstall "*) echo "not tried, because it downloads a published release: $line" ;;
-    *) echo "docs/install.md has a command that is not tried: $line" >&2; exit 1 ;;
+    "cargo install "*) echo "not tried, because it downloads a published release: $line" ;;
+    *) echo "the published README has a command that is not tried: $line" >&2; exit 1 ;;
     esac
 done < "$work/commands"
 main_job "npx swarm-plan" "${npm[@]}" npm_config_yes=true npx swarm-plan

@@ -40,7 +40,6 @@ def published(about):
     if not found:
         sys.exit("README.md has no section `Install and run` with a code block")
     text = re.sub(r"repo: /path/to/swarm-plan.*", f"repo: {repository}", text)
-    text = re.sub(r" +# compiles swarm-plan.*", "", text)
 
     def absolute(link):
         path = "README.md" + link[1] if link[1].startswith("#") else link[1]
