@@ -78,7 +78,7 @@ fn destructive_remedies_of_explain_name_their_cost() {
 
 /// The rules that a repair may trigger, each with the words by which a help announces that.
 const ANNOUNCEMENTS: &[(&str, &[&str])] = &[
-    ("data-left-behind", &["copy the data", "dump the data", "save the data"]),
+    ("data-left-behind", &["copy the data", "dump the data", "migrate it", "save the data"]),
     ("service-mode-changed", &["has to be removed"]),
     ("orphaned-service", &["keeps running", "stays in the swarm", "service rm"]),
     ("config-content-changed", &["new name"]),

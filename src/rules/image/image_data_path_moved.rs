@@ -38,8 +38,10 @@
 //!
 //! docker-library/postgres#1259.
 
+use swarm_plan_core::image::Known;
 use swarm_plan_core::image::repository;
 use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::built::unchanged_copy;
@@ -63,25 +65,29 @@ pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some(known) = known(service) else { return };
     let Some(path) = known.data() else { return };
-    let former = known.product.data.iter().map(|it| it.1).take_while(|it| *it != path);
-    for mount in &service.volumes {
-        let Some(target) = &mount.target else { continue };
+    for target in refused_targets(service, &known) {
         let target_path = target.value.trim_end_matches('/');
-        let is_set = service.environment.iter().any(|it| it.name.value == "PGDATA");
-        if known.product.speaks == "PostgreSQL"
-            && !is_set
-            && former.clone().any(|it| it == target_path)
-        {
-            let name = service.image.as_ref().map_or("", |it| repository(&it.value));
-            let version = known.major().unwrap_or(18);
-            let at = code(target_path);
-            let message = format!("PostgreSQL {version} does not start with a volume at {at}");
-            let finding = found.draft().assuming(unchanged_copy(service)).report(target, message);
-            if known.major().is_none() {
-                let name = code(name);
-                finding.note(format!("{name} without a version is PostgreSQL 18 or newer."));
-            }
-            finding.help(format!("use the version that wrote the data; to upgrade, dump the data, and load it into a volume at {}", code(path)));
+        let name = service.image.as_ref().map_or("", |it| repository(&it.value));
+        let version = known.major().unwrap_or(18);
+        let at = code(target_path);
+        let message = format!("PostgreSQL {version} does not start with a volume at {at}");
+        let finding = found.draft().assuming(unchanged_copy(service)).report(target, message);
+        if known.major().is_none() {
+            let name = code(name);
+            finding.note(format!("{name} without a version is PostgreSQL 18 or newer."));
         }
+        finding.help(format!("use the version of the data, or migrate it to {}", code(path)));
     }
+}
+
+/// Returns the targets of the mounts with which this version of a program does not start.
+pub(super) fn refused_targets<'a>(service: &'a Service, known: &Known) -> Vec<&'a Text> {
+    let is_set = service.environment.iter().any(|it| it.name.value == "PGDATA");
+    let Some(path) = known.data() else { return Vec::new() };
+    if known.product.speaks != "PostgreSQL" || is_set {
+        return Vec::new();
+    }
+    let former = known.product.data.iter().map(|(_, path)| *path).take_while(|it| *it != path);
+    let targets = service.volumes.iter().filter_map(|it| it.target.as_ref());
+    targets.filter(|target| former.clone().any(|it| it == target.trim_end_matches('/'))).collect()
 }

@@ -54,6 +54,7 @@ use swarm_plan_core::plan::diff::{Diff, Object};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::image::image_data_path_moved::refused_targets;
 use crate::rules::mounts::data_mount;
 use crate::rules::services;
 
@@ -85,6 +86,12 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         let old = field.old.as_ref().and_then(|it| it.as_str()).unwrap_or_default();
         let new = services::image(service).map_or("", |it| it.value.as_str());
         let Some(Jump { from: was, to: is, skipped }) = jump(old, new) else { continue };
+        // A version that does not start with these mounts has written no data.
+        if swarm_plan_core::image::known(old)
+            .is_some_and(|old| !refused_targets(service, &old).is_empty())
+        {
+            continue;
+        }
         let product = known.title();
         let Some(span) = field.span.or(change.span) else { continue };
         // A copy in a private registry may migrate the data itself.

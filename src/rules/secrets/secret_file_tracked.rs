@@ -78,7 +78,7 @@ fn check(stack: &Stack, found: &mut Findings) {
                         code(&secret.name.value)
                     ),
                 )
-                .note("The history of the repository keeps the old secret.")
+                .note("The history of the repository keeps the old secret. Change it also where it is checked, such as in the database.")
                 .help(format!(
                     "create a secret with a new value and a new name, declare it with that `name` and `external: true` instead of `file`, and run {}",
                     advice(&format!("git rm --cached {}", argument(&path)))
