@@ -84,7 +84,32 @@ const ANNOUNCEMENTS: &[(&str, &[&str])] = &[
     ("config-content-changed", &["new name"]),
     ("network-change-ignored", &["new name"]),
     ("volume-options-frozen", &["new name"]),
+    ("secret-content-changed", &["new name"]),
     ("secret-file-tracked", &["out of Git"]),
+    ("route-removed", &["remove the router"]),
+    ("traefik-name-unconfirmed", &["check its name"]),
+];
+
+/// The warnings that `diff` has for a repair although no help announces them, each with the repaired rules.
+const UNANNOUNCED: &[(&str, &[&str])] = &[
+    // The repository does not show which value the variable had in the last deploy.
+    (
+        "change-effect-unknown",
+        &[
+            "change-effect-unknown",
+            "dotenv-not-loaded",
+            "env-line-misread",
+            "required-variable-missing",
+            "unescaped-dollar",
+            "unset-variable",
+            "variable-not-passed",
+            "variable-type",
+        ],
+    ),
+    // A pattern that matched no request counts as an address.
+    ("route-removed", &["traefik-rule-invalid"]),
+    // A script that waits still takes the stack down.
+    ("stack-removed-before-deploy", &["stack-removed-before-deploy"]),
 ];
 
 /// Returns the files of a repository that deploys an example, by their names.
@@ -199,7 +224,10 @@ fn a_repair_adds_only_what_its_help_announces() {
                     .flat_map(|(_, words)| *words);
                 if words.any(|it| help.contains(it)) {
                     announced += 1;
-                } else {
+                } else if !UNANNOUNCED
+                    .iter()
+                    .any(|(rule, repaired)| added["rule"] == *rule && repaired.contains(&id))
+                {
                     wrong.push(format!(
                         "{id} ({help}) adds {}: {}",
                         added["rule"],

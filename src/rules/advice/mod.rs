@@ -61,6 +61,8 @@ pub(crate) enum Action<'a> {
     EditVolume,
     /// Change a file that may be a config.
     EditConfig,
+    /// Change the content of a config or a secret.
+    EditContent(Object),
     /// Change `deploy.mode`.
     ChangeMode,
     /// Run a service on every node.
@@ -113,6 +115,7 @@ impl Action<'_> {
             Self::EditNetwork => losses.push(Loss::Name(Object::Network)),
             Self::EditVolume => losses.push(Loss::Name(Object::Volume)),
             Self::EditConfig => losses.push(Loss::Name(Object::Config)),
+            Self::EditContent(object) => losses.push(Loss::Name(*object)),
             Self::ChangeMode => losses.push(Loss::Mode),
             Self::RunEverywhere(service) => {
                 losses.extend((!may_be_global(service)).then_some(Loss::Mode))

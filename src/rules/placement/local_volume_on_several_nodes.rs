@@ -46,6 +46,7 @@ use swarm_plan_core::image::Kind;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 
+use crate::rules::advice::{Action, Workload};
 use crate::rules::amounts::nodes_named;
 use crate::rules::constraints::has_unknown_constraint;
 use crate::rules::framework::assumption::Assumption;
@@ -89,7 +90,8 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
         volume,
         format!("{} is a separate volume on each of {} nodes", code(&volume.value), nodes.len()),
     );
-    finding
-        .note(format!("The constraints allow {names}."))
-        .help("add a constraint that only the node with the data meets");
+    finding.note(format!("The constraints allow {names}.")).help(
+        Action::Move(Workload::of(service, deployment.stack))
+            .advise("add a constraint that only the node with the data meets"),
+    );
 }

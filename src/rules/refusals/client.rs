@@ -8,6 +8,7 @@ use swarm_plan_core::value::{cpus, env_file, mount, shlex};
 use swarm_plan_core::yaml::Correction;
 
 use crate::deployers::command::Command;
+use crate::rules::advice::Action;
 use crate::rules::fixes::drop_version;
 use crate::rules::framework::diagnostic::{Edit, Fix};
 use crate::rules::framework::edit::Patch;
@@ -191,7 +192,7 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
                 let message =
                     format!("the {word} file is empty, and Swarm refuses an empty {word}");
                 let help = match object { Object::Config => "add content, at least a line break", _ => "write the secret into the file and keep that out of Git, or remove the secret" };
-(*size == 0).then(|| words(message, help))
+(*size == 0).then(|| words(message, Action::EditContent(*object).advise(help)))
             });
             reporter.emit_with(large, |_| files::size(*object, *size));
         }

@@ -146,6 +146,7 @@ pub(super) fn size(object: Object, size: u64) -> Option<Words> {
         }
         _ => (SECRET_LIMIT, "make the file smaller, or split it"),
     };
+    let help = || Action::EditContent(object).advise(help);
     if size >= limit {
         // Rounded sizes would look equal just above the limit.
         let message = if shown(size) == shown(limit) {
@@ -153,7 +154,7 @@ pub(super) fn size(object: Object, size: u64) -> Option<Words> {
         } else {
             format!("the {word} file is {}, but must be smaller than {}", shown(size), shown(limit))
         };
-        return Some(words(message, help));
+        return Some(words(message, help()));
     }
     (object == Object::Config && size > DOCUMENTED_LIMIT).then(|| {
         words(
@@ -161,7 +162,7 @@ pub(super) fn size(object: Object, size: u64) -> Option<Words> {
                 "the config file is {} KB, more than the 500 KB that Docker documents",
                 size.div_ceil(1000)
             ),
-            Action::EditConfig.advise(help),
+            help(),
         )
         .note("Swarm refuses a config of 1024 KB or more, and up to Docker 20.10.14 one of 512 KB.")
         .mild(true)

@@ -78,7 +78,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
                         code(router.name())
                     ),
                 )
-                .help("use the entry point with TLS, such as `websecure`, or redirect to it");
+                .help("use the entry point with TLS, such as `websecure`, or redirect to it; check its name in Traefik's options");
         }
     }
 }

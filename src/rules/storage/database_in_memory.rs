@@ -44,6 +44,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::{Mount, text};
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::{holds, volume};
@@ -75,7 +76,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
                 format!("the data in {} is lost when the task stops", code(&target.value)),
             )
             .note("A `tmpfs` is memory of the node. It is empty at each start.")
-            .help("use a volume on disk");
+            .help(Action::AddVolume.advise("use a volume on disk"));
     }
 }
 

@@ -36,7 +36,7 @@
 //! services:
 //!   web:
 //!     image: nginx:1.27
-//!     volumes: ["/home/deploy/data:/data"]
+//!     volumes: ["/home/ben/data:/data"]
 //! ```
 //!
 //! ## Source
