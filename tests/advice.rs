@@ -199,7 +199,7 @@ fn a_repair_adds_only_what_its_help_announces() {
             let mut before = good.case.clone();
             match &bad.file {
                 Some(file) if bad.file == good.file => {
-                    before.put(file, bad.text.clone().into_bytes())
+                    before.put(file, bad.text.clone().into_bytes());
                 }
                 _ => before = bad.case.clone(),
             }

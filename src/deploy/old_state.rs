@@ -250,19 +250,11 @@ fn secrets(inputs: &Inputs, sources: &Sources, stack: &Stack, depth: Depth) -> H
 fn remove_impossible(specs: &mut Specs, stack: &Stack) {
     for problem in stack.problems.iter().filter(|it| it.refusal.is_some()) {
         match &problem.fact {
-            Fact::FileSize { size, .. } => {
-                specs
-                    .secrets
-                    .retain(|it| it.data.len() as u64 != *size || validate::secret(it).is_empty());
-                specs
-                    .configs
-                    .retain(|it| it.data.len() as u64 != *size || validate::config(it).is_empty());
-            }
             Fact::Refused { reason: Refusal::Subnet { .. }, .. } => {
-                specs.networks.retain(|_, it| validate::network(it).is_empty())
+                specs.networks.retain(|_, it| validate::network(it).is_empty());
             }
             Fact::Refused { reason: Refusal::ServiceName(_), .. } => {
-                specs.services.retain(|key, _| problem.service.as_ref() != Some(key))
+                specs.services.retain(|key, _| problem.service.as_ref() != Some(key));
             }
             _ => {}
         }

@@ -95,7 +95,7 @@ impl Action<'_> {
                 losses.extend(service.data_in_task().or_else(|| service.data_of_unpinned()));
             }
             Self::Prune(stack) => {
-                losses.extend(stack.unknown.namesake.clone().map(Loss::ServicesOf))
+                losses.extend(stack.unknown.namesake.clone().map(Loss::ServicesOf));
             }
             Self::Restart(service) => losses.extend(service.data_of_unpinned()),
             Self::RollBack { service, rollback } => {
@@ -118,7 +118,7 @@ impl Action<'_> {
             Self::EditContent(object) => losses.push(Loss::Name(*object)),
             Self::ChangeMode => losses.push(Loss::Mode),
             Self::RunEverywhere(service) => {
-                losses.extend((!may_be_global(service)).then_some(Loss::Mode))
+                losses.extend((!may_be_global(service)).then_some(Loss::Mode));
             }
             Self::LeaveStack => losses.push(Loss::Orphan),
             Self::RemoveStack => losses.push(Loss::Stack),
