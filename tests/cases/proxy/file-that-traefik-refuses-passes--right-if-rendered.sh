@@ -4,7 +4,7 @@ site
 sed -i 's/:80/:${PORT}/' traefik.yml
 only_error traefik-value-invalid
 commit
-for step in 'envsubst < traefik.yml > new.tmp; mv new.tmp traefik.yml' 'sed -i "s/..PORT./80/" traefik.yml'; do
+for step in 'envsubst < traefik.yml > new.tmp; mv new.tmp traefik.yml' 'sed -i "s/..PORT./80/" traefik.yml' 'fillout traefik.yml'; do
     { echo "$step"; git show HEAD:deploy.sh; } > deploy.sh
     run check; exits 0; lacks 'does not replace'
 done

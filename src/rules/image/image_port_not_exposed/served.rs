@@ -127,7 +127,10 @@ pub(super) fn check_dashboard(service: &Named<Service>, stack: &Stack, found: &m
                 target.place,
                 format!("Traefik does not serve its dashboard on port {DASHBOARD}"),
             )
-            .note("It does so only with `--api.insecure`, which has no login.")
+            .note(format!(
+                "It does so only with {}, which has no login.",
+                proxy.form.name("api.insecure")
+            ))
             .help("use a router for `api@internal` with a login instead of this port")
             .at_least(Severity::Warning);
     }

@@ -12,10 +12,10 @@
 //! - 28.2.2 loses connections between nodes in some swarms. This is an info.
 //! - 29.6.2 to 29.7.2 can forget the names of services after a node was briefly unreachable. This is an info.
 //!   Earlier releases of Docker 29 were not tested.
-//! - 29.8 does not let a task reach a port of the routing mesh at the address of its own node.
+//! - 29.8 does not let a task reach a port of the routing mesh at the address of its own node. Behind ufw, nor does 29.9.
 //! - 29.8 and newer refuse the network name `container`.
-//! - 29.8.0 and 29.8.1 let users of a node forge traffic in an encrypted network, and 29.8 can send some of its packets
-//!   in plain text. Both are info. Earlier releases were not checked.
+//! - In an encrypted network, releases before 25.0.19 and from 26 to 29.8.1 let users of a node forge traffic. Before
+//!   29.9.3, firewalld can remove its rules, and 29.8 can send packets in plain text. These are info.
 //!
 //! ## Example
 //!
@@ -38,20 +38,22 @@
 //!
 //! ## Fix
 //!
-//! Update Docker on the node:
+//! Update Docker on the nodes:
 //!
 //! ```yaml nodes.yml good
 //! nodes:
-//!   m1: {role: manager, engine: 28.5.2}
-//!   m2: {role: manager, engine: 28.5.2}
-//!   m3: {role: manager, engine: 29.2.1}
+//!   m1: {role: manager, engine: 29.9.3}
+//!   m2: {role: manager, engine: 29.9.3}
+//!   m3: {role: manager, engine: 29.9.3}
 //! ```
 //!
 //! ## Source
 //!
 //! In the order of the list: moby/moby#51798 and commit 51664a25d7; commit 9ec65542a0; commits a7cf7eac0a and
-//! 898a7d799e; moby/moby#50129 and moby/moby#50169; moby/moby#53141; moby/moby#53713; moby/moby#51973;
-//! CVE-2026-92542 and moby/moby#53420. The last three entries are from the release notes; these Engines were not run.
+//! 898a7d799e; moby/moby#50129 and moby/moby#50169; moby/moby#53141; moby/moby#53713 and
+//! moby/moby#54006; moby/moby#51973;
+//! CVE-2026-92542, CVE-2026-115538 and moby/moby#53420. The last three entries are from release notes and CVE records;
+//! these Engines were not run.
 
 mod table;
 

@@ -1,5 +1,5 @@
 //! The known faults of Docker Engine. Checked on 2026-12-26 against the tags of moby/moby up to 29.7.2, and
-//! against the release notes up to 29.9.0.
+//! against the release notes up to 29.9.0. Later repairs are from CVE records and the notes of 29.10.
 
 use std::ops::RangeInclusive;
 
@@ -88,8 +88,16 @@ pub(super) const FAULTS: &[Fault] = &[
         feature: Feature::CallThroughOwnNode,
         severity: Severity::Warning,
         effect: "does not let its own tasks reach this port of the routing mesh",
-        help: "update Docker to 29.9 or newer, or call the service by its name",
+        help: "update Docker to 29.10 or newer, or call the service by its name",
         source: "moby/moby#53713",
+    },
+    Fault {
+        versions: &[Version(29, 9, 0)..=Version(29, 9, u32::MAX)],
+        feature: Feature::CallThroughOwnNode,
+        severity: Severity::Info,
+        effect: "blocks calls of its tasks to this port of the routing mesh if the node runs ufw",
+        help: "update Docker to 29.10 or newer, or call the service by its name",
+        source: "moby/moby#54006",
     },
     Fault {
         versions: &[Version(29, 8, 0)..=Version(u32::MAX, 0, 0)],
@@ -99,21 +107,33 @@ pub(super) const FAULTS: &[Fault] = &[
         help: "choose another name",
         source: "moby/moby#51973",
     },
-    // The release notes do not say since when the next two exist.
     Fault {
-        versions: &[Version(29, 8, 0)..=Version(29, 8, 1)],
+        versions: &[Version(0, 0, 0)..=Version(25, 0, 18), Version(26, 0, 0)..=Version(29, 8, 1)],
         feature: Feature::Encryption,
         severity: Severity::Info,
         effect: "lets users of a node forge traffic in an encrypted network",
-        help: "update Docker to 29.8.2 or newer",
+        help: "update Docker to 29.9.3 or newer",
         source: "CVE-2026-92542",
     },
+    Fault {
+        // It is in all earlier releases too. Those have the fault above, with the same remedy.
+        versions: &[
+            Version(25, 0, 19)..=Version(25, 0, u32::MAX),
+            Version(29, 8, 2)..=Version(29, 9, 2),
+        ],
+        feature: Feature::Encryption,
+        severity: Severity::Info,
+        effect: "can lose the firewall rules of an encrypted network if the node runs firewalld",
+        help: "update Docker to 29.9.3 or newer",
+        source: "CVE-2026-115538",
+    },
+    // The release notes do not say since when this one exists.
     Fault {
         versions: &[Version(29, 8, 0)..=Version(29, 8, u32::MAX)],
         feature: Feature::Encryption,
         severity: Severity::Info,
         effect: "can send packets of an encrypted network in plain text after an error",
-        help: "update Docker to 29.9 or newer",
+        help: "update Docker to 29.9.3 or newer",
         source: "moby/moby#53420",
     },
 ];
