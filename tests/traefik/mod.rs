@@ -79,18 +79,19 @@ impl Edited {
         // The first flag makes Traefik ignore all variables.
         let is_of_source =
             text.contains("its command has options") && self.changed.contains("command:");
-        // Traefik has no word for a provider that is missing.
-        let is_of_lack = text.contains("no provider") && evidence.contains("providers");
         is_at_edit
-            || is_of_lack
             || is_of_source
             || quoted.any(|it| it.split("name.").all(|it| evidence.contains(it)))
     }
 }
 
-fn is_of_unread_labels(finding: &Value) -> bool {
-    finding["rule"] == "service-labels-wrong-level"
-        || finding["rule"] == "traefik-without-swarm-mode"
+/// Whether the site is down, and all errors say that Traefik does not read its labels.
+fn loses_unread_labels(edit: &Recording, findings: &[Value]) -> bool {
+    let rules = ["service-labels-wrong-level", "traefik-without-swarm-mode"];
+    let mut errors = findings.iter().filter(|it| it["severity"] == "error").peekable();
+    [":443/: ['404']", ":443/: ['no answer']"].iter().any(|it| edit.message.contains(it))
+        && errors.peek().is_some()
+        && errors.all(|it| rules.iter().any(|rule| it["rule"] == *rule))
 }
 
 #[test]
@@ -122,12 +123,7 @@ fn findings_agree_with_real_traefik() {
                 ("fault", _) if new.is_empty() => "is not reported",
                 ("valid", _) if !new.is_empty() => "is valid",
                 // Traefik says nothing about labels that it never reads.
-                (_, "misroutes")
-                    if edit.message.starts_with(":443/: ['404']")
-                        && new.iter().all(is_of_unread_labels) =>
-                {
-                    continue;
-                }
+                (_, "misroutes") if loses_unread_labels(edit, &new) => continue,
                 (_, "accepts" | "misroutes") if has_error => "is no certain outage",
                 _ if !new.iter().all(|it| edited.explains(it, edit)) => {
                     "has a finding about something else"

@@ -6,7 +6,7 @@
 //! mistake or an unknown key in a file of routes, it loads no file of that directory.
 //!
 //! - A file of routes is a Go template, also in its comments.
-//! - If a script or the container may rewrite the file, this is at most a warning.
+//! - If a script or the container can rewrite the file, this is at most a warning.
 //!
 //! ## Example
 //!

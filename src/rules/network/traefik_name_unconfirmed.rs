@@ -1,4 +1,4 @@
-//! Traefik may not have a name that the change starts to use.
+//! Traefik might not have a name that the change starts to use.
 //!
 //! ## Why
 //!
@@ -55,7 +55,7 @@ use crate::rules::traefik::unconfirmed::report;
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-name-unconfirmed",
-    summary: "Traefik may not have a name that the change starts to use",
+    summary: "Traefik might not have a name that the change starts to use",
     group: Group::Network,
     severity: Severity::Warning,
     preset: Preset::Default,

@@ -84,7 +84,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     } else if lacks_flag {
         (
             "it does not get the flags of the service",
-            "repeat `--ping` after `healthcheck`, with the flags for its entry point".to_owned(),
+            "add `--ping` after `healthcheck`, with the flags for its entry point".to_owned(),
         )
     } else {
         return;
@@ -96,6 +96,6 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     found
         .draft()
         .assuming_if(!is_certain || !proxy.is_known(), Assumption::Likely)
-        .report(place, format!("Traefik's health check always fails, because {reason}"))
+        .report(place, format!("the health check of Traefik always fails, because {reason}"))
         .help(help);
 }

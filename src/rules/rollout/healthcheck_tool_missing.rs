@@ -11,6 +11,7 @@
 //! services:
 //!   proxy:
 //!     image: traefik:v3.3
+//!     command: [--ping]
 //!     healthcheck:
 //!       test: [CMD, curl, -fsS, "http://localhost:8080/ping"]
 //! ```
@@ -23,6 +24,7 @@
 //! services:
 //!   proxy:
 //!     image: traefik:v3.3
+//!     command: [--ping]
 //!     healthcheck:
 //!       test: [CMD, traefik, healthcheck, --ping]
 //! ```

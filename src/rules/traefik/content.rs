@@ -157,7 +157,7 @@ impl Reader<'_> {
         if self.source.is_template {
             match template::check(text) {
                 Err(Mistake { offset, problem }) if !self.is_rendered => {
-                    let help = "Traefik runs the file as a Go template, also its comments; write a variable as `{{ env \"NAME\" }}`";
+                    let help = "write a variable as `{{ env \"NAME\" }}`; the file is a Go template, also in its comments";
                     return self.refuse(text.as_bytes(), offset, &format!("has {problem}"), help);
                 }
                 Ok(Reach::Structure) => return Content::Unknown,
@@ -200,7 +200,7 @@ impl Reader<'_> {
             return Some((
                 *offset,
                 format!("has the key {} twice", code(key)),
-                "merge the two, or remove one",
+                "remove one of the two, or merge them",
             ));
         } else if let Some(offset) = parsed.empty_item {
             (offset, "has an empty item in a list", "remove the item")

@@ -216,6 +216,9 @@ fn by_address(routes: &[Route]) -> Addresses<'_> {
     for route in routes {
         let (host, path) =
             route.address.split_at(route.address.find('/').unwrap_or(route.address.len()));
+        // A variable can have another value in each stack.
+        let stack = route.owner.as_ref().map_or("", |it| &it.stack);
+        let host = host.replace("${", &format!("${{{stack}:"));
         all.entry(host.to_ascii_lowercase() + path).or_default().push(route);
     }
     for routes in all.values_mut().filter(|it| !it.iter().all(|it| it.is_redirection)) {

@@ -192,7 +192,7 @@ fn check(
         ),
     };
     let message =
-        format!("Traefik may not have the {noun} {}, which nothing has used so far", code(text));
+        format!("Traefik might not have the {noun} {}, which nothing has used so far", code(text));
     let fault = Fault::new(Topic::Unconfirmed, Effect::Other(effect), at, message);
     let fault = fault.help("check that Traefik has it before you deploy").meant(text, meant);
     Some(fault.in_known_part().of(&first.entry.service))

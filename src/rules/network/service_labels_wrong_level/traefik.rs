@@ -49,7 +49,7 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
         if is_outage {
             finding.at_least(Severity::Error);
         }
-    } else {
+    } else if deployed.is_none() {
         found
             .draft()
             .assuming(Assumption::Likely)
