@@ -20,7 +20,7 @@ x-service: &service
 services:
   api:
     <<: *service
-    command: [sh, -c, '[ "$$(wget -T 1 -qO- "$$DB_URL")" = "$$PRICE" ] && exec sleep 9999']
+    command: [sh, -c, '[ "$$(wget -qO- "$$DB_URL")" = "$$PRICE" ] && exec sleep 9999']
     env_file: api.env
   db:
     <<: *service

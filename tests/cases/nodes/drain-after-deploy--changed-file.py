@@ -8,4 +8,4 @@ put("stack.yml", STACK.replace("replicas: 3", "replicas: 6"))
 for format in ("human", "markdown"):
     run(f"{COMMAND} --format {format}").says(r"after a deploy, which changes shop.?_api")
 engine.deploy(STACK)
-run(COMMAND).exits(0).says("3/3").lacks("after a deploy|6/6")
+run(COMMAND).exits(0).says("of 3 tasks").lacks("after a deploy|of 6 tasks")

@@ -67,7 +67,7 @@ fn deployable(written: &Named<Service>) -> Item {
         correct(key, item, written);
     }
     for (key, list) in [("dns", &written.dns), ("dns_search", &written.dns_search)] {
-        if list.as_ref().is_some_and(|it| it.is_empty()) {
+        if list.as_ref().is_some_and(Vec::is_empty) {
             out.always(key, Item::List(Vec::new()));
         }
     }
@@ -107,7 +107,9 @@ fn correct(key: &str, item: &mut Item, written: &Service) {
             }
         }
         ("volumes", Item::List(mounts)) => {
-            mounts.iter_mut().for_each(|it| require(it, "type", Item::text("")))
+            for mount in mounts {
+                require(mount, "type", Item::text(""));
+            }
         }
         _ => {}
     }
