@@ -14,7 +14,7 @@ use crate::output::changes::overview::{Overview, StackChange};
 use crate::output::changes::problem::Problem;
 use crate::output::signs::Sign;
 use crate::output::{
-    CheckFormat, CheckView, Checked, Mark, ShownConcern, counted, place, pull_request,
+    CheckFormat, CheckView, Checked, Mark, ShownConcern, counted, fingerprint, place, pull_request,
     without_secrets,
 };
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
@@ -58,9 +58,12 @@ impl GateReport {
     /// Gives each finding one level in both reports, adds those to `checked` that only the changes have, and decides.
     pub(crate) fn join(&mut self, mut checked: Vec<Listed>) {
         let mut places: FxHashMap<Key, Vec<(usize, usize)>> = FxHashMap::default();
-        for (stack, (sources, findings, _)) in checked.iter().enumerate() {
+        let mut conflicts = FxHashMap::default();
+        for (stack, (sources, findings, marks)) in checked.iter().enumerate() {
             for (at, finding) in findings.iter().enumerate() {
                 places.entry(key_of(finding, sources)).or_default().push((stack, at));
+                conflicts
+                    .extend(marks[at].conflict.clone().map(|it| (it, key_of(finding, sources))));
             }
         }
         let mut problems: Vec<&mut Problem> = Vec::new();
@@ -70,9 +73,12 @@ impl GateReport {
         }
         for Problem { sign, finding, .. } in problems.iter_mut().map(|it| &mut **it) {
             let Some(concern) = finding else { continue };
-            let key = key_of_concern(concern);
-            // `check` lists a conflict on one side only.
-            if !places.contains_key(&key) && concern.is_new && concern.copies.conflict.is_none() {
+            // `check` can list a conflict on its other side.
+            let conflict = concern.copies.conflict.as_ref();
+            let listed = conflict
+                .and_then(|(rule, _, it)| conflicts.get(&fingerprint::of_conflict(rule, it)));
+            let key = listed.cloned().unwrap_or_else(|| key_of_concern(concern));
+            if !places.contains_key(&key) && concern.is_new {
                 places.insert(key.clone(), add(concern, &mut checked).into_iter().collect());
             }
             let same = places.get(&key).into_iter().flatten().min_by_key(|(stack, at)| {
