@@ -13,6 +13,7 @@ mod dump;
 mod error;
 mod explain;
 mod export;
+mod gate;
 mod help;
 mod init;
 mod live;
@@ -75,10 +76,11 @@ fn run(arguments: Arguments) -> ExitCode {
         Command::Check(args) if args.changes_since.is_some() => {
             diff::run(args.into(), global, &mut terminal)
         }
-        Command::Check(args) => args
-            .with_revision(global)
-            .and_then(check::hook::enter)
-            .and_then(|it| check::run(&it.with_base_of_gate(), global, &mut terminal)),
+        Command::Check(args) => {
+            args.with_revision(global).and_then(check::hook::enter).and_then(|it| {
+                check::run(&it.with_base_of_gate(), global, gate::compare, &mut terminal)
+            })
+        }
         Command::Config(args) => config::run(&args, global, &mut terminal),
         Command::Specs(args) => specs::run(&args, global, &mut terminal),
         Command::Plan(args) => plan::run(&args, global, &mut terminal),

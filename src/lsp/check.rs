@@ -34,7 +34,7 @@ pub(super) struct Snapshot {
     pub analysis: Analysis,
     /// Its part of the report, with absolute paths, before copies and the baseline are settled.
     pub report: StackReport,
-    /// The conflicts among its findings that `check` lists in another stack.
+    /// The conflicts among its findings that are shown as info; see [`Related::listed_elsewhere`].
     pub listed_elsewhere: Vec<Finding>,
     pub baselines: Arc<[Baseline]>,
     /// What the stack has asked of `tree`, apart from its inventory.

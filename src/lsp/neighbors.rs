@@ -13,6 +13,7 @@ use crate::lsp::lock;
 use crate::lsp::project::{Job, Key, Projects};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, Origin};
+use crate::rules::framework::rule::Stops;
 use crate::rules::framework::subject::Subject;
 
 /// The stacks of a project, each with its neighbors and its place in a swarm.
@@ -28,7 +29,8 @@ pub(super) struct Related {
 pub(super) type Cache = Mutex<BTreeMap<(PathBuf, Option<Key>), Arc<Related>>>;
 
 impl Related {
-    /// Returns the errors and warnings of a stack about conflicts that the whole report lists on another side.
+    /// Returns the errors of a stack about conflicts that `check` lists on another side, and also as a task that cannot
+    /// run. Marking them would make a third error of one cause.
     pub(super) fn listed_elsewhere(
         &self,
         stack: &StackReport,
@@ -39,6 +41,11 @@ impl Related {
             inputs.findings(&mut inputs.sources.clone()).report.findings
         };
         let rank = |it: &Finding, index: usize| (it.origin == Origin::OtherSide, index);
+        let stops_tasks = |side: &Finding, all: &[Finding]| {
+            all.iter().any(|it| {
+                it.stops == Stops::Tasks && it.service == side.service && it.rule != side.rule
+            })
+        };
         let mut checked = BTreeMap::new();
         let is_copy = |own: &&Finding| {
             let Some(Subject::Shared { stacks, .. }) = own.conflict() else { return false };
@@ -47,10 +54,12 @@ impl Related {
                 (false, *index) < rank(own, stack.index) && stacks.contains(&it.stack_name())
             });
             sides.any(|(index, deploy)| {
-                checked.entry(index).or_insert_with(|| check(deploy)).iter().any(|it| {
+                let others = &*checked.entry(index).or_insert_with(|| check(deploy));
+                others.iter().any(|it| {
                     (it.rule, it.severity, it.conflict())
                         == (own.rule, own.severity, own.conflict())
                         && index != stack.index
+                        && (stops_tasks(own, &stack.findings) || stops_tasks(it, others))
                         && rank(it, index) < rank(own, stack.index)
                 })
             })
@@ -58,7 +67,7 @@ impl Related {
         stack
             .findings
             .iter()
-            .filter(|it| it.severity >= Severity::Warning)
+            .filter(|it| it.severity == Severity::Error)
             .filter(is_copy)
             .cloned()
             .collect()

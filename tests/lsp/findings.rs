@@ -207,7 +207,8 @@ fn supports_pull_diagnostics() {
     let all = client.ask("workspace/diagnostic", json!({ "previousResultIds": [] }));
     let counts = all["items"].as_array().unwrap().iter();
     let counts: Vec<_> = counts.map(|it| it["items"].as_array().unwrap().len()).collect();
-    assert_eq!(counts, [1, 2], "{all}");
+    // The closed file has its error, but not its info.
+    assert_eq!(counts, [1, 1], "{all}");
     assert!(client.unread.iter().all(|it| it["method"] != "textDocument/publishDiagnostics"));
 }
 

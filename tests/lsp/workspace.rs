@@ -83,7 +83,7 @@ fn an_up_to_date_client_gets_a_response_after_the_next_change() {
     let known: Vec<_> =
         items.iter().map(|it| json!({ "uri": it["uri"], "value": it["resultId"] })).collect();
     let again = client.begin("workspace/diagnostic", json!({ "previousResultIds": known }));
-    folder.write("01/stack.yml", "services:\n  web:\n    image: nginx:1.27\n");
+    folder.write("01/stack.yml", "services:\n  web:\n    imaeg: nginx:1.27\n");
     let changes = json!({ "changes": [{ "uri": folder.uri("01/stack.yml"), "type": 2 }] });
     client.notify("workspace/didChangeWatchedFiles", changes);
     let answer = client.answer(again);

@@ -6,7 +6,6 @@ use clap::{Args, ValueEnum};
 use swarm_plan_core::value::release::Version;
 
 use crate::cli::args::{DeployWords, FindingsFormat, Global, Level, Stack};
-use crate::cli::check::gate::GateOptions;
 use crate::cli::choose;
 use crate::cli::error::Error;
 use crate::cli::project::Projects;
@@ -73,7 +72,40 @@ pub(in crate::cli) struct Arguments {
     pub fail_on: Option<Level>,
 }
 
+/// The options of `check` that only the action and the GitLab job use.
+#[derive(Clone, Debug, Args)]
+pub(in crate::cli) struct GateOptions {
+    /// Also compare the deploys with `--gate-base`, and write the reports of a CI job to this directory
+    #[arg(long, value_name = "DIRECTORY", hide = true)]
+    pub gate: Option<PathBuf>,
+    /// The commit that `ci-base` has printed, which can be none
+    #[arg(long, value_name = "COMMIT", hide = true, default_value = "")]
+    pub gate_base: String,
+    /// With `true`, leave out the findings that the base has too
+    #[arg(long, value_name = "BOOL", hide = true, default_value = "")]
+    gate_only_new: String,
+    /// The arguments of `diff`, if they differ from those of `check`
+    #[arg(long, value_name = "WORDS", hide = true, default_value = "")]
+    pub gate_diff: String,
+}
+
 impl Arguments {
+    /// Lets a gate tell the new findings from those of its base.
+    pub(in crate::cli) fn with_base_of_gate(mut self) -> Self {
+        if !self.job.gate_base.is_empty() {
+            if self.new.is_some() {
+                "true".clone_into(&mut self.job.gate_only_new);
+            }
+            self.new = Some(self.new.flatten().or_else(|| Some(self.job.gate_base.clone())));
+        }
+        self
+    }
+
+    /// Whether the findings of the base are listed too, although the new ones are marked.
+    pub(in crate::cli) fn lists_old_findings(&self) -> bool {
+        !self.job.gate_base.is_empty() && self.job.gate_only_new != "true"
+    }
+
     /// Reads `--new main` as `--new=main`, if Git knows that revision and no path or stack has its name.
     ///
     /// # Errors

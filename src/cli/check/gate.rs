@@ -1,58 +1,24 @@
 //! `check --gate`, which the action and the GitLab job run: `check` and `diff` as one report, with one verdict.
 
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
-use clap::{Args, Parser};
+use swarm_plan_core::parallel::in_parallel;
 use termcolor::NoColor;
 
 use crate::analysis::not_checked::NotChecked;
 use crate::cli::args::Global;
+use crate::cli::check::arguments::Arguments;
 use crate::cli::check::checked_stack::CheckedStack;
-use crate::cli::check::{Arguments, marks, redacted_views};
-use crate::cli::command::{self, Command};
-use crate::cli::diff;
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::terminal::{self, Terminal};
-use crate::output::{CheckExtras, CheckFormat, CheckView, GateReport, Quoted};
+use crate::output::{CheckExtras, CheckFormat, CheckView, GateReport};
 use crate::rules::framework::diagnostic::Severity;
 use crate::secrecy::redact;
 
-/// The options of `check` that only those jobs use.
-#[derive(Clone, Debug, Args)]
-pub(in crate::cli) struct GateOptions {
-    /// Also compare the deploys with `--gate-base`, and write the reports of a CI job to this directory
-    #[arg(long, value_name = "DIRECTORY", hide = true)]
-    pub gate: Option<PathBuf>,
-    /// The commit that `ci-base` has printed, which can be none
-    #[arg(long, value_name = "COMMIT", hide = true, default_value = "")]
-    gate_base: String,
-    /// With `true`, leave out the findings that the base has too
-    #[arg(long, value_name = "BOOL", hide = true, default_value = "")]
-    gate_only_new: String,
-    /// The arguments of `diff`, if they differ from those of `check`
-    #[arg(long, value_name = "WORDS", hide = true, default_value = "")]
-    gate_diff: String,
-}
-
-impl Arguments {
-    /// Lets a gate tell the new findings from those of its base.
-    pub(in crate::cli) fn with_base_of_gate(mut self) -> Self {
-        if !self.job.gate_base.is_empty() {
-            if self.new.is_some() {
-                "true".clone_into(&mut self.job.gate_only_new);
-            }
-            self.new = Some(self.new.flatten().or_else(|| Some(self.job.gate_base.clone())));
-        }
-        self
-    }
-
-    /// Whether the findings of the base are listed too, although the new ones are marked.
-    pub(super) fn lists_old_findings(&self) -> bool {
-        !self.job.gate_base.is_empty() && self.job.gate_only_new != "true"
-    }
-}
+/// Adds the result of `diff` to a report. That command builds on this one, so the caller provides it.
+pub(in crate::cli) type Compare = fn(&Arguments, &Global, &mut GateReport) -> Result<(), Error>;
 
 /// The comparison of the deploys, joined with the findings of `check`.
 pub(super) struct Gate<'a> {
@@ -67,6 +33,7 @@ impl<'a> Gate<'a> {
         global: &Global,
         checked: &mut [CheckedStack],
         fail_on: Severity,
+        compare: Compare,
     ) -> Option<Self> {
         let directory = args.job.gate.as_deref()?;
         let mut report = GateReport::new(fail_on);
@@ -97,7 +64,8 @@ impl<'a> Gate<'a> {
         terminal: &mut Terminal,
     ) -> Result<Outcome, Error> {
         self.report.is_incomplete |= failed;
-        let (stacks, marks) = (redacted_views(checked, Quoted::All), &marks(checked));
+        let stacks = in_parallel(checked.iter().collect(), CheckedStack::redacted_view);
+        let marks: &Vec<_> = &checked.iter().map(|it| &it.marks[..]).collect();
         let view = CheckView { stacks: &stacks, ..view };
         let not_checked = &NotChecked::default();
         let extras = CheckExtras { tools: &[], labels: &[], not_checked, marks, novelty: None };
@@ -127,19 +95,4 @@ impl<'a> Gate<'a> {
             Ok(Outcome::Clean)
         }
     }
-}
-
-/// Adds the stacks that the change touches to the report.
-fn compare(args: &Arguments, global: &Global, report: &mut GateReport) -> Result<(), Error> {
-    let words: Vec<_> = args.job.gate_diff.split_whitespace().collect();
-    let parsed = command::Arguments::try_parse_from([&["swarm-plan", "diff"], &words[..]].concat());
-    let parsed = parsed.map_err(|it| Error::usage(it.to_string()))?;
-    let (mut diff, global) = match parsed.command {
-        Command::Diff(own) if !words.is_empty() => (own, &parsed.global),
-        _ => (diff::Arguments::from(args.clone()), global),
-    };
-    (diff.git, diff.changed) = (Some(args.job.gate_base.clone()), true);
-    diff.new = !args.lists_old_findings();
-    diff.deploy.images = diff.deploy.images.or(args.deploy.images);
-    diff::for_gate(diff, global, report)
 }

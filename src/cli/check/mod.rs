@@ -42,6 +42,7 @@ use crate::rules::framework::diagnostic::Severity;
 pub(super) fn run(
     args: &Arguments,
     global: &Global,
+    compare: gate::Compare,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
     let Selected { mut stacks, mut change, fail_on, failed, skipped } =
@@ -98,7 +99,7 @@ pub(super) fn run(
             stack.hide(|it, _| it.severity < fail_on);
         }
     }
-    let gate = Gate::open(args, global, &mut checked, fail_on);
+    let gate = Gate::open(args, global, &mut checked, fail_on, compare);
     let fails = checked.iter().flat_map(|it| &it.diagnostics).any(|it| it.severity >= fail_on);
 
     let stacks: Vec<_> = checked.iter().map(CheckedStack::summary_view).collect();

@@ -83,7 +83,7 @@ impl GateReport {
             }
             let same = places.get(&key).into_iter().flatten().min_by_key(|(stack, at)| {
                 let (_, findings, _) = &checked[*stack];
-                findings[*at].message().to_string() != concern.message
+                *findings[*at].message() != concern.message
             });
             if let Some((stack, at)) = same {
                 let (_, findings, _) = &mut checked[*stack];

@@ -1,0 +1,29 @@
+//! Runs `diff` for `check --gate`.
+
+use clap::Parser;
+
+use crate::cli::args::Global;
+use crate::cli::check::Arguments;
+use crate::cli::command::{self, Command};
+use crate::cli::diff;
+use crate::cli::error::Error;
+use crate::output::GateReport;
+
+/// Adds the stacks that the change touches to the report. Fails if a side cannot be read.
+pub(super) fn compare(
+    args: &Arguments,
+    global: &Global,
+    report: &mut GateReport,
+) -> Result<(), Error> {
+    let words: Vec<_> = args.job.gate_diff.split_whitespace().collect();
+    let parsed = command::Arguments::try_parse_from([&["swarm-plan", "diff"], &words[..]].concat());
+    let parsed = parsed.map_err(|it| Error::usage(it.to_string()))?;
+    let (mut diff, global) = match parsed.command {
+        Command::Diff(own) if !words.is_empty() => (own, &parsed.global),
+        _ => (diff::Arguments::from(args.clone()), global),
+    };
+    (diff.git, diff.changed) = (Some(args.job.gate_base.clone()), true);
+    diff.new = !args.lists_old_findings();
+    diff.deploy.images = diff.deploy.images.or(args.deploy.images);
+    diff::for_gate(diff, global, report)
+}
