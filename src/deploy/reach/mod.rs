@@ -3,6 +3,7 @@
 //! One does if a command on the way names it, before or after the change, or if a changed line sets an unknown variable
 //! of the stack. Nothing here knows a tool, and the deploy command need not be recognized.
 
+mod commands;
 mod purpose;
 mod settings;
 mod trace;
@@ -15,6 +16,7 @@ use rustc_hash::FxHashMap;
 use swarm_plan_core::source::{Files, decode};
 
 use crate::deploy::StackDeploy;
+use crate::deploy::reach::commands::Commands;
 use crate::deploy::reach::purpose::{is_content, is_illustration, is_script};
 use crate::deploy::reach::settings::references;
 use crate::deploy::reach::trace::Trace;
@@ -80,6 +82,8 @@ pub(crate) struct Reach {
     base: Arc<Revision>,
     overview: Arc<Overview>,
     changed: BTreeSet<String>,
+    /// Those of them whose names are those of scripts or pipelines.
+    changed_scripts: Vec<String>,
     /// The files of all stacks, their directories, and the env files, scripts and runs of their deploys.
     stack_files: BTreeSet<String>,
     stack_folders: BTreeSet<String>,
@@ -87,6 +91,8 @@ pub(crate) struct Reach {
     deploying: BTreeSet<String>,
     runs: BTreeSet<String>,
     ways: OnceLock<Ways>,
+    /// By the path of a script and a text of it.
+    commands: Mutex<FxHashMap<(String, String), Arc<Commands>>>,
     versions: Mutex<FxHashMap<String, Arc<Versions>>>,
 }
 
@@ -112,13 +118,15 @@ impl Reach {
             root: project.root.clone(),
             base: Arc::clone(base),
             overview,
+            changed_scripts: changed.iter().filter(|it| kind(it).is_some()).cloned().collect(),
             changed,
-            stack_folders: stack_files.iter().map(|it| path::folder(it).to_owned()).collect(),
+            stack_folders: stack_files.iter().map(|it| format!("{}/", path::folder(it))).collect(),
             stack_files,
             env_files: stacks().flat_map(|it| it.env_files.clone()).collect(),
             deploying: stacks().filter_map(|it| deployed_by(&it.from)).map(str::to_owned).collect(),
             runs: deploys.iter().flat_map(|it| &it.routes).map(|it| it.run.clone()).collect(),
             ways: OnceLock::new(),
+            commands: Mutex::default(),
             versions: Mutex::default(),
         })
     }
@@ -126,11 +134,7 @@ impl Reach {
     /// Returns the absolute paths of the changed files that may alter what is unknown about a deploy.
     pub(super) fn of_deploy(&self, unknowns: &Unknowns) -> Vec<PathBuf> {
         let trace = Trace::new(self, unknowns, &self.way(unknowns));
-        self.changed
-            .iter()
-            .filter(|it| trace.is_reached_by(it))
-            .map(|it| self.root.join(it))
-            .collect()
+        trace.reaching_files().into_iter().map(|it| self.root.join(it)).collect()
     }
 
     /// Returns the absolute paths of the changed files that a deploy without a stack reads, and of the changed
@@ -214,15 +218,25 @@ impl Reach {
                 .scripts
                 .iter()
                 .filter(|(_, text)| script.is_none() && text.contains(path::name(callee)));
-            let callers = self.changed.iter().chain(scripts.map(|(file, _)| file));
-            for file in callers.filter(|it| kind(it).is_some()) {
+            let callers = self.changed_scripts.iter().chain(scripts.map(|(file, _)| file));
+            for file in callers.filter(|it| !self.runs.contains(*it)) {
                 starts.extend(
                     self.parts_that_name(file, callee).into_iter().map(|it| (file.clone(), it)),
                 );
             }
         }
         let own: BTreeSet<_> = starts.iter().map(|(file, _)| file.clone()).collect();
-        let mut way = self.ways().through(starts, &read);
+        // A loop names the file of each stack, of which only its own matters.
+        let folder = unknowns.stack_files.first().map_or("", |it| path::folder(it));
+        let is_of_other = |file: &str| {
+            self.is_beside_other_stack(file, unknowns)
+                && self
+                    .overview
+                    .files
+                    .binary_search(&format!("{folder}/{}", path::name(file)))
+                    .is_ok()
+        };
+        let mut way = self.ways().through(starts, &read, &is_of_other);
         // A script that deploys another stack keeps its variables to itself.
         way.retain(|file, _| {
             let is_foreign = self.env_files.contains(file)
@@ -254,6 +268,22 @@ impl Reach {
                 !self.runs.contains(format!("{script} {it}").trim_end()) && !is_illustration(script)
             })
             .collect()
+    }
+
+    /// Whether the nearest directory of a stack above a file is not one of this deploy.
+    fn is_beside_other_stack(&self, file: &str, unknowns: &Unknowns) -> bool {
+        let mut own =
+            unknowns.stack_files.iter().chain(unknowns.place.iter().map(|(script, _)| script));
+        let mut folders = file.rmatch_indices('/').map(|(at, _)| &file[..=at]);
+        folders
+            .find(|it| self.stack_folders.contains(*it))
+            .is_some_and(|folder| !own.any(|it| it.starts_with(folder)))
+    }
+
+    fn commands(&self, script: &str, text: &str) -> Arc<Commands> {
+        let mut known = self.commands.lock().unwrap_or_else(PoisonError::into_inner);
+        let read = || Arc::new(Commands::of(script, text, self.ways()));
+        Arc::clone(known.entry((script.to_owned(), text.to_owned())).or_insert_with(read))
     }
 
     fn ways(&self) -> &Ways {

@@ -1,14 +1,14 @@
 //! Traces what is unknown about one deploy back to the lines that decide it.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::Path;
 
+use crate::deploy::reach::commands::is_unknown;
 use crate::deploy::reach::purpose::{is_content, is_illustration};
 use crate::deploy::reach::settings::{is_condition, references, settings, words};
 use crate::deploy::reach::{Reach, Unknowns};
 use crate::repository::project::kind::{Kind, kind};
 use crate::repository::project::way::{Way, is_message, paths};
-use crate::repository::project::{EnvironmentSet, calls, mentions_deploy, only_reads, path};
+use crate::repository::project::{EnvironmentSet, calls, mentions_deploy, path};
 
 /// The most variables and generated files that are built from each other in a chain.
 const MAX_CHAIN: usize = 8;
@@ -28,6 +28,7 @@ pub(super) struct Trace<'a> {
     reach: &'a Reach,
     unknowns: &'a Unknowns,
     stations: BTreeMap<String, Station>,
+    has_changed_station: bool,
     /// The unknown variables, and those from which they are built.
     names: BTreeSet<String>,
     /// Those of them that may come from outside the way.
@@ -63,6 +64,7 @@ impl<'a> Trace<'a> {
             reach,
             unknowns,
             stations: stations.collect(),
+            has_changed_station: way.keys().any(|it| reach.changed.contains(it)),
             names,
             inherited,
             products,
@@ -98,7 +100,7 @@ impl<'a> Trace<'a> {
         for (file, station) in &mut stations {
             station.values = of_both(&station.texts, |it| self.values(it));
             if station.is_script {
-                station.steps = of_both(&station.texts, |it| self.steps(it));
+                station.steps = of_both(&station.texts, |it| self.steps(file, it));
             }
             // Following the variables of conditions would soon reach all of a script.
             let lines =
@@ -147,16 +149,24 @@ impl<'a> Trace<'a> {
         found
     }
 
-    fn steps(&self, text: &str) -> Vec<String> {
+    fn steps(&self, script: &str, text: &str) -> Vec<String> {
         let Unknowns { steps, stack_files, lacks_source, .. } = self.unknowns;
         if steps.is_empty() && self.products.is_empty() && !lacks_source {
             return Vec::new();
         }
-        let is_step = |command: &String| {
+        // Many stack files have the same name, so a directory in front of it must be theirs.
+        let ends: Vec<_> =
+            stack_files.iter().map(|it| (path::name(path::folder(it)), path::name(it))).collect();
+        let has_file = |command: &str, (folder, name): (&str, &str)| {
+            command.split_once(name).is_some_and(|(before, _)| {
+                before.strip_suffix('/').is_none_or(|it| it.ends_with(folder) || it.ends_with('.'))
+            })
+        };
+        let is_step = |command: &&String| {
             let has_stack = || {
                 command.contains(['$', '*'])
                     || !command.contains(".y")
-                    || stack_files.iter().any(|it| command.contains(path::name(it)))
+                    || ends.iter().any(|it| has_file(command, *it))
             };
             let writes = |name: &String| {
                 calls(command, name)
@@ -166,22 +176,41 @@ impl<'a> Trace<'a> {
                             .split_once(['>', '|'])
                             .is_some_and(|(_, after)| after.contains(name)))
             };
-            steps.iter().any(|it| it.len() > 1 && calls(command, it)) && has_stack()
+            !steps.is_empty()
+                && has_stack()
+                && steps.iter().any(|it| !it.starts_with(['>', '*']) && calls(command, it))
                 || self.products.iter().any(writes)
                 || *lacks_source
                     && command.split_once('|').is_some_and(|(_, after)| mentions_deploy(after))
         };
-        commands(text).into_iter().filter(is_step).collect()
+        self.reach.commands(script, text).all.iter().filter(is_step).cloned().collect()
     }
 
-    /// Whether the change of a file may alter the deploy.
-    pub(super) fn is_reached_by(&self, file: &str) -> bool {
-        let is_reached = self.is_input(file)
-            || match self.stations.get(file) {
-                Some(station) => self.has_other_lines(station) || self.may_be_loaded(file, station),
-                None => self.sets_inherited_variable(file),
-            };
-        is_reached && self.reach.versions(file).differs
+    /// Returns the changed files that may alter the deploy.
+    pub(super) fn reaching_files(&self) -> Vec<&'a String> {
+        let mut inputs = BTreeSet::new();
+        for (script, station) in &self.stations {
+            inputs.extend(
+                self.inputs(script, station)
+                    .into_iter()
+                    .filter(|it| *it != script && !self.unknowns.env_files.contains(*it)),
+            );
+        }
+        let reaches = |file: &&String| {
+            inputs.contains(file)
+                || match self.stations.get(*file) {
+                    Some(station) => {
+                        self.has_other_lines(station) || self.may_be_loaded(file, station)
+                    }
+                    None => self.sets_inherited_variable(file),
+                }
+        };
+        self.reach
+            .changed
+            .iter()
+            .filter(reaches)
+            .filter(|it| self.reach.versions(it).differs)
+            .collect()
     }
 
     /// Whether the deciding lines of a file have changed, or it names other files that set a variable.
@@ -195,62 +224,62 @@ impl<'a> Trace<'a> {
             || *is_script && loaded.any(|it| texts[0].contains(it) != texts[1].contains(it))
     }
 
-    /// Whether a step gets the file, or a command reads a value from a part of it that has changed.
-    fn is_input(&self, file: &str) -> bool {
-        let is_named = self.stations.contains_key(file);
-        !self.unknowns.env_files.contains(file)
-            && self.stations.iter().any(|(script, station)| {
-                let names = |text: &str| is_named && self.names_file(script, text, file);
-                let is_above = |word: &String| {
-                    ["", path::folder(script)].iter().any(|it| {
-                        Path::new(path::folder(file)).starts_with(Path::new(it).join(word))
-                    })
-                };
-                // Only the program before a pipe gets a directory. The words of the deploy are no paths.
-                let has_folder = |step: &str| {
-                    is_unknown(step)
-                        && paths(step.split('|').next().unwrap_or(step))
-                            .iter()
-                            .skip(1)
-                            .any(is_above)
-                };
-                // A command such as `jq .version` reads only the key that it names.
-                let reads_change = |value: &String| {
-                    let versions = self.reach.versions(file);
-                    let keys = words(value).skip(1).map(|(_, key)| key.to_owned()).collect();
-                    let [old, new] = versions.texts(|_| true).map(|it| settings(&it, &keys));
-                    old != new || new.is_empty() || versions.is_script
-                };
-                let is_path = |value: &str| {
-                    station.is_script && !value.contains("dirname") && self.is_derived(value)
-                };
-                let runs = |it: &&String| {
-                    it.contains(['(', '`', '<'])
-                        || it.contains("sh:")
-                        || it.contains("!=")
-                        || is_path(it)
-                };
-                script != file
-                    && (station.steps.iter().flatten().any(|it| names(it) || has_folder(it))
-                        || station
-                            .values
-                            .iter()
-                            .flatten()
-                            .filter(runs)
-                            .any(|it| names(it) && reads_change(it)))
-            })
+    /// Returns the changed files that the steps of a script get, or from whose changed part it reads a value.
+    fn inputs(&self, script: &str, station: &Station) -> Vec<&'a String> {
+        let mut found = Vec::new();
+        for step in station.steps.iter().flatten().collect::<BTreeSet<_>>() {
+            found.extend(self.changed_files_in(script, step));
+            // Only the program before a pipe gets a directory. The words of the deploy are no paths.
+            let program = step.split(['|', ';']).next().filter(|it| is_unknown(it));
+            for word in paths(program.unwrap_or_default()).iter().skip(1) {
+                for folder in ["", path::folder(script)].map(|it| path::join(it, word) + "/") {
+                    found.extend(
+                        self.reach
+                            .changed
+                            .range(folder.clone()..)
+                            .take_while(|it| it.starts_with(&folder)),
+                    );
+                }
+            }
+        }
+        let is_path =
+            |value: &str| station.is_script && !value.contains("dirname") && self.is_derived(value);
+        let runs = |it: &&String| {
+            it.contains(['(', '`', '<']) || it.contains("sh:") || it.contains("!=") || is_path(it)
+        };
+        for value in station.values.iter().flatten().filter(runs).collect::<BTreeSet<_>>() {
+            // A command such as `jq .version` reads only the key that it names.
+            found.extend(self.changed_files_in(script, value).into_iter().filter(|file| {
+                let versions = self.reach.versions(file);
+                let keys = words(value).skip(1).map(|(_, key)| key.to_owned()).collect();
+                let [old, new] = versions.texts(|_| true).map(|it| settings(&it, &keys));
+                old != new || new.is_empty() || versions.is_script
+            }));
+        }
+        found
     }
 
-    /// Whether a text of `script` names a file, or runs a script that does.
-    fn names_file(&self, script: &str, text: &str, file: &str) -> bool {
-        let named = |script: &str, text: &str| {
-            text.lines().flat_map(|it| self.reach.ways().named(script, it)).collect::<Vec<_>>()
-        };
-        named(script, text).into_iter().any(|other| {
-            let helper = self.stations.get(other).filter(|it| it.is_script && other != script);
-            other == file
-                || helper.is_some_and(|it| named(other, &it.texts[1]).iter().any(|it| *it == file))
-        })
+    /// Returns the changed files on the way that a text of `script` names, also through a script that it runs.
+    fn changed_files_in(&self, script: &str, text: &str) -> Vec<&'a String> {
+        let reach = self.reach;
+        let is_wanted =
+            |file: &String| reach.changed.contains(file) && self.stations.contains_key(file);
+        if !self.has_changed_station {
+            return Vec::new();
+        }
+        let mut found: Vec<_> =
+            text.lines().flat_map(|it| reach.ways().named(script, it)).collect();
+        for file in found.clone().into_iter().filter(|it| *it != script) {
+            let helper = self.stations.get(file).filter(|it| it.is_script);
+            found.extend(
+                helper
+                    .iter()
+                    .flat_map(|it| it.texts[1].lines())
+                    .flat_map(|it| reach.ways().named(file, it)),
+            );
+        }
+        found.retain(|it| is_wanted(it));
+        found
     }
 
     /// Whether a setting is one of a variable that the stack does not use itself, as `FILE` in `TAG=$(cat $FILE)`.
@@ -281,19 +310,13 @@ impl<'a> Trace<'a> {
         let sets_others = !station.values[1].is_empty()
             || old != new && old.symmetric_difference(&new).all(|it| is_assignment(it));
         let may_set = !sets_others && !self.inherited.is_disjoint(variables);
-        let gets_file = |script: &str, command: &str| {
-            let sets_variables =
-                ["GITHUB_ENV", "export $(", "eval ", "<("].iter().any(|it| command.contains(it))
-                    && !command.contains('=');
-            (sets_variables || is_unknown(command))
-                && self.reach.ways().named(script, command).iter().any(|it| *it == file)
-        };
+
         (*lacks_source || may_set)
             && !env_files.contains(file)
             && !service_files.contains(file)
             && !is_illustration(file)
             && self.stations.iter().filter(|(_, it)| it.is_script).any(|(script, station)| {
-                station.texts.iter().flat_map(|it| commands(it)).any(|it| gets_file(script, &it))
+                station.texts.iter().any(|it| self.reach.commands(script, it).loaded.contains(file))
             })
     }
 
@@ -307,12 +330,7 @@ impl<'a> Trace<'a> {
         {
             return false;
         }
-        let own = || stack_files.iter().chain(place.iter().map(|(script, _)| script));
-        let mut folders = file.rmatch_indices('/').map(|(at, _)| &file[..at]);
-        let folder = folders.find(|it| reach.stack_folders.contains(*it));
-        if folder.is_some_and(|folder| !own().any(|it| Path::new(it).starts_with(folder)))
-            || is_content(file)
-        {
+        if reach.is_beside_other_stack(file, self.unknowns) || is_content(file) {
             return false;
         }
         let versions = reach.versions(file);
@@ -345,51 +363,6 @@ fn has_own_variables(text: &str) -> bool {
         .iter()
         .any(|key| text.starts_with(key) || text.contains(&format!("\n{key}")))
         && !text.contains("script:")
-}
-
-/// Splits a script into its pipelines of commands, without the YAML keys in front of them. An input of an action
-/// counts as its argument, unless the action prepares the runner or builds an image.
-fn commands(text: &str) -> Vec<String> {
-    let text = text.replace("\\\n", " ");
-    let (mut found, mut action) = (Vec::new(), "");
-    for line in text.lines().map(str::trim_start) {
-        if line.starts_with("- ") {
-            action = "";
-        }
-        let line = line.trim_start_matches([' ', '-', '@']);
-        let (key, value) = line
-            .split_once(": ")
-            .filter(|(key, _)| !key.contains(' ') && !key.contains(".y"))
-            .unwrap_or(("", line));
-        match key {
-            "uses" if !["actions/", "docker/", "setup"].iter().any(|it| value.contains(it)) => {
-                action = value
-            }
-            "uses" | "name" => {}
-            _ => found.extend(value.split(" && ").map(|command| {
-                let program = if key.is_empty() { "" } else { action };
-                program
-                    .split_whitespace()
-                    .take(1)
-                    .chain(command.split_whitespace())
-                    .collect::<Vec<_>>()
-                    .join(" ")
-            })),
-        }
-    }
-    found
-}
-
-/// Whether a command gives arguments to a program that is not known only to read.
-fn is_unknown(command: &str) -> bool {
-    const KEYWORDS: [&str; 6] = ["!", "do", "elif", "if", "sudo", "then"];
-    let words: Vec<_> = command.split(' ').skip_while(|it| KEYWORDS.contains(it)).collect();
-    let [program, first, ..] = words[..] else { return false };
-    !program.contains(['=', '{'])
-        && !first.ends_with('=')
-        && first != "install"
-        && !matches!(program, "." | "export" | "for" | "include" | "local" | "source")
-        && !only_reads(path::name(program), &words[1..])
 }
 
 /// Whether a line sets a variable whose name is in upper case.

@@ -23,7 +23,7 @@ fn last_slash(path: &str) -> Option<usize> {
 }
 
 /// Resolves `path` against `folder`, removing `.`, empty components and `..` if possible.
-pub(super) fn join(folder: &str, path: &str) -> String {
+pub(crate) fn join(folder: &str, path: &str) -> String {
     // `~~` is no home directory, but the sign of some tools for the root of a project.
     let start = if path.starts_with(['/', '~']) && !path.starts_with("~~") { "" } else { folder };
     let is_absolute = if start.is_empty() { path } else { start };

@@ -102,7 +102,7 @@ fn classify(tree: &Tree, path: &str, kind: Kind) -> Option<(String, FileClass)> 
         if let Some((stack_file, text)) = read {
             return Some((path.to_owned(), FileClass::StackFile(stack_file, Some(text))));
         }
-        if resembles_stack(path, &text)
+        if (resembles_stack(path, &text) || named.is_some() && text.contains("deploy:"))
             && !script::lists(path, kind, &text)
             && StackFile::hides_services(&text)
         {

@@ -278,14 +278,8 @@ fn is_top_level(key: &str) -> bool {
 
 /// Whether a file names an image, and is named like a stack or has a sign of Swarm. It need not be valid YAML.
 pub(crate) fn resembles_stack(path: &str, text: &str) -> bool {
-    const SIGNS: [&str; 6] = [
-        "placement:",
-        "_config:",
-        "mode: global",
-        "mode: replicated",
-        "replicas:",
-        "endpoint_mode:",
-    ];
+    const SIGNS: [&str; 5] =
+        ["placement:", "_config:", "mode: global", "mode: replicated", "endpoint_mode:"];
     let has_sign = || {
         text.contains("driver: overlay")
             || text.contains(" deploy:") && SIGNS.iter().any(|it| text.contains(it))

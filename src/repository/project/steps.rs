@@ -69,6 +69,13 @@ pub(super) fn before(
     processing: &Processing,
 ) -> Vec<String> {
     let gets_file = |source: &Source| {
+        // One run can have a step for each of a thousand stacks.
+        if world.stack_files.contains_key(&source.path)
+            && source.folders == [""]
+            && processing.saved_as.is_empty()
+        {
+            return files.contains(&source.path);
+        }
         let is_above = |file: &str| {
             path::folder(file).ends_with(path::name(&source.path))
                 && source

@@ -139,7 +139,9 @@ impl Runner<'_, '_> {
             // The last word can be a directory, unless it is a target.
             let folder = words
                 .last()
-                .filter(|_| !matches!(program, "make" | "just" | "task" | "npm"))
+                .filter(|it| {
+                    !it.contains('.') && !matches!(program, "make" | "just" | "task" | "npm")
+                })
                 .map(|it| format!("{it}/"));
             for word in words.iter().chain(&folder) {
                 self.facts.unread_step(state, script.map_or(program, |it| path::name(it)), word);

@@ -45,7 +45,12 @@ impl Ways {
 
     /// Returns the way through `starts`. Each is a file, and a text that has the names of its jobs or targets.
     /// `read` returns the text of a script.
-    pub(crate) fn through(&self, mut starts: Vec<Mention>, read: &dyn Fn(&str) -> String) -> Way {
+    pub(crate) fn through(
+        &self,
+        mut starts: Vec<Mention>,
+        read: &dyn Fn(&str) -> String,
+        is_skipped: &dyn Fn(&str) -> bool,
+    ) -> Way {
         let mut way = Way::new();
         while let Some((file, call)) = starts.pop() {
             let is_new = !way.contains_key(&file);
@@ -64,7 +69,7 @@ impl Ways {
                 {
                     continue;
                 }
-                starts.extend_from_slice(mentions);
+                starts.extend(mentions.iter().filter(|(file, _)| !is_skipped(file)).cloned());
                 if part.name.is_some() {
                     let has_need = |line: &&str| {
                         ["needs.", "extends:", "task:", "deps:", "MAKE"]
