@@ -20,6 +20,7 @@ use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::{Finding, Origin};
 use crate::rules::framework::rule::{Check, Group, Stops};
 use crate::rules::framework::subject::Subject;
+use crate::rules::framework::suppression::Silenced;
 
 fn is_about_image(finding: &Diagnostic) -> bool {
     rules::find(finding.rule).is_some_and(|it| it.rule.group == Group::Image)
@@ -91,13 +92,18 @@ pub(super) fn mark_new(
         }
     }
     if let Some(effect) = &old.effect {
-        add_new(effect, findings);
+        add_new(effect, findings, &report.silenced);
     }
 }
 
 /// Marks the findings that the reports call new, and adds those that only they have.
-fn add_new(effect: &Effect, findings: &mut Vec<Finding>) {
+fn add_new(effect: &Effect, findings: &mut Vec<Finding>, silenced: &[Silenced]) {
     for new in effect.findings.iter().filter(|it| it.is_new) {
+        if findings.iter().any(|it| it.origin == Origin::Change && new.is_covered_by(it))
+            || silenced.iter().any(|it| new.is_covered_by(&it.diagnostic))
+        {
+            continue;
+        }
         let is_same = |it: &&mut Finding| it.is_at_place_of(new) && it.subjects == new.subjects;
         match findings.iter_mut().filter(is_same).min_by_key(|it| it.is_new) {
             Some(same) if same.highest_level() >= new.severity => {

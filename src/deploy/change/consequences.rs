@@ -19,7 +19,7 @@ use crate::deploy::old_state::OldState;
 use crate::deploy::report::{Report, StackReport, Stacks};
 use crate::deploy::{Inputs, StackDeploy, Workspace};
 use crate::rules::framework::change::ChangeFacts;
-use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::{Finding, Origin};
 
 /// What a deploy runs into if an earlier version is what runs.
@@ -27,6 +27,8 @@ use crate::rules::framework::finding::{Finding, Origin};
 pub(crate) struct Consequences {
     /// They rest on that assumption, so they are at most warnings, unless the settings raise them.
     pub findings: Vec<Finding>,
+    /// The findings that comments accept.
+    pub accepted: Vec<Diagnostic>,
     /// Whether the deploy stops, or a task cannot run.
     pub fails: bool,
     /// The keys of the services of which the deploy starts no task.
@@ -58,6 +60,7 @@ pub(crate) fn consequences(
             outcome.diff.iter().flat_map(Diff::changes).filter(|it| it.object == Object::Service);
         Consequences {
             findings: of_change.chain(of_nodes).cloned().collect(),
+            accepted: outcome.report.silenced.iter().map(|it| it.diagnostic.clone()).collect(),
             fails: sign(outcome.diff.as_ref(), outcome.plan.as_ref(), []) == DeploySign::Fails,
             idle: services.filter(|it| !starts_tasks(it)).filter_map(|it| it.key.clone()).collect(),
         }
@@ -66,7 +69,7 @@ pub(crate) fn consequences(
         findings: judge_refused(inputs, old, Rules::AssumedChange, |_, findings| findings)
             .unwrap_or_default(),
         fails: true,
-        idle: BTreeSet::new(),
+        ..Consequences::default()
     })
 }
 
@@ -93,7 +96,7 @@ impl Change {
                 .bases
                 .iter()
                 .map(|it| it.consequences(index, new, facts.get(&index), &today.workspace));
-            let Consequences { mut findings, fails, idle } = all.next()??;
+            let Consequences { mut findings, accepted, fails, idle } = all.next()??;
             for other in all.flatten() {
                 findings.retain(|own| other.findings.iter().any(|it| it.is_at_place_of(own)));
             }
@@ -102,8 +105,10 @@ impl Change {
                     || stack.findings.iter().any(|it| !it.is_new && it.is_at_place_of(own))
             };
             findings.retain(|it| it.origin == Origin::Change || !is_old(it));
+            let specific = || findings.iter().map(|it| &it.diagnostic).chain(&accepted);
+            stack.findings.retain(|own| !specific().any(|it| own.is_covered_by(it)));
             stack.add(findings);
-            Some((index, Consequences { findings: Vec::new(), fails, idle }))
+            Some((index, Consequences { findings: Vec::new(), accepted, fails, idle }))
         });
         report.settle(&today.baselines);
         all.into_iter().flatten().collect()

@@ -14,3 +14,6 @@ run check --new --format json; holds '[it["rule"] for it in warnings] == ["unkno
 git checkout -q stack.yml; sed -i '/^  store/d' stack.yml
 run check --new; says 'store'; lacks 'unknown-host'
 run diff HEAD; says 'store'; lacks 'unknown-host'
+sed -i '2i\  # swarm-plan: ignore[called-service-removed] it retries' stack.yml
+run check --new; lacks 'unknown-host'
+run diff HEAD; lacks 'unknown-host'
