@@ -25,6 +25,9 @@ const NAMED: usize = 3;
 /// The columns of the indentation, and of the space before a remedy.
 const MARGIN: usize = 2;
 
+/// The starts of the commands in remedies, the more useful first.
+const COMMANDS: [&str; 2] = ["`swarm-plan ", "`check "];
+
 /// Stands for a remedy that has no room.
 const SEE_VERBOSE: &str = "see -v";
 
@@ -240,7 +243,7 @@ pub(super) fn human_with_all_names(
 pub(super) fn brief(
     not_checked: &NotChecked,
     width: usize,
-    mut may_suggest: bool,
+    may_suggest: bool,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
     // Someone who asks for a lookup needs the whole reason why it failed.
@@ -249,10 +252,13 @@ pub(super) fn brief(
     if !lines.is_empty() || !lookups.is_empty() {
         writeln!(out, "\nNot checked:")?;
     }
+    let lines = by_kind(lines);
+    let suggesting =
+        COMMANDS.iter().find_map(|start| lines.iter().position(|it| it.remedy.contains(start)));
     let mut rows = Vec::new();
-    for mut line in by_kind(lines) {
-        let has_command = line.remedy.contains("`swarm-plan ") || line.remedy.contains("`check ");
-        if has_command && !std::mem::take(&mut may_suggest) {
+    for (index, mut line) in lines.into_iter().enumerate() {
+        let keeps_command = may_suggest && suggesting == Some(index);
+        if !keeps_command && COMMANDS.iter().any(|it| line.remedy.contains(it)) {
             line.remedy = line.short_remedy().to_owned();
         }
         rows.push(line.in_one_row(width));
