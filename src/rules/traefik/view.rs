@@ -267,7 +267,7 @@ impl View {
     pub(super) fn of_containers(seen: Seen, stack: &Stack) -> Self {
         let mut view = Self { seen: Some(seen), level: Level::Container, ..Self::default() };
         for service in stack.services.iter().filter(|it| !it.labels.is_empty()) {
-            let mut labels = service.labels.to_vec();
+            let mut labels = service.labels.clone();
             labels.retain(|it| !it.name.starts_with("traefik.swarm."));
             view.add(&Member { labels: &labels, ..Member::of(service, None) }, stack);
         }
