@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::repository::project::way::Ways;
+use crate::deploy::reach::way::Ways;
 use crate::repository::project::{only_reads, path};
 
 /// The commands of a script. Many stacks can share them.

@@ -7,6 +7,7 @@ mod commands;
 mod purpose;
 mod settings;
 mod trace;
+mod way;
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -20,10 +21,10 @@ use crate::deploy::reach::commands::Commands;
 use crate::deploy::reach::purpose::{is_content, is_illustration, is_script};
 use crate::deploy::reach::settings::references;
 use crate::deploy::reach::trace::Trace;
+use crate::deploy::reach::way::{Part, Way, Ways, paths, split};
 use crate::repository::disk::Disk;
 use crate::repository::disk::revision::Revision;
 use crate::repository::project::kind::{Kind, kind};
-use crate::repository::project::way::{Part, Way, Ways, paths, split};
 use crate::repository::project::{
     DeployGap, Overview, Project, Reason, deployed_by, path, resembles_stack,
 };

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use crate::deploy::reach::way::{indentation, is_message};
 use crate::deployers::shell_file::quote;
-use crate::repository::project::way::{indentation, is_message};
 
 /// The most lines of one value, and the most lines that are searched for the conditions around it.
 const MAX_LINES: usize = 200;

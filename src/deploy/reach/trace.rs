@@ -5,9 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::deploy::reach::commands::is_unknown;
 use crate::deploy::reach::purpose::{is_content, is_illustration};
 use crate::deploy::reach::settings::{is_condition, references, settings, words};
+use crate::deploy::reach::way::{Way, is_message, paths};
 use crate::deploy::reach::{Reach, Unknowns};
 use crate::repository::project::kind::{Kind, kind};
-use crate::repository::project::way::{Way, is_message, paths};
 use crate::repository::project::{EnvironmentSet, calls, mentions_deploy, path};
 
 /// The most variables and generated files that are built from each other in a chain.

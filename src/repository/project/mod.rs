@@ -51,7 +51,6 @@ mod stack_file;
 mod steps;
 mod tree;
 mod unknown;
-pub(crate) mod way;
 mod words;
 mod world;
 mod writes;
@@ -80,6 +79,7 @@ pub(crate) use stack_file::resembles_stack;
 pub(crate) use steps::only_reads;
 pub use tree::Tree;
 pub(crate) use words::{EnvironmentSet, words};
+pub(crate) use world::{is_match, is_specific};
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

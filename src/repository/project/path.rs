@@ -49,7 +49,7 @@ pub(super) fn rooted(path: &str) -> String {
 }
 
 /// Returns `folder` and its ancestors, nearest first and ending with the root.
-pub(super) fn ancestors(folder: &str) -> Vec<String> {
+pub(crate) fn ancestors(folder: &str) -> Vec<String> {
     let mut found = vec![folder.to_owned()];
     let mut rest = folder;
     while !rest.is_empty() {

@@ -423,7 +423,7 @@ fn below_unknown(wanted: &str) -> Option<&str> {
 }
 
 /// Returns whether `path` matches a path that can have unknown parts and glob characters.
-pub(super) fn is_match(wanted: &str, path: &str) -> bool {
+pub(crate) fn is_match(wanted: &str, path: &str) -> bool {
     if placeholder::is_known(wanted) && !has_glob(wanted) {
         return wanted == path;
     }
@@ -439,7 +439,7 @@ pub(super) fn has_glob(text: &str) -> bool {
 
 /// Returns whether a path is specific enough to search for. It must have a letter outside its
 /// extension, or use a variable twice, as in `$stack/$stack.yml`.
-pub(super) fn is_specific(path: &str) -> bool {
+pub(crate) fn is_specific(path: &str) -> bool {
     let mut names = FxHashSet::default();
     placeholder::parts(path).iter().any(|it| match it {
         Part::Known(it) => {

@@ -9,9 +9,7 @@ pub(crate) use parts::{Part, indentation, is_message, paths, split};
 use rustc_hash::FxHashMap;
 
 use crate::repository::project::kind::{Kind, kind};
-use crate::repository::project::path;
-use crate::repository::project::script::calls;
-use crate::repository::project::world::{is_match, is_specific};
+use crate::repository::project::{calls, is_match, is_specific, path};
 
 /// The most files on one way, and the most that one computed name stands for.
 const MAX_FILES: usize = 256;
