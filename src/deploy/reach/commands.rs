@@ -43,7 +43,7 @@ fn split(text: &str) -> Vec<String> {
             .unwrap_or(("", line));
         match key {
             "uses" if !["actions/", "docker/", "setup"].iter().any(|it| value.contains(it)) => {
-                action = value
+                action = value;
             }
             "uses" | "name" => {}
             _ => found.extend(value.split(" && ").map(|command| {

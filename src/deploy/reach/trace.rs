@@ -51,7 +51,8 @@ impl<'a> Trace<'a> {
                 texts = Default::default();
             } else if versions.is_script && versions.parts[0].is_empty() {
                 // A new script is another way to deploy, and alters no value of the old one.
-                texts[0] = texts[1].clone();
+                let [old, new] = &mut texts;
+                old.clone_from(new);
             }
             let (values, steps) = Default::default();
             (file.clone(), Station { texts, is_script: versions.is_script, values, steps })

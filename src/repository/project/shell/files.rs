@@ -150,7 +150,9 @@ impl Runner<'_, '_> {
         if !is_in_place && !is_own_program(program) {
             return;
         }
-        words.iter().for_each(|it| self.facts.builds.rewrite(it));
+        for word in words {
+            self.facts.builds.rewrite(word);
+        }
         // The last word of an edit in place is a file, even if its name is not known.
         let last = words
             .last()
