@@ -24,10 +24,7 @@ pub(super) fn join_removals(findings: &mut Vec<Finding>) {
         let effects = group.iter().take(MAX_EFFECTS).map(|it| it.message.clone());
         let rest =
             (group.len() > MAX_EFFECTS).then(|| format!("{} more", group.len() - MAX_EFFECTS));
-        for effect in effects.chain(rest) {
-            worst.note(format!("Also, {effect}."));
-            worst.effects.push(effect);
-        }
+        effects.chain(rest).for_each(|it| worst.add_effect(it));
         findings.push(worst);
     }
 }

@@ -13,6 +13,7 @@ use crate::output::changes::DraftEdits;
 use crate::output::views::order::{OrderSections, UpdateOrder};
 use crate::output::views::{concerns, connections};
 use crate::output::{Checked, Comparison, Refusal, Review, Reviewed};
+use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::Stops;
 
@@ -145,7 +146,13 @@ pub(crate) fn refusal(
         findings.iter().enumerate().filter(|(_, it)| it.breaks && it.stops == Stops::Deploy);
     let first =
         stopping.min_by_key(|(_, it)| !it.is_new).map(|(at, _)| at).map(|at| findings.remove(at));
-    findings.retain(|it| it.is_new);
+    // What the service of the mistake lacks can be below a misspelled key.
+    let service = first.as_ref().and_then(|it| it.service.as_ref());
+    let is_of_absence = |rule| rules::find(rule).is_some_and(|it| rules::is_of_absence(it.rule));
+    findings.retain(|it| {
+        it.is_new
+            && !(service.is_some() && it.service.as_ref() == service && is_of_absence(it.rule))
+    });
     Refusal {
         dockers_error: first.is_none().then(|| dockers_error(refused)),
         findings: first.into_iter().chain(findings).collect(),

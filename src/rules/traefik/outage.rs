@@ -13,6 +13,7 @@ use crate::rules::network::{
     docker_api_unreachable, route_removed, traefik_network_unshared, traefik_reference_unknown,
     traefik_without_docker,
 };
+use crate::rules::security::routed_without_login;
 use crate::rules::services::services_key;
 use crate::rules::traefik::labels::{is_label, written};
 use crate::rules::traefik::route_change::{RouteChange, RouteEvent, public_name};
@@ -45,6 +46,9 @@ impl Finding {
         stack: &str,
         routes: impl IntoIterator<Item = &'r mut RouteChange>,
     ) {
+        if self.rule == routed_without_login::RULE.id {
+            return self.explain_logins(stack, routes);
+        }
         if !self.can_break_route() {
             return;
         }
@@ -64,10 +68,32 @@ impl Finding {
         }
         self.take_down(names);
         if is_exposed {
-            let effect = "the router no longer has the middleware that protected it";
-            self.note(format!("Also, {effect}."));
-            self.effects.push(effect.to_owned());
+            self.add_effect("the router no longer has the middleware that protected it".to_owned());
         }
+    }
+
+    /// Takes over the lost logins of the routes of its service.
+    fn explain_logins<'r>(
+        &mut self,
+        stack: &str,
+        routes: impl IntoIterator<Item = &'r mut RouteChange>,
+    ) {
+        for route in
+            routes.into_iter().filter(|it| it.change == RouteEvent::LosesLogin && !it.is_explained)
+        {
+            if self.severity >= Severity::Warning
+                && route.route.owner.as_ref().is_some_and(|it| self.is_about(stack, it))
+            {
+                route.is_explained = true;
+                self.add_effect(format!("{} loses its login", subject([route.name.as_str()])));
+            }
+        }
+    }
+
+    /// Adds a clause about a further effect of its cause.
+    pub(crate) fn add_effect(&mut self, effect: String) {
+        self.note(format!("Also, {effect}."));
+        self.effects.push(effect);
     }
 
     /// Records the addresses that it cuts off, if it is a new finding of this deploy of `stack`.

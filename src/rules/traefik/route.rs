@@ -93,7 +93,7 @@ impl View {
         let members: Vec<_> =
             stack.services.iter().map(|it| Member::of(it, None)).chain(others).collect();
         let seen = readers(&proxies(&stack.surroundings.routing, stack)).swap_remove(0);
-        Self::new(seen, &members, Vec::new(), stack)
+        Self::new(seen, &members, stack)
     }
 
     /// Whether the proxy certainly does not serve a router with these parts.
@@ -200,7 +200,7 @@ pub(super) fn routes(
 ) -> Vec<Route> {
     let mut all = Vec::new();
     for seen in readers(proxies) {
-        let view = View::new(seen, members, Vec::new(), stack);
+        let view = View::new(seen, members, stack);
         all.extend(view.routers().flat_map(|it| view.routes_of(it, name, stack)));
     }
     all

@@ -68,11 +68,10 @@ pub(crate) fn table(stack: &Stack) -> &Table {
     Kept::of(stack).table.get_or_init(|| {
         let members: Vec<_> = stack.services.iter().map(|it| Member::of(it, None)).collect();
         let proxies = proxies(&stack.surroundings.routing, stack);
-        let views =
-            readers(&proxies).into_iter().map(|it| View::new(it, &members, Vec::new(), stack));
+        let views = readers(&proxies).into_iter().map(|it| View::new(it, &members, stack));
         let others =
             proxies.iter().filter(|it| it.stack.is_none() && !it.proxy.may_read_services());
-        let others = others.map(|it| View::new(Some(it.clone()), &[], Vec::new(), stack));
+        let others = others.map(|it| View::new(Some(it.clone()), &[], stack));
         let has_own = proxies.iter().any(|it| it.stack.is_none());
         let of_containers = proxies
             .iter()

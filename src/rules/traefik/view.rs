@@ -25,9 +25,6 @@ use crate::rules::traefik::version::Version;
 /// The number of services of other stacks that are taken for one name or host.
 const MAX_HOLDERS: usize = 4;
 
-/// The number of users of a name that are taken for a comparison of routes. For findings, any user is enough.
-const MAX_USERS: usize = 256;
-
 /// A Traefik as one stack sees it.
 #[derive(Clone, Debug)]
 pub(crate) struct Seen {
@@ -202,13 +199,8 @@ pub(crate) struct View {
 }
 
 impl View {
-    /// Builds the table for some services of a swarm. It also gets the services of other stacks with the `links`.
-    pub(super) fn new(
-        seen: Option<Seen>,
-        members: &[Member],
-        mut links: Vec<Link>,
-        stack: &Stack,
-    ) -> Self {
+    /// Builds the table for some services of a swarm. It also gets the services of other stacks that matter to them.
+    pub(super) fn new(seen: Option<Seen>, members: &[Member], stack: &Stack) -> Self {
         let proxy = seen.as_ref().map(|it| Arc::clone(&it.proxy));
         let mut view = Self { seen, ..Self::default() };
         for member in members {
@@ -219,8 +211,7 @@ impl View {
         if neighbors.is_alone() || proxy.as_ref().is_some_and(|it| !it.may_read_services()) {
             return view;
         }
-        let users = if links.is_empty() { 1 } else { MAX_USERS };
-        links.extend(view.entries.iter().flat_map(|it| Link::of(&it.labels)));
+        let mut links: Vec<_> = view.entries.iter().flat_map(|it| Link::of(&it.labels)).collect();
         if let Some(proxy) = &proxy {
             links.extend(proxy.options.child("entrypoints").into_iter().flat_map(Link::uses));
             if view.has_own_proxy() {
@@ -237,7 +228,8 @@ impl View {
         let mut asked = FxHashSet::default();
         while let Some(link) = links.pop() {
             for link in link.counterparts().into_iter().filter(|it| asked.insert(it.clone())) {
-                let most = if matches!(link, Link::Uses(..)) { users } else { MAX_HOLDERS };
+                // Any user of a name is enough.
+                let most = if matches!(link, Link::Uses(..)) { 1 } else { MAX_HOLDERS };
                 for other in neighbors.services(link).take(most) {
                     let (name, service) = (other.stack.name.as_str(), &other.service.service);
                     // A stack without a name is told apart by its file.
