@@ -121,7 +121,9 @@ fn observe(inputs: &Inputs, old: &OldState, prepared: &Prepared, diff: &Diff) ->
         let earlier = old.stack.as_ref().map_or(&stack.surroundings.routing, |it| &it.routing);
         let mut routes = route_change::of_deploy(diff, earlier, stack);
         if let Some(old) = &old.stack {
-            routes.iter_mut().for_each(|it| it.hide(&old.hidden));
+            for route in &mut routes {
+                route.hide(&old.hidden);
+            }
         }
         ChangeFacts { routes, ..ChangeFacts::default() }
     };

@@ -100,7 +100,7 @@ impl NotChecked {
                 LostInput::Untracked(path) => self.add(Kind::UntrackedFiles, [path]),
                 LostInput::Variable(name) => self.add(Kind::LostInputs, [format!("${name}")]),
                 LostInput::Command(script) => {
-                    self.add(Kind::LostInputs, [format!("the deploy of {label} in {script}")])
+                    self.add(Kind::LostInputs, [format!("the deploy of {label} in {script}")]);
                 }
             }
         }
