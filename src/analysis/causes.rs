@@ -4,10 +4,10 @@ use std::cmp::Reverse;
 
 use indexmap::IndexMap;
 
-use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::Finding;
-use crate::rules::id;
 use crate::rules::traefik::route_change::{RouteChange, RouteEvent};
+use crate::rules::{COVERED, id};
 
 /// The most other effects that a finding lists.
 const MAX_EFFECTS: usize = 8;
@@ -56,4 +56,13 @@ pub(crate) fn join_routes(
             || finding.severity == Severity::Error
             || open.iter().any(|it| !it.is_explained && is_about(it))
     });
+}
+
+impl Finding {
+    /// Whether another analysis of the same files has `other`, a more specific finding about the same fault.
+    pub(crate) fn is_covered_by(&self, other: &Diagnostic) -> bool {
+        self.span == other.span
+            && other.severity >= self.severity
+            && COVERED.contains(&(other.rule, self.rule))
+    }
 }

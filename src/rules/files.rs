@@ -4,32 +4,13 @@ use std::path::Path;
 
 use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::field::has_unknown;
-use swarm_plan_core::stack::model::{FileReference, text};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::path;
 
+pub(super) use crate::rules::calls::config::mounts::{config_path, secret_path};
 use crate::rules::framework::rule::Findings;
 use crate::rules::mounts::could_mount;
 use crate::rules::words::typos;
-
-/// The directory of secrets whose target is a bare name.
-const SECRETS: &str = "/run/secrets/";
-
-/// The path of a secret in the container.
-pub(super) fn secret_path(reference: &FileReference) -> String {
-    match target(reference) {
-        it if it.starts_with('/') => it.to_owned(),
-        it => format!("{SECRETS}{it}"),
-    }
-}
-
-/// The path of a config in the container.
-pub(super) fn config_path(reference: &FileReference) -> String {
-    match target(reference) {
-        it if it.starts_with('/') => it.to_owned(),
-        it => format!("/{it}"),
-    }
-}
 
 /// Returns an absolute path as seen from the directory in which the user has named the stack file. A report can be
 /// read on another machine, where the absolute path is wrong.
@@ -43,13 +24,6 @@ pub(super) fn as_typed(absolute: &str, stack: &Stack, found: &Findings) -> Strin
         Some(path::clean(&path.to_str()?.replace(std::path::MAIN_SEPARATOR, "/")))
     });
     relative.unwrap_or_else(|| absolute.to_owned())
-}
-
-fn target(reference: &FileReference) -> &str {
-    match text(reference.target.as_ref()) {
-        "" => text(reference.source.as_ref()),
-        it => it,
-    }
 }
 
 /// Returns whether a secret, a config or a mount might provide a file at `path`.

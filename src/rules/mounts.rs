@@ -8,6 +8,7 @@ use swarm_plan_core::stack::field::{
 use swarm_plan_core::stack::model::{Mount, Text, is_true, text};
 use swarm_plan_core::stack::{Service, Stack, Volume};
 
+pub(super) use crate::rules::calls::config::mounts::holds;
 use crate::rules::services::{has_unknown_variable, variable};
 
 /// Returns the top-level declaration of a volume.
@@ -85,12 +86,6 @@ pub(super) fn has_one_writer(service: &Service, known: &Known) -> bool {
             .chain(service.configs.iter().filter_map(|it| it.target.as_ref()))
             .any(is_settings);
     known.product.single_writer && (known.program().sqlite.is_none() || !may_have_server)
-}
-
-/// Returns whether the path `inner` is `outer` or is under it.
-pub(super) fn holds(outer: &str, inner: &str) -> bool {
-    let outer = outer.trim_end_matches('/');
-    inner.strip_prefix(outer).is_some_and(|it| it.is_empty() || it.starts_with('/'))
 }
 
 /// Returns the extension of a file name.

@@ -34,7 +34,7 @@ pub(super) fn suggestions(
     let (Some(again), Some(worst)) = (report.again, worst) else { return Vec::new() };
     let mut commands = Vec::new();
     let mut offer = |command: String, purpose: &str| {
-        commands.push(Suggestion { command, purpose: purpose.to_owned() })
+        commands.push(Suggestion { command, purpose: purpose.to_owned() });
     };
     // A second command could not read standard input again.
     if !again.paths.iter().chain(&again.options).any(|it| it == "-") {

@@ -13,6 +13,7 @@ pub(crate) mod incoming;
 mod locate;
 pub(crate) mod networks;
 pub(crate) mod published;
+pub(crate) mod route;
 mod script;
 mod settings;
 

@@ -2,7 +2,7 @@
 
 use swarm_plan_core::stack::VariableUse;
 
-use crate::rules::traefik::route_change::RouteChange;
+use crate::rules::calls::route::RouteChange;
 
 /// The facts about the change of one stack that its [`Diff`](swarm_plan_core::plan::diff::Diff) cannot show.
 #[derive(Clone, Debug, Default)]

@@ -4,7 +4,6 @@ use std::ops::{Deref, DerefMut};
 
 use swarm_plan_core::source::Sources;
 
-use crate::rules::COVERED;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::copies::Copies;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
@@ -126,13 +125,6 @@ impl Finding {
     /// Whether another analysis of the same files has it as `other`.
     pub(crate) fn is_at_place_of(&self, other: &Self) -> bool {
         (self.rule, self.span) == (other.rule, other.span)
-    }
-
-    /// Whether another analysis of the same files has `other`, a more specific finding about the same fault.
-    pub(crate) fn is_covered_by(&self, other: &Diagnostic) -> bool {
-        self.span == other.span
-            && other.severity >= self.severity
-            && COVERED.contains(&(other.rule, self.rule))
     }
 
     /// Returns how bad it is, for the order of a report.

@@ -3,6 +3,7 @@
 use std::net::IpAddr;
 
 use crate::rules::calls::config::traefik::tree::{Location, has_unknown_part};
+pub(crate) use crate::rules::calls::route::Requests;
 use crate::rules::traefik::fault::{Certainty, Effect, Fault, Topic};
 use crate::rules::traefik::labels::{Object, Protocol};
 use crate::rules::traefik::proxy::Proxy;
@@ -65,18 +66,6 @@ pub(crate) fn syntax(router: Option<Object>, proxy: Option<&Proxy>) -> Option<u3
         None if router.is_some_and(|it| it.is_open) => None,
         None => proxy?.version.major().map(|_| 3),
     }
-}
-
-/// One alternative of a rule.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Requests {
-    pub host: Option<String>,
-    /// The regular expression for the host.
-    pub host_pattern: Option<String>,
-    pub path: Option<String>,
-    /// Whether the rule asks for more than the host and the start of the path.
-    pub has_condition: bool,
-    pub has_client_filter: bool,
 }
 
 impl Requests {

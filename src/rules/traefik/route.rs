@@ -5,6 +5,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::calls::ServiceId;
 use crate::rules::calls::config::traefik::tree::Node;
+pub(crate) use crate::rules::calls::route::{Presence, Route};
 use crate::rules::traefik::complete::service_of;
 use crate::rules::traefik::fault::{Effect, Fault};
 use crate::rules::traefik::labels::{Protocol, Section};
@@ -25,14 +26,6 @@ const LOGIN: Guard = (
 const FILTER: Guard =
     (&["ipallowlist", "ipwhitelist"], &["allowlist", "whitelist", "-only", "vpn"]);
 
-/// Whether something holds, from worst to best.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Presence {
-    No,
-    Maybe,
-    Yes,
-}
-
 impl Presence {
     fn of(is_certain: bool, is_possible: bool) -> Self {
         match (is_certain, is_possible) {
@@ -41,37 +34,6 @@ impl Presence {
             _ => Self::No,
         }
     }
-}
-
-/// One alternative of the rule of a router that works.
-#[derive(Clone, Debug)]
-pub(crate) struct Route {
-    /// The whole rule, as it is written.
-    pub rule: String,
-    pub requests: Requests,
-    /// The requests in a few words, such as `shop.example.org/api`.
-    pub address: String,
-    /// The name of the service in the swarm, or else that of a Traefik service, such as `api@internal`.
-    pub target: String,
-    /// Whether the router only sends clients to HTTPS.
-    pub is_redirection: bool,
-    /// Whether Traefik reads the router.
-    pub presence: Presence,
-    pub login: Presence,
-    /// Whether only some client addresses get through.
-    pub filter: Presence,
-    pub tls: Presence,
-    /// The name of the router.
-    pub router: String,
-    /// The service with the labels of the router; `None` if a file of the proxy has it.
-    pub owner: Option<ServiceId>,
-    /// The services that define its middlewares and its other parts.
-    pub suppliers: Vec<ServiceId>,
-    pub proxy: Option<ServiceId>,
-    /// The ports of its entry points, inside the container of the proxy.
-    pub ports: Vec<u16>,
-    /// Whether a file of the proxy has the router or one of its parts.
-    pub uses_file: bool,
 }
 
 fn has_guard(parts: &Parts, (kinds, words): Guard) -> Presence {

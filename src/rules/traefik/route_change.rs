@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use serde::Serialize;
 use swarm_plan_core::hidden::Hidden;
 use swarm_plan_core::plan::diff::{Diff, Object, Outcome};
 use swarm_plan_core::secret;
@@ -11,55 +10,13 @@ use swarm_plan_core::stack::derived::Derived;
 
 use crate::rules::calls::ServiceId;
 use crate::rules::calls::config::traefik::tree::{has_unknown_part, may_be_equal};
+pub(crate) use crate::rules::calls::route::{RouteChange, RouteEvent};
 use crate::rules::traefik::proxy::is_traefik;
 use crate::rules::traefik::route::{Presence, Route};
 use crate::rules::traefik::side::{Resident, Side};
 
 /// A part of a path with at least this many letters and digits in a row may be a token.
 const TOKEN_LENGTH: usize = 16;
-
-/// What happens to an address.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
-#[cfg_attr(test, derive(schemars::JsonSchema))]
-#[serde(rename_all = "kebab-case")]
-pub(crate) enum RouteEvent {
-    Goes,
-    LosesLogin,
-    LosesAddressFilter,
-    LosesTls,
-    Moves,
-    Appears,
-}
-
-/// A change of an address that Traefik serves.
-#[derive(Clone, Debug, Serialize)]
-#[cfg_attr(test, derive(schemars::JsonSchema))]
-pub(crate) struct RouteChange {
-    /// The host and the path, such as `shop.example.org/api`, or `tcp://*:5432`. `*` is any host.
-    pub address: String,
-    pub change: RouteEvent,
-    /// False if it depends on a proxy or a middleware that was not read.
-    pub certain: bool,
-    /// The services that answer before the deploy, by their names in the swarm.
-    pub old_services: BTreeSet<String>,
-    /// The services that answer after the deploy.
-    pub new_services: BTreeSet<String>,
-    /// The route before the change, or after it if it appears.
-    #[serde(skip)]
-    pub route: Route,
-    /// The service whose edit causes it.
-    #[serde(skip)]
-    pub cause: Option<ServiceId>,
-    /// The published port on which it no longer answers, if that is how it goes.
-    #[serde(skip)]
-    pub closed_port: Option<u32>,
-    /// The address as a finding can name it, without secrets.
-    #[serde(skip)]
-    pub name: String,
-    /// Whether a finding about a fault already reports it.
-    #[serde(skip)]
-    pub is_explained: bool,
-}
 
 impl RouteChange {
     pub(crate) fn is_loss(&self) -> bool {
@@ -146,8 +103,11 @@ pub(crate) fn between<'a>(
     let is_unread =
         was_replaced || new.proxies.iter().any(|it| it.proxy.starts() && !it.proxy.is_complete());
     changes.retain_mut(|change| {
-        let owners =
-            after.iter().filter(|it| it.address == change.address).flat_map(|it| &it.owner);
+        let owners = after
+            .iter()
+            .chain(&before)
+            .filter(|it| it.address == change.address)
+            .flat_map(|it| &it.owner);
         let Route { owner, suppliers, proxy, uses_file, .. } = &change.route;
         let edited = owner.iter().chain(suppliers).chain(owners).find(|it| is_edited(it));
         change.cause = edited.or(proxy.as_ref()).or(owner.as_ref()).cloned();

@@ -4,11 +4,11 @@ use std::path::Path;
 
 use swarm_plan_core::source::Place;
 use swarm_plan_core::stack::field::known_items;
-use swarm_plan_core::stack::model::{is_true, text};
+use swarm_plan_core::stack::model::{FileReference, is_true, text};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::files::{config_path, secret_path};
-use crate::rules::mounts::holds;
+/// The directory of secrets whose target is a bare name.
+const SECRETS: &str = "/run/secrets/";
 
 /// A config, a secret or a volume of a service.
 pub(crate) struct Mount<'a> {
@@ -77,4 +77,33 @@ impl<'a> Mounts<'a> {
     pub(crate) fn holder(&self, path: &str) -> Option<&Mount<'a>> {
         self.all.iter().filter(|it| holds(&it.target, path)).max_by_key(|it| it.target.len())
     }
+}
+
+/// The path of a secret in the container.
+pub(crate) fn secret_path(reference: &FileReference) -> String {
+    match target(reference) {
+        it if it.starts_with('/') => it.to_owned(),
+        it => format!("{SECRETS}{it}"),
+    }
+}
+
+/// The path of a config in the container.
+pub(crate) fn config_path(reference: &FileReference) -> String {
+    match target(reference) {
+        it if it.starts_with('/') => it.to_owned(),
+        it => format!("/{it}"),
+    }
+}
+
+fn target(reference: &FileReference) -> &str {
+    match text(reference.target.as_ref()) {
+        "" => text(reference.source.as_ref()),
+        it => it,
+    }
+}
+
+/// Returns whether the path `inner` is `outer` or is under it.
+pub(crate) fn holds(outer: &str, inner: &str) -> bool {
+    let outer = outer.trim_end_matches('/');
+    inner.strip_prefix(outer).is_some_and(|it| it.is_empty() || it.starts_with('/'))
 }
