@@ -2,7 +2,7 @@
 //!
 //! ## Why
 //!
-//! A deploy sends the image of the stack file, and so undoes a hotfix that was made with `docker service update --image`.
+//! A deploy sends the image of the stack file, and so undoes a hotfix that was made with `service update --image`.
 //! If the client cannot look the image up, the deploy also removes the digest, so that nodes can run different versions.
 //!
 //! ## Example
