@@ -16,6 +16,14 @@ const MAX_CALLS: usize = 64;
 /// GitHub's limit for the levels of workflows that call each other.
 const MAX_LEVELS: usize = 10;
 
+/// What a value of `uses` starts with if it names a path of the same repository.
+const OWN_REPOSITORY: [&str; 2] = ["./", "$/"];
+
+/// Returns the path in a value of `uses`, unless that names another repository.
+pub(super) fn own_path(uses: &str) -> Option<&str> {
+    OWN_REPOSITORY.iter().find_map(|it| uses.strip_prefix(it))
+}
+
 /// Returns `start` with the inputs of each call of the workflow `root`, or with their defaults if nothing calls it.
 /// `chain` has the paths of the workflows that it calls in turn, followed by its own.
 pub(super) fn with_inputs(
@@ -41,7 +49,7 @@ pub(super) fn with_inputs(
     } else {
         (path::folder(own), *own)
     };
-    let used = format!("./{used}");
+    let spellings = OWN_REPOSITORY.map(|it| format!("{it}{used}"));
     let siblings = world.below(directory, false).map(|it| path::join(directory, it));
     let siblings = siblings.filter(|it| {
         matches!(it.rsplit_once('.'), Some((_, "yml" | "yaml")))
@@ -51,13 +59,13 @@ pub(super) fn with_inputs(
     let texts = siblings.filter_map(|it| Some((read_script(world.tree, &it)?, it)));
     let texts = texts.take_while(|it| budget.spend(256 + it.0.len()));
     let mut states = Vec::new();
-    for (text, file) in texts.filter(|it| it.0.contains(&used)) {
+    for (text, file) in texts.filter(|(text, _)| spellings.iter().any(|it| text.contains(it))) {
         if states.len() >= MAX_CALLS || !budget.spend(32 * text.len()) {
             break;
         }
         let caller = yaml::parse(SourceId::default(), &text).root;
         let outer = with_inputs(world, &[chain, &[file.as_str()]].concat(), &caller, start, budget);
-        for levels in calls(&caller, &used) {
+        for levels in calls(&caller, used) {
             let turns = outer.iter().flat_map(|state| {
                 let mut scope = Scope { state: state.clone(), ..Scope::default() };
                 for map in levels.iter().filter_map(|it| it.as_map()) {
@@ -97,7 +105,10 @@ pub(super) fn with_inputs(
 /// Returns each job or step of a workflow that uses the path `used`, preceded by the mappings that enclose it.
 fn calls<'n>(workflow: &'n Node, used: &str) -> Vec<Vec<&'n Node>> {
     let is_call = |it: &&Node| {
-        it.get("uses").and_then(Node::as_text).is_some_and(|it| it.trim_end_matches('/') == used)
+        it.get("uses")
+            .and_then(Node::as_text)
+            .and_then(own_path)
+            .is_some_and(|it| it.trim_end_matches('/') == used)
     };
     let mut found = Vec::new();
     for job in entries(workflow.get("jobs")).iter().map(|it| &it.node) {

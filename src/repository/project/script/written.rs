@@ -7,6 +7,7 @@ use swarm_plan_core::yaml::Node;
 use crate::repository::project::path;
 use crate::repository::project::script::budget::Budget;
 use crate::repository::project::script::read_script;
+use crate::repository::project::script::reusable::own_path;
 use crate::repository::project::shell::{State, is_name};
 use crate::repository::project::world::World;
 
@@ -31,7 +32,7 @@ impl Written {
         let paths = words.filter(|it| it.contains(['.', '/']));
         let mut files: Vec<_> = paths.map(|it| path::join(text("working-directory"), it)).collect();
         let mut written = Self::default();
-        if let Some(action) = text("uses").strip_prefix("./") {
+        if let Some(action) = own_path(text("uses")) {
             let folder = path::join("", action);
             files.extend(
                 world.below(&folder, false).take(MAX_FILES).map(|it| path::join(&folder, it)),

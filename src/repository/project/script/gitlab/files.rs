@@ -60,8 +60,10 @@ impl Files {
     /// Returns the merged trees of the local files under an `include`. A file counts once for each set of inputs.
     fn include(&mut self, world: &World, includes: Option<&Node>, budget: &Budget) -> Node {
         let mut all = Node::default();
-        for include in one_or_more(includes) {
-            let Some(pattern) = include.get("local").unwrap_or(include).as_text() else { continue };
+        let patterns = one_or_more(includes)
+            .iter()
+            .flat_map(|include| local_patterns(include).into_iter().map(move |it| (include, it)));
+        for (include, pattern) in patterns {
             let pattern = path::join("", pattern.trim_start_matches('/')).replace("**.", "**/*.");
             if pattern.contains('*') && !budget.spend(SEARCH + world.search_cost()) {
                 break;
@@ -113,4 +115,19 @@ pub(super) fn merge(old: &mut Node, new: Node) {
         }
         (_, value) => *old = Node::new(value, new.place),
     }
+}
+
+/// Returns the patterns for the files of this project that an entry of `include` can name.
+fn local_patterns(include: &Node) -> Vec<String> {
+    if let Some(pattern) = include.get("local").unwrap_or(include).as_text() {
+        return vec![pattern.to_owned()];
+    }
+    let own_component = || {
+        let (address, _version) = include.get("component")?.as_text()?.split_once('@')?;
+        let (project, name) = address.rsplit_once('/')?;
+        project.trim_end_matches('}').ends_with("CI_PROJECT_PATH").then_some(name)
+    };
+    own_component()
+        .map(|it| vec![format!("templates/{it}.yml"), format!("templates/{it}/template.yml")])
+        .unwrap_or_default()
 }
