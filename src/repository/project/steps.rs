@@ -50,6 +50,11 @@ pub(super) fn is_understood(words: &[String]) -> bool {
         arguments.iter().filter(|it| !it.starts_with('-') && it.contains(['/', ' ', '|']));
     match program.as_str() {
         "envsubst" | "template" | "tr" | "dos2unix" | "base64" | "ssh" => true,
+        "sed"
+            if scripts.clone().next().is_some() && scripts.clone().all(|it| replaces_marks(it)) =>
+        {
+            true
+        }
         _ => {
             substitutions(program, arguments).is_some()
                 && scripts.all(|it| {
@@ -58,6 +63,19 @@ pub(super) fn is_understood(words: &[String]) -> bool {
                 })
         }
     }
+}
+
+/// Whether a script of `sed` has only `s` commands whose pattern is a word or a mark. In a pipeline, a mark such as
+/// `{{DOMAIN}}` looks like a variable.
+fn replaces_marks(script: &str) -> bool {
+    script.split([';', '\n']).map(str::trim).filter(|it| !it.is_empty()).all(|command| {
+        let mut rest = command.chars();
+        let (Some('s'), Some(delimiter)) = (rest.next(), rest.next()) else { return false };
+        let pattern = rest.as_str().split(delimiter).next().unwrap_or_default();
+        let is_mark = matches!(placeholder::parts(pattern)[..], [placeholder::Part::Variable(..)]);
+        delimiter.is_ascii_punctuation()
+            && (is_mark || pattern.chars().all(|it| it.is_alphanumeric() || it == '_'))
+    })
 }
 
 /// Returns the programs that may change the `files` of a deploy, or their copies, earlier in its run.
