@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use swarm_plan_core::source::Sources;
+use swarm_plan_core::source::{Sources, Span};
 
 use crate::analysis::fix;
 use crate::deploy::report::{Report, StackReport, Stacks};
@@ -10,10 +10,13 @@ use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::Finding;
 
 /// The bytes of source whose fixes are tried in any run. A trial analyzes its stack at least twice more.
-const LEAST_TRIED_BYTES: usize = 32 << 10;
+const LEAST_TRIED_BYTES: usize = 2 << 10;
+
+/// The further bytes for stacks with a fix that often fails.
+const DOUBTFUL_BYTES: usize = 16 << 10;
 
 /// One in this many bytes of all sources is tried in addition.
-const TRIED_SHARE: usize = 20;
+const TRIED_SHARE: usize = 50;
 
 /// Takes the fix from each finding that `--fix` would leave, from the level `least` on. With `only_new`, findings that
 /// the change does not add are not shown, and so not tried.
@@ -32,12 +35,19 @@ pub(super) fn withdraw_unsound(
     let size = |it: &StackReport| it.sources.all().map(|(_, file)| file.text.len()).sum::<usize>();
     let mut budget =
         LEAST_TRIED_BYTES + report.stacks.iter().map(size).sum::<usize>() / TRIED_SHARE;
-    let mut offering: Vec<_> =
-        report.stacks.iter_mut().filter(|it| it.findings.iter().any(is_offered)).collect();
-    offering.sort_by_cached_key(|it| is_plain(&it.sources));
-    for stack in offering {
+    let mut for_doubtful = budget + DOUBTFUL_BYTES;
+    for stack in report.stacks.iter_mut().filter(|it| it.findings.iter().any(is_offered)) {
+        let mut edits = stack
+            .findings
+            .iter()
+            .filter(|it| is_offered(it))
+            .flat_map(|it| &it.fix)
+            .flat_map(|it| &it.edits);
+        let is_doubtful =
+            size(stack) <= for_doubtful && edits.any(|it| is_shared(it.span, &stack.sources));
+        let budget = if is_doubtful { &mut for_doubtful } else { &mut budget };
         let Some(rest) = budget.checked_sub(size(stack)) else { continue };
-        budget = rest;
+        *budget = rest;
         let offered: BTreeSet<_> =
             stack.findings.iter().filter(|it| is_offered(it)).map(|it| key(it)).collect();
         let Ok(mut inputs) = stacks.chosen[stack.index].clone().read_from(&stacks.workspace) else {
@@ -62,9 +72,22 @@ pub(super) fn withdraw_unsound(
     }
 }
 
-/// Whether a stack is one file without anchors, in which a fix rarely fails. Such stacks are tried last.
-fn is_plain(sources: &Sources) -> bool {
-    sources.all().count() == 1 && sources.all().all(|(_, file)| !file.text.contains(": &"))
+/// Whether several services can use the text at `span`, because it is in an env file or below an anchor.
+fn is_shared(span: Span, sources: &Sources) -> bool {
+    let source = sources.get(span.source);
+    let mut depth = usize::MAX;
+    let above = source.text.get(..span.start()).unwrap_or_default().lines().rev();
+    let mut parents = above.filter(|line| {
+        let content = line.trim_start_matches([' ', '-']);
+        let indentation = line.len() - content.len();
+        let is_parent = indentation < depth && !content.is_empty() && !content.starts_with('#');
+        if is_parent {
+            depth = indentation;
+        }
+        is_parent
+    });
+    !matches!(source.name.rsplit_once('.'), Some((_, "yml" | "yaml")))
+        || parents.any(|it| it.contains(": &") || it.contains("- &"))
 }
 
 /// Returns the rule and the bytes of a finding. The trial numbers env files differently than the report.
