@@ -183,11 +183,6 @@ impl<'a> Objects<'a> {
 }
 
 impl StackDeploy {
-    /// Whether two deploys have different inventories or targets, or are for different environments.
-    pub(crate) fn is_apart_from(&self, other: &Self) -> bool {
-        self.site().is_apart_from(other.site())
-    }
-
     /// Returns what shows where the stack runs. The commands of a document are only examples.
     pub(crate) fn site(&self) -> Site<'_> {
         Site {

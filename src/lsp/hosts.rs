@@ -119,7 +119,7 @@ impl Stacks {
 
 fn is_neighbor(deploy: &StackDeploy, other: &StackDeploy) -> bool {
     let name = StackName(other.stack_name());
-    !deploy.is_apart_from(other) && deploy.neighbors.stacks(name).next().is_some()
+    !deploy.site().is_apart_from(other.site()) && deploy.neighbors.stacks(name).next().is_some()
 }
 
 fn hosts(deploy: &StackDeploy, workspace: &Workspace) -> Vec<Host> {

@@ -190,7 +190,7 @@ fn may_keep_name(
     let mut may_keep = is_guess(&old) || !project.given_up.is_empty();
     for (at, new) in today.chosen.iter().chain(&today.others).enumerate() {
         let has_name = new.stack_name() == name;
-        if has_name && !is_guess(new) && !is_guess(&old) && !new.is_apart_from(&old) {
+        if has_name && !is_guess(new) && !is_guess(&old) && !new.site().is_apart_from(old.site()) {
             return None;
         }
         let is_new = pasts.get(at).is_some_and(|it| !matches!(it, Past::Own(_)));

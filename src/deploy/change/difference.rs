@@ -270,8 +270,9 @@ impl Base {
         for (old, kept) in shrunk.chain(removed).chain(others.map(|it| (it, None))) {
             let name = old.stack_name();
             let departed = Arc::new(Departed::new(old.clone(), Arc::clone(files), kept));
-            for other in
-                deploys.iter_mut().filter(|it| it.stack_name() != name && !it.is_apart_from(old))
+            for other in deploys
+                .iter_mut()
+                .filter(|it| it.stack_name() != name && !it.site().is_apart_from(old.site()))
             {
                 other.departed.push(Arc::clone(&departed));
             }

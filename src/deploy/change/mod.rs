@@ -176,7 +176,9 @@ impl Change {
         for (relation, deploy) in self.relations.iter_mut().zip(&today.chosen) {
             if self.paths.leave_out(deploy) {
                 *relation = Relation::Apart;
-            } else if !self.is_local || !changed.iter().all(|it| it.is_apart_from(deploy)) {
+            } else if !self.is_local
+                || !changed.iter().all(|it| it.site().is_apart_from(deploy.site()))
+            {
                 *relation = Relation::Bystander.max(*relation);
             }
         }

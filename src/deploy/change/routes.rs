@@ -75,8 +75,9 @@ impl Base {
         for stack in &mut report.stacks {
             let deploy = &today.chosen[stack.index];
             for finding in stack.findings.iter_mut().filter(|it| it.is_new) {
-                let near =
-                    changes.iter_mut().filter(|(at, _)| !today.chosen[**at].is_apart_from(deploy));
+                let near = changes
+                    .iter_mut()
+                    .filter(|(at, _)| !today.chosen[**at].site().is_apart_from(deploy.site()));
                 finding.explain(&deploy.stack_name(), near.flat_map(|(_, routes)| routes));
             }
         }
