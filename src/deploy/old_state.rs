@@ -79,8 +79,11 @@ impl OldStack {
     /// Returns the state, called `name`, that the valid parts of the files would give.
     pub(super) fn as_if_accepted(&self, name: &str) -> OldState {
         let mut specs = self.specs.clone();
-        // A key with the wrong indentation can look like a service.
-        specs.services.retain(|_, it| !it.task_template.container_spec.image.is_empty());
+        // A key with the wrong indentation can look like a service, and one with an invalid name has never run.
+        specs.services.retain(|key, it| {
+            !it.task_template.container_spec.image.is_empty()
+                && key.chars().all(|it| it.is_ascii_alphanumeric() || "._-".contains(it))
+        });
         OldState::of_files(name, Self { specs, facts: self.facts.clone(), ..Self::default() })
     }
 

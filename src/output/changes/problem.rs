@@ -14,7 +14,7 @@ use crate::output::changes::place::Places;
 use crate::output::changes::value::SecretFilter;
 use crate::output::changes::{Reviewed, words};
 use crate::output::concern::ShownConcern;
-use crate::output::plan::causes;
+use crate::output::plan::{causes, nowhere};
 use crate::output::signs::Sign;
 use crate::output::text::{few, listed};
 use crate::rules::framework::diagnostic::Severity;
@@ -107,7 +107,15 @@ impl Reviewed<'_> {
             }
             Cause::Pending => {
                 let service = &plan.services[first.at];
-                Some(format!("{} of {} cannot run", count(service.missing(), "task"), service.name))
+                let why = plan
+                    .pending_of(first.at)
+                    .map(|it| format!(": {}", nowhere(plan, it)))
+                    .unwrap_or_default();
+                Some(format!(
+                    "{} of {} cannot run{why}",
+                    count(service.missing(), "task"),
+                    service.name
+                ))
             }
             _ => causes(plan).into_iter().next().map(|(.., text)| text),
         }

@@ -16,11 +16,8 @@ pub(super) struct Restart<'a> {
 }
 
 impl<'a> Restart<'a> {
-    /// Returns all restarts, or none if the deploy stops.
+    /// Returns all restarts, also those that happen only once another fault is repaired.
     pub(super) fn all(diff: &'a Diff, stack: &'a Stack) -> Vec<Self> {
-        if !diff.succeeds() {
-            return Vec::new();
-        }
         let changes = diff
             .changes()
             .filter(|it| it.object == Object::Service && it.outcome == Outcome::Restart);

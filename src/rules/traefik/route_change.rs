@@ -53,7 +53,7 @@ pub(super) fn public_name(route: &Route) -> String {
 }
 
 /// Returns what a deploy of only `stack` does to the routes. `earlier` has the proxies of the old stack files, if
-/// there are any. Empty if the deploy does not finish.
+/// there are any.
 pub(crate) fn of_deploy(diff: &Diff, earlier: &Derived, stack: &Stack) -> Vec<RouteChange> {
     let services = || diff.changes().filter(|it| it.object == Object::Service);
     let is_read = |path: &str| path.starts_with("Labels[") || path.starts_with("Mode");
@@ -61,14 +61,24 @@ pub(crate) fn of_deploy(diff: &Diff, earlier: &Derived, stack: &Stack) -> Vec<Ro
         matches!(it.outcome, Outcome::Create | Outcome::Delete)
             || it.fields.iter().any(|it| is_read(&it.path))
     });
-    if !diff.succeeds() || !matters && !stack.services.iter().any(|it| is_traefik(it)) {
+    if !matters && !stack.services.iter().any(|it| is_traefik(it)) {
         return Vec::new();
     }
     let neighbors = stack.neighborhood().all();
     let mut new = Side::of_files(stack, diff.name, &neighbors);
     let old = new.before(diff, earlier);
     let prunes = services().any(|it| it.outcome == Outcome::Delete);
-    between(&old, new, &|it| prunes && it == diff.name)
+    let mut changes = between(&old, new, &|it| prunes && it == diff.name);
+    // A mistake in a service can hide its labels, or all of it.
+    let is_whole = |key: &str| {
+        diff.specs.services.contains_key(key)
+            && !stack
+                .problems
+                .iter()
+                .any(|it| it.refusal.is_some() && it.service.as_deref() == Some(key))
+    };
+    changes.retain(|it| diff.succeeds() || it.key_in(diff.name).is_some_and(is_whole));
+    changes
 }
 
 /// Compares the routing tables of two states of a swarm, and returns the losses first. `is_pruned` says for the name
