@@ -83,6 +83,8 @@ def editor(binary: str, report: dict[str, Any], repo: Path) -> list[str]:
             items = server.ask("textDocument/diagnostic", server.open(path, path.read_text("utf-8")))["items"]
             shown = {(it["range"]["start"]["line"] + 1, it["code"]) for it in items}
             want = {(it["range"]["start"]["line"], it["rule"]) for it in report["findings"] if it["path"] == name}
+            if not any(name in it["files"] for it in report["stacks"]):
+                shown.discard((1, "not-checked"))  # The hint that a file belongs to no stack is no finding.
             if shown != want:
                 wrong.append(f"lsp: {name} has {sorted(shown)}, not {sorted(want)}")
     return wrong

@@ -125,7 +125,9 @@ fn names_resolve_as_predicted() {
     for (host, answer) in HOSTS {
         let line = 1 + stack.lines().position(|it| it.ends_with(&format!("//{host}/"))).unwrap();
         assert_eq!(
-            report.contains(&format!("names.yml:{line}:")),
+            // A service of a stack that `check` does not see gets the info `unknown-host`.
+            report.lines().any(|it| it.starts_with(&format!("names.yml:{line}:"))
+                && !it.ends_with("[unknown-host]")),
             *answer == Answer::Reported,
             "{host}: {report}"
         );

@@ -174,8 +174,9 @@ fn ports_move_between_services_as_diff_predicts() {
         assert_eq!(summary["verdict"], if is_refused { "bad" } else { "doubtful" }, "{name}");
         if name.ends_with("freed") {
             let notes = diff.changes().flat_map(|it| list(&it.1["notes"])).map(text);
-            let fixes =
-                notes.filter_map(|it| Some(it.split_once("before the deploy: ")?.1.to_owned()));
+            let fixes = notes.filter_map(|it| {
+                Some(it.strip_prefix("free the port")?.split_once(": ")?.1.to_owned())
+            });
             for command in fixes.last().unwrap().split(" && ") {
                 let args: Vec<&str> = command.split(' ').skip(1).chain(["--detach"]).collect();
                 swarm.docker(&args).unwrap();

@@ -18,6 +18,6 @@ run(f"watch shop --timeout 20s -H {chosen.host}").exits(1).says(f"Next: docker -
 run(f"diff --live -H {chosen.host}").says(f"Next: swarm-plan diff --live --host {host} -s shop")
 run(f"ports --live -H {chosen.host}").says(f"swarm-plan ports --live --host {host} --as nftables")
 put("inventory.yml", "nodes: {alder: {role: manager}, birch: {availability: drain}, cedar: {}}")
-run(f"nodes check --live inventory.yml -H {chosen.host}").says(f"docker -H {host} node update --availability drain birch")
+run(f"nodes check --live inventory.yml -H {chosen.host}").says(f"swarm-plan nodes export --host {host}")
 put("stack.yml", "services: {web: {image: 'example/web:1.0', prots: []}}")
 run(f"plan --live -H {chosen.host}").exits(1).says(f"swarm-plan check --live --host {host}")

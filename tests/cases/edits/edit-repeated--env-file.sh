@@ -11,6 +11,7 @@ echo DB_HOST=old.example.org > live.env
 commit
 echo DB_HOST=new.example.org > live.env
 for format in human markdown html; do
-    run diff HEAD --format $format; once 'old.example.org → new.example.org'; once live.env:1
+    run diff HEAD --format $format; out=$(sed -E 's,</?(del|ins|span)[^>]*>,,g' <<< "$out")
+    once 'old.example.org → new.example.org'; once live.env:1
     says 'api, front and relay restart; front and relay are down'; says 'shop_api.*3 tasks.*shop_front, shop_relay.*1 task'
 done

@@ -1,5 +1,6 @@
 # Each line has the level of a rule, or `none`, for one service.
 . "$LIB/lib.sh"
+echo 'docker stack deploy -c stack.yml shop' > deploy.sh
 while read -r level rule service; do
     put stack.yml <<END
 services:

@@ -18,7 +18,7 @@ sed -i 's/web:1.4/web:1.5/; s/postgres:16/postgres:17/' stack.yml; sed -i 's/inf
 for format in human markdown; do
     run diff --git HEAD --format $format; exits 1
     once staging_web; once 'postgres:16 → 17'; once 'PostgreSQL 17 does not'
-    says 'prod_db, staging_db'; says '3 tasks'; says '2 tasks'; says 'restart .?staging_web[^↻]*info → debug'
+    says 'prod_db, staging_db'; says '3 tasks'; says '2 tasks'; says 'restart .?staging_web.*info → debug'
     # Docker accepts both deploys.
     says 'prod and staging: PostgreSQL 17 does not start'; lacks 'deploy stops'
 done

@@ -19,4 +19,4 @@ run diff --git HEAD --show all; says 'gpu_web.1 is pending'
 run diff --git HEAD gpu; exits 1; says 'gpu_web.1 is pending'; says '--changed'
 run diff --git HEAD blog; exits 0; lacks 'gpu'
 commit
-for format in human markdown; do run diff --git HEAD --format $format; exits 1; says 'gpu == yes'; says 'key.txt'; done
+for format in human markdown; do run diff --git HEAD --format $format; exits 1; says 'gpu=yes'; says 'key.txt'; done
