@@ -24,7 +24,9 @@ fn checkout(case: &Case) -> Repository {
     case.nodes.iter().for_each(|it| folder.write("nodes.yml", it));
     case.files.iter().for_each(|(name, text)| folder.write(name, text));
     for (path, content) in &case.beside {
-        if let Some(name) = path.to_str().and_then(|it| it.strip_prefix("/stack/")) {
+        if let Some(name) = path.to_str().and_then(|it| it.strip_prefix("/stack/"))
+            && !name.starts_with("HEAD/")
+        {
             folder.write(name, content);
         }
     }

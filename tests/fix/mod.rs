@@ -73,7 +73,7 @@ fn fixing_is_idempotent_and_adds_no_error() {
     let mut wrong = String::new();
     for (name, case) in Sweep::one_in(15).of(cases()) {
         let case = case.all_rules();
-        let before = case.check();
+        let before = case.check_files();
         for max_safety in [Safety::Safe, Safety::Unsafe] {
             let fixed = case.fix(max_safety);
             let again = case.fixed(&fixed).fix(max_safety);

@@ -216,9 +216,11 @@ impl Case {
     }
 
     pub fn check(&self) -> Findings {
-        if self.is_change() {
-            return self.check_change();
-        }
+        if self.is_change() { self.check_change() } else { self.check_files() }
+    }
+
+    /// Like `check`, without regard to committed versions.
+    pub fn check_files(&self) -> Findings {
         self.with(|mut sources, _, analyze| {
             let analysis = analyze(&mut sources);
             Findings { sources, analysis }
