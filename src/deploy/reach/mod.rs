@@ -108,8 +108,10 @@ impl Reach {
         let stacks = || project.stacks.iter();
         let stack_files: BTreeSet<_> = stacks().flat_map(|it| it.files.clone()).collect();
         let overview = Arc::clone(&project.overview);
-        let is_named =
-            |file: &str| overview.scripts.values().any(|it| it.contains(path::name(file)));
+        let is_named = |file: &str| {
+            let name = memchr::memmem::Finder::new(path::name(file));
+            overview.scripts.values().any(|it| name.find(it.as_bytes()).is_some())
+        };
         changed.retain(|it| {
             !stack_files.contains(it)
                 && kind(it) != Some(Kind::Document)

@@ -49,7 +49,7 @@
 //!
 //! The tasks of the running swarm, as `docker service ps` lists them.
 
-use swarm_plan_core::plan::diff::{Change, Diff, Remark, ServiceNote};
+use swarm_plan_core::plan::diff::{Change, Diff, Outcome, Remark, ServiceNote};
 use swarm_plan_core::plural::count;
 
 use crate::rules::framework::diagnostic::Severity;
@@ -70,7 +70,10 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
-    for change in diff.changes() {
+    // An unknown value can be the repair.
+    for change in
+        diff.changes().filter(|it| it.outcome != Outcome::Unknown || it.depends_on.is_empty())
+    {
         if let Some(((message, help), span)) = trouble(change).zip(change.span) {
             let draft = found
                 .draft()

@@ -69,6 +69,7 @@ fn replaced_mounts<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Vec<Loss<'a>>
             it.source == before.source
                 || storage(it) == storage(before)
                 || share(it).is_some_and(|it| Some(it) == share(before))
+                || it.target == before.target && share(before).is_some() && has_unknown_option(it)
         });
         if is_kept || is_main && stays || before.source.contains('$') {
             return None;
@@ -124,6 +125,12 @@ fn moved_directory<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Option<Loss<'
         ),
     };
     Some(Loss { after: is.mount, reason, help })
+}
+
+/// Whether an option of the volume's driver has a variable whose value is not known.
+fn has_unknown_option(mount: &Mount) -> bool {
+    let driver = mount.volume_options.as_ref().and_then(|it| it.driver_config.as_ref());
+    driver.is_some_and(|it| it.options.values().any(|it| it.contains('$')))
 }
 
 /// Returns the `addr` option and the device of a volume whose files are on a server, whatever its name is.
