@@ -79,7 +79,7 @@ impl Reviewed<'_> {
                 Outcome::Fails => shown(&failure(change)),
                 _ => line(change, plan, self.time_down(change), &shown),
             };
-            Some((key.clone(), harm.map(|it| it + "; ").unwrap_or_default() + &text))
+            Some((key.clone(), text + &harm.map(|it| format!("; {it}")).unwrap_or_default()))
         };
         diff.changes().filter(|it| it.object == Object::Service).filter_map(entry).collect()
     }

@@ -153,10 +153,9 @@ impl RouteChange {
             return false;
         };
         let end = format!(".routers.{}.middlewares", self.route.router);
-        !self.certain
-            && self.change != RouteEvent::LosesTls
+        self.change != RouteEvent::LosesTls
             && written(service).iter().any(|it| {
-                it.name.ends_with(&end) && it.value.place.is_unset() && it.value.contains('$')
+                it.name.ends_with(&end) && it.value.place.is_unset() && !it.value.contains(',')
             })
     }
 

@@ -9,7 +9,7 @@ for can_pull in True, False:
     Path("stack.yml").write_text(DB.replace("16", "17"))
     window = Window(can_pull=can_pull)
     soon(lambda: "image-major-jump" in window.rules(2), True)
-    soon(window.lenses, {2: "PostgreSQL 17 does not start with the data of PostgreSQL 16; restarts 1 task: image changed"})
+    soon(window.lenses, {2: "restarts 1 task: image changed; PostgreSQL 17 does not start with the data of PostgreSQL 16"})
     commit({})
     window.change_on_disk(".git/logs/HEAD", Path(".git/logs/HEAD").read_text())
     soon(lambda: "image-major-jump" in window.rules(2), False)
