@@ -18,8 +18,6 @@ fresh() {
     rm -rf "$work/shop"
     cp -r "$here/shop" "$work/shop"
     sed -i "$mend" "$work/shop/stack.yml"
-    # Neovim can draw this warning before the lens of the same line, which then leaves the screen.
-    printf '[rules]\ncaller-restarts-without-database = "off"\n' >> "$work/shop/swarm-plan.toml"
     git -C "$work/shop" init --quiet
     git -C "$work/shop" add .
     git -C "$work/shop" -c user.name=test -c user.email=test@example.org commit --quiet --message first
