@@ -87,6 +87,7 @@ const ANNOUNCEMENTS: &[(&str, &[&str])] = &[
     ("secret-content-changed", &["new name"]),
     ("secret-file-tracked", &["out of Git"]),
     ("route-removed", &["remove the router"]),
+    ("stack-removed-before-deploy", &["stops all its services"]),
     ("traefik-name-unconfirmed", &["check its name"]),
 ];
 
@@ -106,10 +107,6 @@ const UNANNOUNCED: &[(&str, &[&str])] = &[
             "variable-type",
         ],
     ),
-    // A pattern that matched no request counts as an address.
-    ("route-removed", &["traefik-rule-invalid"]),
-    // A script that waits still takes the stack down.
-    ("stack-removed-before-deploy", &["stack-removed-before-deploy"]),
 ];
 
 /// Returns the files of a repository that deploys an example, by their names.

@@ -64,7 +64,7 @@ impl fmt::Display for Loss {
             Self::ServicesOf(file) => write!(f, "that also removes the services of {}", path(file)),
             Self::Name(object) => write!(f, "a {} that is already deployed needs a new name for that", object.word()),
 Self::Orphan => f.write_str("a service that leaves the file keeps running until you remove it"),
-Self::Stack => f.write_str("that stops all its services; their volumes stay"),
+Self::Stack => f.write_str("removing a stack stops all its services, and keeps their volumes"),
 Self::PortUntilDeploy => f.write_str("it is closed until then"),
 Self::Tasks(services) => write!(f, "that leaves no node for {}", names(services)),
             Self::DataOnNode(storage) => {

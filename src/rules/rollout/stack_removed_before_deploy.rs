@@ -29,7 +29,7 @@
 //! docker stack deploy --prune -c stack.yml shop
 //! ```
 //!
-//! If the stack has to go first, wait for its networks:
+//! If the stack has to go first, and may be down during each deploy, wait for its networks:
 //!
 //! ```sh deploy.sh good
 //! docker stack rm shop
@@ -84,13 +84,14 @@ fn check(stack: &Stack, found: &mut Findings) {
         return;
     };
     let place = code(&format!("{script}:{line}"));
-    let wait = "wait until `docker network ls` no longer lists the networks of the stack";
+    let wait = Action::RemoveStack
+        .advise("after the removal, wait until `docker network ls` no longer lists its networks");
     // Only the removal lets a config or a secret keep its name when its file changes.
     let has_files = stack.configs.iter().chain(&stack.secrets).any(|it| it.file.is_some());
     let help =
         match Action::Prune(stack).offer("deploy with `--prune` instead of removing the stack") {
-            Some(prune) if !has_files => format!("{prune}, or {wait}"),
-            _ => wait.to_owned(),
+            Some(prune) if !has_files => format!("{prune}; or, {wait}"),
+            _ => wait,
         };
     found
         .report(&service.name, format!("the deploy can fail, because `docker stack rm` at {place} does not wait"))

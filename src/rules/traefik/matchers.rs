@@ -89,14 +89,16 @@ impl Requests {
         })
     }
 
-    fn of(expression: &Expression) -> Vec<Self> {
+    /// Returns the alternatives of an expression, except those with a matcher and a value that `misses` accepts.
+    fn of(expression: &Expression, misses: &dyn Fn(&str, &str) -> bool) -> Vec<Self> {
+        let of = |it: &Expression| Self::of(it, misses);
         let other = Self { has_condition: true, ..Self::default() };
         match expression {
             Expression::Not(_) => vec![other],
-            Expression::Any(any) => any.iter().flat_map(Self::of).take(MAX_ALTERNATIVES).collect(),
+            Expression::Any(any) => any.iter().flat_map(of).take(MAX_ALTERNATIVES).collect(),
             Expression::All(all) => all
                 .iter()
-                .map(Self::of)
+                .map(of)
                 .reduce(|ones, others| {
                     let pairs =
                         ones.iter().flat_map(|one| others.iter().filter_map(|it| one.and(it)));
@@ -104,6 +106,7 @@ impl Requests {
                 })
                 .unwrap_or_default(),
             Expression::Call(Call { name, values }) => {
+                let values = values.iter().take(MAX_ALTERNATIVES).filter(|it| !misses(name, it));
                 let name = name.to_ascii_lowercase();
                 let one = |value: &String| match (name.as_str(), value.as_str()) {
                     ("hostsni", "*") | ("pathprefix", "/") => Self::default(),
@@ -119,7 +122,7 @@ impl Requests {
                     }
                     _ => Self { has_client_filter: name == "clientip", ..other.clone() },
                 };
-                values.iter().take(MAX_ALTERNATIVES).map(one).collect()
+                values.map(one).collect()
             }
         }
     }
@@ -129,19 +132,27 @@ impl Object<'_> {
     /// Returns the alternatives of a router's rule. Empty if it has none that can be parsed.
     pub(crate) fn requests(self) -> Vec<Requests> {
         let rule = self.node.child("rule").and_then(|it| parse(it.written()).ok());
-        rule.map(|it| Requests::of(&it)).unwrap_or_default()
+        rule.map(|it| Requests::of(&it, &|_, _| false)).unwrap_or_default()
+    }
+
+    /// Like [`Self::requests`], without the alternatives that no request to `proxy` matches.
+    pub(super) fn served_requests(self, proxy: Option<&Proxy>) -> Vec<Requests> {
+        let Some(rule) = self.node.child("rule") else { return Vec::new() };
+        // Options that were not read can select the old syntax.
+        let judge = Judge::new(self, &rule.value_at, proxy.filter(|it| !it.is_open));
+        let misses = |name: &str, value: &str| {
+            judge
+                .call(&Call { name, values: vec![value.to_owned()] })
+                .is_some_and(|it| it.effect == NO_MATCH)
+        };
+        parse(rule.written()).map(|it| Requests::of(&it, &misses)).unwrap_or_default()
     }
 }
 
 /// Returns the worst fault of a router's rule.
 pub(super) fn check(router: Object, proxy: Option<&Proxy>) -> Option<Fault> {
     let rule = router.node.filled("rule").filter(|it| it.key.is_some())?;
-    let judge = Judge {
-        router,
-        at: &rule.value_at,
-        syntax: syntax(Some(router), proxy),
-        version: proxy.map(|it| it.version).unwrap_or_default(),
-    };
+    let judge = Judge::new(router, &rule.value_at, proxy);
     let expression = match parse(rule.written()) {
         Ok(expression) => expression,
         Err(Error::Unknown) => return None,
@@ -162,9 +173,7 @@ pub(super) fn check(router: Object, proxy: Option<&Proxy>) -> Option<Fault> {
                 "no request has both hosts of this Traefik rule",
             )
         };
-        return Requests::of(&expression)
-            .is_empty()
-            .then(|| fault().help("join the hosts with `||`"));
+        return router.requests().is_empty().then(|| fault().help("join the hosts with `||`"));
     };
     // Options that were not read can select the old syntax.
     let may_be_old = judge.syntax == Some(3) && proxy.is_some_and(|it| it.is_open);
@@ -179,7 +188,12 @@ struct Judge<'a> {
     version: Version,
 }
 
-impl Judge<'_> {
+impl<'a> Judge<'a> {
+    fn new(router: Object<'a>, at: &'a Location, proxy: Option<&Proxy>) -> Self {
+        let version = proxy.map(|it| it.version).unwrap_or_default();
+        Self { router, at, syntax: syntax(Some(router), proxy), version }
+    }
+
     fn disables(&self, message: String) -> Fault {
         Fault::new(Topic::Rule, Effect::DisablesRouter, self.at, message)
     }

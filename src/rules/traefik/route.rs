@@ -14,7 +14,7 @@ use crate::rules::traefik::resolve::Parts;
 use crate::rules::traefik::select::Selection;
 use crate::rules::traefik::tables::{proxies, readers};
 use crate::rules::traefik::view::{Definition, Entry, Member, Seen, View};
-use crate::rules::traefik::{judge, merge};
+use crate::rules::traefik::{judge, matchers, merge};
 
 /// A protection: the types of middleware that give it, and words that suggest it in the name of an unknown one.
 type Guard = (&'static [&'static str], &'static [&'static str]);
@@ -77,7 +77,8 @@ impl View {
     /// Returns the routes of a router. `name` is that of the own stack.
     fn routes_of(&self, router: Definition, name: &str, stack: &Stack) -> Vec<Route> {
         let (Definition { object, entry }, parts) = (router, self.parts(router));
-        if self.is_broken(&parts, stack) {
+        let is_refused_by_all = || matchers::check(object, None).is_some_and(|it| it.is_outage());
+        if self.is_broken(&parts, stack) || self.proxy().is_none() && is_refused_by_all() {
             return Vec::new();
         }
         let service = service_of(object, entry.map(|it| &it.labels)).unwrap_or_default();
@@ -132,7 +133,7 @@ impl View {
         let all = if object.protocol == Protocol::Udp {
             vec![Requests::default()]
         } else {
-            object.requests()
+            object.served_requests(self.proxy())
         };
         if let Some(rule) = object.node.child("rule").filter(|it| all.is_empty() && it.is_unknown())
         {
