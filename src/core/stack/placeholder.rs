@@ -62,6 +62,7 @@ impl Placeholders {
         let (a, b) = (self.pieces(one), self.pieces(other));
         match (a.as_slice(), b.as_slice()) {
             _ if self.names_in(one).eq(self.names_in(other)) => one == other,
+            _ if self.renewed(one) == other || self.renewed(other) == one => false,
             (pattern, [text]) | ([text], pattern) => matches(pattern, text),
             ([a_start, .., a_end], [b_start, .., b_end]) => {
                 (a_start.starts_with(b_start) || b_start.starts_with(a_start))
