@@ -98,7 +98,7 @@ pub(super) fn run(
     });
     if let Some(diff) = diff.or(of_rest.as_ref()) {
         let of_deploy = || ChangeFacts {
-            routes: route_change::of_deploy(diff, &stack.surroundings.routing, stack),
+            routes: route_change::of_deploy(diff, &stack.surroundings.routing, None, stack),
             ..ChangeFacts::default()
         };
         found.change = Some(observer.map_or_else(of_deploy, |it| it(diff)).into());

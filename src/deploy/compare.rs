@@ -119,7 +119,7 @@ fn observe(inputs: &Inputs, old: &OldState, prepared: &Prepared, diff: &Diff) ->
     let stack = &prepared.stack;
     let of_deploy = || {
         let earlier = old.stack.as_ref().map_or(&stack.surroundings.routing, |it| &it.routing);
-        let mut routes = route_change::of_deploy(diff, earlier, stack);
+        let mut routes = route_change::of_deploy(diff, earlier, old.neighbors.as_ref(), stack);
         if let Some(old) = &old.stack {
             for route in &mut routes {
                 route.hide(&old.hidden);
@@ -136,7 +136,7 @@ fn observe(inputs: &Inputs, old: &OldState, prepared: &Prepared, diff: &Diff) ->
         facts.unfollowed = inputs.unfollowed_changes(stack, files, &|it| started.contains(it));
     }
     if let Some(old) = old.stack.as_ref().and_then(|it| it.inputs.as_ref()) {
-        facts.overridden = inputs.overridden_edits(stack, old).into_iter().cloned().collect();
+        facts.overridden = inputs.overridden_edits(stack, old);
     }
     ChangeFacts {
         is_asked: true,

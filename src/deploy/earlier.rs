@@ -6,10 +6,11 @@ use std::sync::Arc;
 
 use rustc_hash::FxHashMap;
 use swarm_plan_core::source::Files;
+use swarm_plan_core::stack::neighborhood::Neighborhood;
 use swarm_plan_core::stack::unknown::Unknown;
 
 use crate::analysis::settings::Levels;
-use crate::deploy::{Error, StackDeploy, Texts};
+use crate::deploy::{Error, StackDeploy, Texts, Workspace, neighbors};
 use crate::repository::disk::history;
 use crate::repository::disk::revision::Revision;
 use crate::repository::project::Origin;
@@ -127,6 +128,14 @@ impl EarlierProject {
     /// The deploys of all stacks of the revision, with absolute paths. Fails if their settings cannot be read.
     pub(super) fn deploys(&mut self) -> Result<Vec<StackDeploy>, Error> {
         (0..self.project.stacks.len()).map(|it| self.deploy(it)).collect()
+    }
+
+    /// The neighbors of each stack of the revision. Fails if their settings cannot be read.
+    pub(crate) fn neighbors(&mut self, today: &Workspace) -> Result<Vec<Neighborhood>, Error> {
+        let workspace = Workspace { memory: Arc::default(), ..today.with_files(self.texts()) };
+        let mut deploys = self.deploys()?;
+        neighbors::swarms(&mut deploys, &[], &workspace);
+        Ok(deploys.into_iter().map(|it| it.neighbors).collect())
     }
 
     /// The index of the stack that had most of the files of `new`, if any had one.

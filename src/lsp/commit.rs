@@ -7,6 +7,7 @@ use std::sync::{Arc, Mutex, OnceLock};
 
 use swarm_plan_core::source::Files;
 use swarm_plan_core::stack::environment::Environment;
+use swarm_plan_core::stack::neighborhood::Neighborhood;
 
 use crate::analysis::Depth;
 use crate::deploy::change::consequences;
@@ -35,6 +36,8 @@ pub(super) enum Past {
 /// The stacks of a commit, paired with today's.
 struct Commit {
     earlier: EarlierProject,
+    /// The neighbors of each of its stacks.
+    neighbors: Vec<Neighborhood>,
     /// The index of the earlier version of each stack.
     pairs: BTreeMap<Key, Option<usize>>,
 }
@@ -97,6 +100,10 @@ impl OldStates {
 }
 
 impl Commit {
+    fn neighbors_of(&self, key: &Key) -> Option<Neighborhood> {
+        self.neighbors.get((*self.pairs.get(key)?)?).cloned()
+    }
+
     /// Returns the files of the commit, and the deploy that a stack follows unless it is new.
     fn version(&mut self, snapshot: &Snapshot) -> Result<(Texts, Option<StackDeploy>), Error> {
         let (key, today) = (&snapshot.job.key, &snapshot.related);
@@ -126,11 +133,14 @@ pub(super) fn compare(snapshot: &Snapshot, projects: &Projects, variables: &Envi
     let Some(root) = repository(snapshot) else { return Past::Unknown };
     let (head, commit) = (Head::of(&root), projects.commits.last(&root));
     let commit = commit.get_or_init(|| {
-        let earlier = EarlierProject::open(&root, "HEAD", projects.settings.clone()).ok()?;
+        let mut earlier = EarlierProject::open(&root, "HEAD", projects.settings.clone()).ok()?;
+        let neighbors =
+            earlier.neighbors(&projects.workspace(&snapshot.tree, variables)).unwrap_or_default();
         let record = unversioned(&*earlier.texts(), snapshot, projects);
-        Some((Mutex::new(Commit { earlier, pairs: BTreeMap::new() }), record))
+        Some((Mutex::new(Commit { earlier, neighbors, pairs: BTreeMap::new() }), record))
     });
-    let Some(Ok((files, old))) = commit.as_ref().map(|it| lock(&it.0).version(snapshot)) else {
+    let Some((commit, _)) = commit else { return Past::Unknown };
+    let Ok((files, old)) = lock(commit).version(snapshot) else {
         return Past::Unknown;
     };
     let Some(deploy) = old else { return different(snapshot, Arc::new(OldState::absent("HEAD"))) };
@@ -145,7 +155,9 @@ pub(super) fn compare(snapshot: &Snapshot, projects: &Projects, variables: &Envi
     let state = kept.or_else(|| {
         let workspace = projects.workspace(&snapshot.tree, variables).with_files(files);
         let loaded = Loaded::read(deploy.clone(), &workspace).ok()?;
-        let state = Arc::new(OldState::revision(loaded, "HEAD", Depth::Secrets));
+        let mut state = OldState::revision(loaded, "HEAD", Depth::Secrets);
+        state.neighbors = lock(commit).neighbors_of(key);
+        let state = Arc::new(state);
         lock(states).insert(key.clone(), KeptState { head, deploy, state: Arc::clone(&state) });
         Some(state)
     });

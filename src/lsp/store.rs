@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use gen_lsp_types::{Diagnostic, DiagnosticSeverity};
+use gen_lsp_types::{Code, Diagnostic, DiagnosticSeverity};
 use swarm_plan_core::source::Files;
 
 use crate::lsp::check::{self, SharedSnapshot, Snapshot};
@@ -14,7 +14,7 @@ use crate::lsp::files::{Document, Overlay};
 use crate::lsp::project::{Job, Key, Role};
 use crate::lsp::server::Server;
 use crate::lsp::trees::Tree;
-use crate::lsp::typing::{ChangedLines, hides_services, is_half_typed};
+use crate::lsp::typing::{ChangedLines, hides_change, hides_part, is_half_typed};
 use crate::lsp::{diagnostics, unfinished};
 use crate::repository::disk::discover::{self, Kind};
 
@@ -57,11 +57,12 @@ impl Server {
             self.worker.compare(&snapshot, &self.projects, &self.environment);
         }
         let key = snapshot.job.key.clone();
-        let hides_part = self.is_being_typed(&snapshot)
-            && self.last_intact.get(&key).is_some_and(|it| {
-                snapshot.analysis.stack.is_broken() || hides_services(it, &snapshot)
-            });
-        if !hides_part {
+        let is_obscured = self.is_being_typed(&snapshot)
+            && self
+                .last_intact
+                .get(&key)
+                .is_some_and(|it| hides_part(it, &snapshot) || hides_change(it, &snapshot));
+        if !is_obscured {
             self.last_intact.insert(key.clone(), Arc::clone(&snapshot));
         }
         self.stale.remove(&key);
@@ -191,7 +192,13 @@ impl Server {
         };
         intact.retain(|it| text(Some(it), path) == Some(old));
         let changed = ChangedLines::between(old, new);
-        for mut it in diagnostics::of(path, intact, &self.client) {
+        let is_partial = stacks
+            .iter()
+            .any(|now| self.last_intact.get(&now.job.key).is_some_and(|it| hides_part(it, now)));
+        let of_change = intact.iter().flat_map(|it| it.consequences());
+        let of_change: Vec<_> = of_change.map(|it| Some(Code::String(it.rule.into()))).collect();
+        let earlier = diagnostics::of(path, intact, &self.client).into_iter();
+        for mut it in earlier.filter(|it| is_partial || of_change.contains(&it.code)) {
             let lines = [it.range.start.line, it.range.end.line];
             let [Some(start), Some(end)] = lines.map(|it| changed.line(it as usize)) else {
                 continue;

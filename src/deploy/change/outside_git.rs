@@ -29,13 +29,31 @@ impl Inputs {
         read.map_or_else(|_| self.environment.clone(), |(environment, _)| environment)
     }
 
+    /// Returns the variables that services take over by their bare names, as in `environment: [LEVEL]`.
+    fn passed_variables(&self, stack: &Stack) -> Vec<VariableUse> {
+        let entries = stack.services.iter().flat_map(|it| &it.environment);
+        let passed = entries.filter_map(|entry| {
+            let (value, span) = (entry.value.as_ref()?, entry.name.span());
+            let is_passed = self.environment.get(&entry.name.value) == Some(&value.value)
+                && !written(&self.sources, value.span())?
+                    .replacen(&entry.name.value, "", 1)
+                    .contains(&value.value);
+            is_passed.then(|| VariableUse {
+                name: entry.name.value.clone(),
+                place: entry.name.place,
+                span,
+                is_set: true,
+                is_required: false,
+                has_default: false,
+                path: Vec::new(),
+            })
+        });
+        passed.collect()
+    }
+
     /// Returns a use of each variable whose value or default was edited since `old`, to no effect, because the caller
     /// sets it.
-    pub(crate) fn overridden_edits<'a>(
-        &self,
-        stack: &'a Stack,
-        old: &Self,
-    ) -> Vec<&'a VariableUse> {
+    pub(crate) fn overridden_edits(&self, stack: &Stack, old: &Self) -> Vec<VariableUse> {
         let shell = variables::of_process();
         let may_be_overridden = |it: &&VariableUse| {
             let value = self.environment.get(&it.name);
@@ -43,7 +61,9 @@ impl Inputs {
                 && value.is_some()
                 && value == old.environment.get(&it.name)
         };
-        let mut uses: Vec<_> = stack.variables.iter().filter(may_be_overridden).collect();
+        let passed = self.passed_variables(stack);
+        let mut uses: Vec<_> =
+            stack.variables.iter().chain(&passed).filter(may_be_overridden).cloned().collect();
         if uses.is_empty() {
             return uses;
         }
@@ -65,7 +85,7 @@ impl Inputs {
                 (None, after) => after != self.environment.get(&it.name),
                 (before, after) => before != after,
             };
-            is_edited && seen.insert(&it.name)
+            is_edited && seen.insert(it.name.clone())
         });
         uses
     }
@@ -134,8 +154,13 @@ impl Inputs {
 
 /// Returns the value of an expression such as `${TAG:-1}` if no variable is set.
 fn default(sources: &Sources, span: Span) -> Option<String> {
+    substitute(written(sources, span)?, &|_| None).result.ok()
+}
+
+/// Returns the text at `span`, unless that is in none of the `sources`.
+fn written(sources: &Sources, span: Span) -> Option<&str> {
     let (_, source) = sources.all().find(|(id, _)| *id == span.source)?;
-    substitute(source.text.get(span.range())?, &|_| None).result.ok()
+    source.text.get(span.range())
 }
 
 impl StackDeploy {

@@ -7,6 +7,7 @@ use swarm_plan_core::plan::diff::{Diff, Object, Outcome};
 use swarm_plan_core::secret;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::derived::Derived;
+use swarm_plan_core::stack::neighborhood::Neighborhood;
 
 use crate::rules::calls::ServiceId;
 use crate::rules::calls::config::traefik::tree::{has_unknown_part, may_be_equal};
@@ -52,9 +53,14 @@ pub(super) fn public_name(route: &Route) -> String {
     }
 }
 
-/// Returns what a deploy of only `stack` does to the routes. `earlier` has the proxies of the old stack files, if
-/// there are any.
-pub(crate) fn of_deploy(diff: &Diff, earlier: &Derived, stack: &Stack) -> Vec<RouteChange> {
+/// Returns what a deploy of `stack` does to the routes. `earlier` has the proxies of the old stack files, if
+/// there are any. With `old_neighbors`, the other stacks are deployed too, and answer for their own edits.
+pub(crate) fn of_deploy(
+    diff: &Diff,
+    earlier: &Derived,
+    old_neighbors: Option<&Neighborhood>,
+    stack: &Stack,
+) -> Vec<RouteChange> {
     let services = || diff.changes().filter(|it| it.object == Object::Service);
     let is_read = |path: &str| path.starts_with("Labels[") || path.starts_with("Mode");
     let matters = services().any(|it| {
@@ -65,10 +71,21 @@ pub(crate) fn of_deploy(diff: &Diff, earlier: &Derived, stack: &Stack) -> Vec<Ro
         return Vec::new();
     }
     let neighbors = stack.neighborhood().all();
+    let in_old_swarm = old_neighbors.map(|neighbors| {
+        let mut stack = stack.clone();
+        stack.surroundings.neighborhood = neighbors.clone().into();
+        (stack, neighbors.all())
+    });
     let mut new = Side::of_files(stack, diff.name, &neighbors);
-    let old = new.before(diff, earlier);
+    let mut old = new.before(diff, earlier);
+    if let Some((stack, neighbors)) = &in_old_swarm {
+        old = Side::of_files(stack, diff.name, neighbors).before(diff, earlier);
+    }
     let prunes = services().any(|it| it.outcome == Outcome::Delete);
     let mut changes = between(&old, new, &|it| prunes && it == diff.name);
+    if old_neighbors.is_some() {
+        changes.retain(|it| it.cause.as_ref().is_none_or(|it| it.stack == diff.name));
+    }
     // A mistake in a service can hide its labels, or all of it.
     let is_whole = |key: &str| {
         diff.specs.services.contains_key(key)
