@@ -1,4 +1,4 @@
-//! Sets up the protection of the output from the command line: see `output::redact` and `disk::boundary`.
+//! Sets up the protection of the output from the command line: see `mask::stream` and `disk::boundary`.
 
 use std::env;
 use std::ffi::OsString;
@@ -11,11 +11,10 @@ use clap::CommandFactory;
 use crate::cli::command::{Arguments, Command};
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::usage;
-use crate::output::shortened;
+use crate::output::{VOCABULARY, shortened};
 use crate::repository::disk::boundary::{self, NamedPaths};
 use crate::repository::disk::shown;
-use crate::rules;
-use crate::secrecy::redact;
+use crate::secrecy::mask::stream;
 
 /// The options that name a stack or its settings, as positional arguments do.
 const PROJECT_OPTIONS: [&str; 2] = ["files", "settings"];
@@ -39,8 +38,7 @@ pub(super) fn start(arguments: &Arguments) -> Terminal {
     let variables = env::vars_os().map(|(name, value)| (text(name), text(value)));
     let words: Vec<_> =
         env::args_os().chain(env::current_dir().map(Into::into)).map(text).collect();
-    let pages = || rules::ALL.iter().map(|it| it.documentation() + it.rule.id).collect();
-    redact::enable(variables, &words.join(" "), pages, || COMMAND_LINE.shows_secrets);
+    stream::enable(variables, &words.join(" "), &VOCABULARY, || COMMAND_LINE.shows_secrets);
     boundary::enforce(|| NamedPaths {
         projects: COMMAND_LINE.paths.projects.clone(),
         files: COMMAND_LINE.paths.files.clone(),
@@ -53,7 +51,7 @@ pub(super) fn start(arguments: &Arguments) -> Terminal {
 
 /// Explains why the output has stars in place of the content of some files.
 fn explain_stars() {
-    let mut files: Vec<_> = redact::hidden_files().iter().map(|it| shown(it)).collect();
+    let mut files: Vec<_> = stream::hidden_files().iter().map(|it| shown(it)).collect();
     files.sort_unstable();
     if !files.is_empty() {
         terminal::complain(&format!(

@@ -16,8 +16,8 @@ use crate::cli::choose;
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::project::Projects;
-use crate::cli::refusal;
 use crate::cli::terminal::Terminal;
+use crate::cli::{config, refusal};
 use crate::deploy::StackDeploy;
 use crate::deploy::compare::Refused;
 
@@ -68,8 +68,7 @@ pub(super) fn run(
         secrets: specs.secrets.iter().map(|it| (it.name.as_str(), it)).collect(),
         configs: specs.configs.iter().map(|it| (it.name.as_str(), it)).collect(),
     };
-    let out = terminal.out();
-    serde_json::to_writer_pretty(&mut *out, &printed).map_err(std::io::Error::from)?;
-    writeln!(out)?;
+    let text = serde_json::to_string_pretty(&printed).map_err(std::io::Error::from)?;
+    writeln!(terminal.out(), "{}", config::mask_for_terminal(&inputs, &args.stack).message(&text))?;
     Ok(Outcome::Clean)
 }

@@ -1,4 +1,4 @@
-//! Standard output and standard error. Both pass through `output::redact`. A closed pipe, as after `head`,
+//! Standard output and standard error. Both pass through `mask::stream`. A closed pipe, as after `head`,
 //! is not an error.
 
 use std::io::{self, BufWriter, IsTerminal, Write};
@@ -9,7 +9,7 @@ use termcolor::{Ansi, ColorSpec, NoColor, WriteColor};
 use crate::cli::args::Color;
 use crate::cli::error::Error;
 use crate::output::{self, Signs, escaped, wrap_to};
-use crate::secrecy::redact::{self, Redacted};
+use crate::secrecy::mask::stream::{self, MaskedWriter};
 
 /// Standard output, with or without colors.
 pub(super) struct Terminal {
@@ -29,7 +29,7 @@ impl Drop for Terminal {
 
 impl Terminal {
     pub(super) fn new(color: Color) -> Self {
-        Self::with_writer(Redacted::new(IgnoreClosedPipe(io::stdout())), color)
+        Self::with_writer(MaskedWriter::new(IgnoreClosedPipe(io::stdout())), color)
     }
 
     /// Like `new`, but nothing is redacted. For output that is used as a file, which stars would corrupt.
@@ -91,7 +91,7 @@ impl Terminal {
 
 /// Returns a writer for standard error, with or without colors.
 pub(super) fn errors(color: Color) -> Box<dyn WriteColor> {
-    let out = Redacted::new(IgnoreClosedPipe(io::stderr()));
+    let out = MaskedWriter::new(IgnoreClosedPipe(io::stderr()));
     if wants_color(color, io::stderr().is_terminal()) {
         Box::new(Colored::new(out, false))
     } else {
@@ -141,7 +141,7 @@ fn fitted(text: &str) -> String {
     let size = terminal_size::terminal_size_of(io::stderr());
     let width = size.map_or(usize::MAX, |it| usize::from(it.0.0).max(1));
     let lines = text.lines().map(|it| wrap_to(&escaped(it), 0, 0, width));
-    redact::for_log(&lines.collect::<Vec<_>>().join("\n"))
+    stream::for_log(&lines.collect::<Vec<_>>().join("\n"))
 }
 
 /// Reports a panic with its location. A formatted panic message is omitted, because it could quote

@@ -15,7 +15,7 @@ use tempfile::{Builder, NamedTempFile};
 use crate::cli::error::Error;
 use crate::repository::disk::decode::decode;
 use crate::repository::disk::{Disk, boundary};
-use crate::secrecy::redact;
+use crate::secrecy::mask::stream;
 
 /// Replaces the text of a file, and keeps its mode, owner and encoding. A link stays a link.
 ///
@@ -46,7 +46,7 @@ pub(super) fn replace(path: &Path, read: &str, text: &str) -> io::Result<()> {
 /// Writes a report that only its owner can read, without the values of secret variables. Replaces an
 /// existing file.
 pub(super) fn private(path: &Path, text: &str) -> Result<(), Error> {
-    private_verbatim(path, &redact::without_secrets(text))
+    private_verbatim(path, &stream::without_secrets(text))
 }
 
 /// Like [`private`], but nothing is hidden. For a file that is deployed, which stars would corrupt.

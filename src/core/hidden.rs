@@ -3,7 +3,7 @@
 //! This hides more than the secrets that were detected, because a mistake in a file can keep a
 //! secret from being recognized.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use aho_corasick::{AhoCorasick, MatchKind};
@@ -168,7 +168,9 @@ impl Clues {
             if file.is_misread {
                 found.extend(inline_secrets_by_line(text));
                 let leaks = exposure::in_file(file.source, text, Section::Config);
-                found.extend(leaks.iter().map(|it| it.span.range()));
+                found.extend(
+                    leaks.iter().map(|it| it.span.range()).filter(|it| !is_declaration(text, it)),
+                );
             }
             if file.is_unread {
                 found.extend(secret::in_commands(text));
@@ -181,11 +183,27 @@ impl Clues {
         let resolved = self.resolved.iter().flat_map(Resolved::secrets);
         // The stand-in for an unknown value is no secret.
         let resolved: BTreeSet<_> = resolved.filter(|it| !it.contains("${")).collect();
+        for (id, source) in sources.all() {
+            if !resolved.is_empty() && self.files.iter().all(|it| it.source != id) {
+                add(id, assignments(&source.text, &resolved));
+            }
+        }
         let mut values = self.values.clone();
         values.extend(resolved.into_iter().map(str::to_owned));
         spans.extend(other_occurrences(sources, &spans, &values));
         Hidden { spans: merge_spans(spans), values }
     }
+}
+
+/// Whether a `value` that looks like a credential only names or describes Docker secrets, as in `secrets: [api_key]` or
+/// `api_key: {external: true}`.
+fn is_declaration(text: &str, value: &Range<usize>) -> bool {
+    let (before, value) = (text[..value.start].trim_end(), &text[value.clone()]);
+    let is_list = before.rsplit([' ', '\n', '{', ',']).next() == Some("secrets:")
+        && value.starts_with(['[', '{', '*', '&']);
+    let first_key = value.strip_prefix('{').and_then(|it| it.split(':').next());
+    (is_list || first_key.is_some_and(|it| is_secret_property(it.trim())))
+        && !value.split_whitespace().any(is_odd)
 }
 
 /// Returns the bytes around the error of a document that has nothing else to report, as one that is above
@@ -301,8 +319,8 @@ fn is_harmless(kind: &Fact) -> bool {
 fn other_occurrences(sources: &Sources, spans: &[Span], values: &[String]) -> Vec<Span> {
     let texts = spans.iter().filter_map(|it| sources.get(it.source).text.get(it.range()));
     let texts = texts.chain(values.iter().map(String::as_str));
-    let odd = |it: &&str| (MIN_SEARCH_LENGTH..=MAX_SEARCH_LENGTH).contains(&it.len()) && is_odd(it);
-    let texts: BTreeSet<&str> = texts.filter(odd).take(MAX_SEARCHED_SECRETS).collect();
+    let texts: BTreeSet<&str> =
+        texts.filter(|it| is_unmistakable(it)).take(MAX_SEARCHED_SECRETS).collect();
     if texts.is_empty() {
         return Vec::new();
     }
@@ -314,6 +332,34 @@ fn other_occurrences(sources: &Sources, spans: &[Span], values: &[String]) -> Ve
         finder.find_iter(&source.text).map(move |it| Span::new(id, it.start(), it.end()))
     });
     found.collect()
+}
+
+/// Whether a secret cannot also be a name or a word, so that it is hidden wherever it appears.
+#[doc(hidden)]
+pub fn is_unmistakable(text: &str) -> bool {
+    let bytes = text.as_bytes();
+    let is_token = bytes.iter().all(u8::is_ascii_alphanumeric)
+        || bytes.iter().all(|it| it.is_ascii_hexdigit() || *it == b'-');
+    let switches = bytes.windows(2).filter(|it| it[0].is_ascii_digit() != it[1].is_ascii_digit());
+    (MIN_SEARCH_LENGTH..=MAX_SEARCH_LENGTH).contains(&text.len())
+        && (is_odd(text) || is_token && switches.count() >= 4 && text.contains(char::is_alphabetic))
+}
+
+/// Returns where the lines `NAME=value` of a file give one of the `secrets` to a variable. A value that two variables have may be
+/// a name too.
+fn assignments(text: &str, secrets: &BTreeSet<&str>) -> Vec<Range<usize>> {
+    let (mut found, mut start) = (BTreeMap::new(), 0);
+    for line in text.split_inclusive('\n') {
+        let assigned =
+            line.split(" #").next().unwrap_or(line).trim_end().trim_end_matches(['"', '\'']);
+        let value = assigned.split_once('=').map(|(_, it)| it.trim_start_matches(['"', '\'']));
+        if let Some(value) = value.filter(|it| secrets.contains(it)) {
+            let end = start + assigned.len();
+            found.entry(value).and_modify(|it| *it = None).or_insert(Some(end - value.len()..end));
+        }
+        start += line.len();
+    }
+    found.into_values().flatten().collect()
 }
 
 /// Whether `text` looks like a password rather than a name: a single word with lowercase letters,

@@ -17,6 +17,7 @@ use crate::analysis::not_checked::GivenUp;
 use crate::analysis::{self, Analysis, Analyzed, Contents, Context, Request};
 use crate::deploy::{StackDeploy, Texts};
 use crate::repository::disk::{self, Disk, clean};
+use crate::secrecy::mask::stream;
 
 /// The file system of a deploy: the disk, a revision, or the buffers of an editor.
 #[derive(Clone)]
@@ -161,9 +162,11 @@ impl Inputs {
         self.with_sources(|inputs, sources| analysis::load(sources, &inputs.request(), false))
     }
 
-    /// Finds the secrets of a prepared stack, which no output may show.
+    /// Finds the secrets of a prepared stack, which no output may show, and hides them in the streams of the program.
     pub(crate) fn secrets(&self, sources: &Sources, stack: &Stack) -> Hidden {
-        hidden::hidden(sources, stack, &self.environment)
+        let hidden = hidden::hidden(sources, stack, &self.environment);
+        stream::add_located(sources, &hidden);
+        hidden
     }
 
     /// The absolute paths of the files of a stack's configs and secrets.

@@ -18,7 +18,7 @@ use crate::deploy::{Error, Inputs, StackDeploy, variables};
 use crate::remote::engine::may_hide_objects;
 use crate::repository::disk::decode::decode;
 use crate::repository::disk::{self, Disk};
-use crate::secrecy::redact;
+use crate::secrecy::mask::stream;
 
 /// A source of files that threads can share.
 pub(crate) type Texts = Arc<dyn Files + Send + Sync>;
@@ -142,7 +142,7 @@ impl StackDeploy {
             nodes.map(|it| (Arc::clone(&it.cluster), it.problems.clone())).unzip();
         let existing = self.existing_in(cluster.as_deref());
         let release = self.levels.docker(cluster.as_deref());
-        redact::add_stack(&name, &environment, &sources);
+        stream::add_stack(&name, &environment, &sources);
         let inputs = Inputs {
             sources,
             files,

@@ -21,7 +21,7 @@ use crate::deployers::{env_file, shell_file};
 use crate::repository::disk::decode::{Undecodable, decode};
 use crate::repository::disk::{self, Disk, shown};
 use crate::repository::project::{Origin, is_template, template_marks};
-use crate::secrecy::redact;
+use crate::secrecy::mask::stream;
 
 /// The most variables of env files that refer to each other in a chain.
 const MAX_CHAIN: usize = 4;
@@ -170,7 +170,7 @@ fn merged(
     for path in &ignored {
         reader.read(path, Some(given_up))?;
     }
-    reader.variables.values().for_each(|it| redact::add_ignored_value(it));
+    reader.variables.values().for_each(|it| stream::add_ignored_value(it));
     for path in sourced {
         // Following the deploy has given the values of the other files.
         let mut loadings = loadings(deploy, path).peekable();

@@ -17,12 +17,13 @@ use crate::lsp::files::Overlay;
 use crate::lsp::neighbors::Related;
 use crate::lsp::placement::{self, Placement};
 use crate::lsp::project::{Job, Projects};
-use crate::output::{self, Checked};
+use crate::output::VOCABULARY;
 use crate::repository::disk::{Record, Recorded};
 use crate::rules;
 use crate::rules::framework::diagnostic::Diagnostic;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::Check;
+use crate::secrecy::mask::Mask;
 
 /// The inputs of a deploy at one moment, with the result of checking them.
 #[derive(Debug)]
@@ -136,16 +137,20 @@ impl Snapshot {
         if findings.is_empty() {
             return Vec::new();
         }
-        output::without_secrets(&Checked {
-            hidden: self.report.hidden(),
-            ..Checked::new(&self.sources, findings)
-        })
+        let (mask, mut findings) = (self.mask(), findings.to_vec());
+        for finding in &mut findings {
+            mask.diagnostic(finding);
+        }
+        findings
     }
 
-    /// Whether a value has one of the secrets of the stack.
-    pub(super) fn has_secret_in(&self, value: &str) -> bool {
-        let stack = Checked { hidden: self.report.hidden(), ..Checked::new(&self.sources, &[]) };
-        output::masked(&stack, value) != value
+    /// Returns the mask of the stack, and of its last commit if that differs.
+    pub(super) fn mask(&self) -> Mask {
+        let old = match self.known_past() {
+            Some(Past::Different(old, _)) => old.stack.as_ref().map(|it| (&it.sources, &it.hidden)),
+            _ => None,
+        };
+        Mask::new([(&self.sources, self.report.hidden())].into_iter().chain(old), &VOCABULARY)
     }
 
     /// Returns the files in which the stack can have findings.

@@ -6,7 +6,8 @@ use std::ops::Range;
 use swarm_plan_core::source::{Source, Span};
 use unicode_width::UnicodeWidthChar;
 
-use crate::secrecy::{escape, redact};
+use crate::secrecy::escape;
+use crate::secrecy::mask::stream;
 
 /// A source line that is ready to be printed.
 #[derive(Debug)]
@@ -45,7 +46,7 @@ pub(super) fn lines(
     shown.sort_by_key(|it| (it.line, it.index));
     let whole = places.first().map(|(_, span)| Span::new(span.source, 0, source.text.len()));
     let whole =
-        whole.filter(|_| redact::is_outside(&source.text)).inspect(|_| redact::note_hidden());
+        whole.filter(|_| stream::is_outside(&source.text)).inspect(|_| stream::note_hidden());
     let hidden = if whole.is_some() { whole.as_slice() } else { hidden };
     let by_line = shown.chunk_by(|one, other| one.line == other.line);
     by_line.map(|it| line(source, it, hidden, most)).collect()

@@ -9,7 +9,7 @@ use crate::output::CheckExtras;
 use crate::output::mark::ranked;
 use crate::output::{CheckView, Checked, escaped, place};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::secrecy::redact;
+use crate::secrecy::mask::stream;
 
 /// Writes the worst findings first, because GitHub shows only ten annotations of each level.
 pub(super) fn write(
@@ -19,7 +19,7 @@ pub(super) fn write(
 ) -> io::Result<()> {
     for it in ranked(report, extras) {
         let command = annotation(report, it.stack, it.finding);
-        redact::allow_command(&command);
+        stream::allow_command(&command);
         writeln!(out, "{command}")?;
     }
     Ok(())

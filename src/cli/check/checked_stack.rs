@@ -74,7 +74,7 @@ impl CheckedStack {
     }
 
     /// Returns a view for reports that quote the files. The first call locates the secrets to mask.
-    pub(super) fn redacted_view(&self) -> Checked<'_> {
+    pub(super) fn masked_view(&self) -> Checked<'_> {
         let hidden = self.report.hidden();
         Checked { hidden, ..self.summary_view() }
     }

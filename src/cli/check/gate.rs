@@ -15,7 +15,7 @@ use crate::cli::outcome::Outcome;
 use crate::cli::terminal::{self, Terminal};
 use crate::output::{CheckExtras, CheckFormat, CheckView, GateReport};
 use crate::rules::framework::diagnostic::Severity;
-use crate::secrecy::redact;
+use crate::secrecy::mask::stream;
 
 /// Adds the result of `diff` to a report. That command builds on this one, so the caller provides it.
 pub(in crate::cli) type Compare = fn(&Arguments, &Global, &mut GateReport) -> Result<(), Error>;
@@ -64,14 +64,14 @@ impl<'a> Gate<'a> {
         terminal: &mut Terminal,
     ) -> Result<Outcome, Error> {
         self.report.is_incomplete |= failed;
-        let stacks = in_parallel(checked.iter().collect(), CheckedStack::redacted_view);
+        let stacks = in_parallel(checked.iter().collect(), CheckedStack::masked_view);
         let marks: &Vec<_> = &checked.iter().map(|it| &it.marks[..]).collect();
         let view = CheckView { stacks: &stacks, ..view };
         let not_checked = &NotChecked::default();
         let extras = CheckExtras { tools: &[], labels: &[], not_checked, marks, novelty: None };
         let save = |name: &str, text: &str| {
             let path = self.directory.join(name);
-            let saved = fs::write(&path, redact::for_log(text));
+            let saved = fs::write(&path, stream::for_log(text));
             saved.map_err(|it| Error::usage(format!("cannot write {}: {it}", path.display())))
         };
         for (name, format) in [

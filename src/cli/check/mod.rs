@@ -178,7 +178,7 @@ fn write(
     let extras =
         CheckExtras { tools: &tools, labels: &labels, not_checked: &gaps, marks: &marks, novelty };
     let write = |out: &mut dyn WriteColor| {
-        let stacks = redacted_views(checked, format.quoted(report));
+        let stacks = masked_views(checked, format.quoted(report));
         format.write_with(CheckView { stacks: &stacks, ..report }, Some(extras), out)
     };
     match fixer.map_or(StdoutContent::Findings, Fixer::stdout) {
@@ -197,13 +197,13 @@ fn write(
 
 /// Returns the stacks with their secrets located. That is expensive, so a summary does it only for the stacks
 /// that it quotes.
-fn redacted_views(checked: &[CheckedStack], quoted: Quoted) -> Vec<Checked<'_>> {
+fn masked_views(checked: &[CheckedStack], quoted: Quoted) -> Vec<Checked<'_>> {
     parallel::in_parallel(checked.iter().collect(), |stack: &CheckedStack| {
         let mut findings = stack.diagnostics.iter().zip(&stack.marks);
         if quoted == Quoted::All
             || findings.any(|(it, mark)| quoted.includes(mark.harm, it.severity))
         {
-            stack.redacted_view()
+            stack.masked_view()
         } else {
             stack.summary_view()
         }

@@ -11,7 +11,7 @@ use crate::cli::error::shown;
 use crate::deploy;
 use crate::output;
 use crate::repository::disk;
-use crate::secrecy::redact;
+use crate::secrecy::mask::stream;
 
 /// The text of a file, and the same with its secrets masked.
 #[derive(Debug)]
@@ -61,7 +61,7 @@ impl Patch {
                 output::write_starred_diff(&name, texts, shown, &mut out)?;
                 io::Result::Ok(String::from_utf8_lossy(out.get_ref()).into_owned())
             };
-            is_masked |= redact::without_secrets(&plain(starred)?) != plain(texts)?;
+            is_masked |= stream::without_secrets(&plain(starred)?) != plain(texts)?;
             output::write_starred_diff(&name, texts, starred, out)?;
         }
         Ok(is_masked)

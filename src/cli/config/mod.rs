@@ -2,12 +2,14 @@
 
 mod only;
 
+use std::io::{self, IsTerminal};
 use std::path::PathBuf;
 
 use clap::Args;
 use swarm_plan_core::stack;
 use swarm_plan_core::stack::environment::Given;
 
+use crate::analysis::prepare;
 use crate::cli::args::{Global, Stack};
 use crate::cli::choose;
 use crate::cli::error::Error;
@@ -15,8 +17,10 @@ use crate::cli::outcome::Outcome;
 use crate::cli::project::Projects;
 use crate::cli::refusal;
 use crate::cli::terminal::Terminal;
-use crate::deploy::StackDeploy;
 use crate::deploy::compare::Refused;
+use crate::deploy::{Inputs, StackDeploy};
+use crate::output::VOCABULARY;
+use crate::secrecy::mask::Mask;
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {
@@ -46,12 +50,23 @@ pub(super) fn run(
     // Docker treats a variable that is not in the environment as unset, so none is unknown here.
     let mut inputs =
         StackDeploy { given: Given::default(), ..deploy.with_known_inputs() }.read()?;
+    let mask = mask_for_terminal(&inputs, &args.stack);
     let stack = if args.skip_interpolation { inputs.load_uninterpolated() } else { inputs.load() };
     if let Some(verdict) = stack::config_verdict(&stack.problems) {
         let sources = inputs.sources.clone();
         refusal::report(&inputs, Refused { sources, stack, verdict }, &args.stack);
         return Ok(Outcome::Findings);
     }
-    write!(terminal.out(), "{}", stack::show(&stack))?;
+    write!(terminal.out(), "{}", mask.message(&stack::show(&stack)))?;
     Ok(Outcome::Clean)
+}
+
+/// Returns the mask for a printed stack. It hides nothing in a pipe or a file, whose content is deployed.
+pub(super) fn mask_for_terminal(inputs: &Inputs, args: &Stack) -> Mask {
+    if !io::stdout().is_terminal() || args.show_secrets {
+        return Mask::default();
+    }
+    let mut sources = inputs.sources.clone();
+    let stack = prepare(&mut sources, inputs.context()).stack;
+    Mask::new([(&sources, &inputs.secrets(&sources, &stack))].into_iter(), &VOCABULARY)
 }

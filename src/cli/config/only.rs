@@ -19,7 +19,7 @@ use crate::deploy::Inputs;
 use crate::deploy::compare::Refused;
 use crate::output::few;
 use crate::rules;
-use crate::secrecy::redact;
+use crate::secrecy::mask::stream;
 
 /// Prints the stack, or nothing at all, so that a deploy that reads it fails too.
 pub(super) fn run(
@@ -45,7 +45,7 @@ pub(super) fn run(
     if io::stdout().is_terminal() && !args.stack.show_secrets {
         let hidden = inputs.secrets(&sources, &whole.stack);
         if !hidden.spans.is_empty()
-            || redact::would_hide(&text.replace("$$", "$"))
+            || stream::would_hide(&text.replace("$$", "$"))
             || hidden.values.iter().any(|it| text.contains(&it.replace('$', "$$")))
         {
             return Err(Error::usage(

@@ -19,7 +19,7 @@ use crate::cli::write;
 use crate::deployers::convert::{self, Conversion, Invalid, Kind, NewFile, Request};
 use crate::output::{ConversionReport, place};
 use crate::repository::disk::{Disk, clean};
-use crate::secrecy::redact;
+use crate::secrecy::mask::stream;
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {
@@ -93,7 +93,7 @@ pub(super) fn run(
         public.add(source.name.clone(), source.text.clone());
     }
     let name = converted.as_ref().map_or("", |it| &it.name);
-    redact::add_stack(name, &Environment::from(request.variables), &public);
+    stream::add_stack(name, &Environment::from(request.variables), &public);
     let conversion = converted.map_err(|it| located(it, &sources))?;
     check_targets(&conversion, args.force)?;
     write_all(&conversion.files)?;

@@ -14,7 +14,7 @@ use crate::cli::error::shown;
 use crate::cli::{terminal, write};
 use crate::deploy;
 use crate::output::{Overview, PlanFormat, Reviewed, StackChange, View};
-use crate::secrecy::redact;
+use crate::secrecy::mask::stream;
 
 /// Verifies the changes in `document` against those of `--check`, and then writes them atomically to
 /// `--output`. Returns `false`, after saying why, if they differ.
@@ -104,12 +104,12 @@ fn without_messages(steps: &Value) -> Value {
 pub(super) fn of_several(stacks: &[StackChange]) -> Result<String, Error> {
     let mut text = NoColor::new(Vec::new());
     Overview { stacks }.write(PlanFormat::Json, View::default(), &mut text)?;
-    Ok(redact::without_secrets(&String::from_utf8_lossy(text.get_ref())).into_owned())
+    Ok(stream::without_secrets(&String::from_utf8_lossy(text.get_ref())).into_owned())
 }
 
 /// Returns the document for the changes of one stack.
 pub(super) fn of_one(comparison: &Reviewed) -> Result<String, Error> {
     let mut text = NoColor::new(Vec::new());
     comparison.show(PlanFormat::Json, View::default(), &mut text)?;
-    Ok(redact::without_secrets(&String::from_utf8_lossy(text.get_ref())).into_owned())
+    Ok(stream::without_secrets(&String::from_utf8_lossy(text.get_ref())).into_owned())
 }

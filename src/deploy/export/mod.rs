@@ -28,7 +28,7 @@ use crate::deploy::export::objects::{AddressPool, Keys, Objects};
 use crate::deploy::export::service::ServiceWriter;
 use crate::deploy::export::variables::Variables;
 use crate::secrecy::escape::escaped;
-use crate::secrecy::redact;
+use crate::secrecy::mask::stream;
 
 /// The start of every exported file.
 pub(crate) const HEADER: &str = "# Exported by swarm-plan";
@@ -159,7 +159,7 @@ impl Exporter {
 
     fn header(&self, stack: &str, variables: &Variables) -> String {
         let name = escaped(&shell::argument(stack)).replace(['\n', '\u{2028}', '\u{2029}'], " ");
-        let name = redact::for_log(&name);
+        let name = stream::for_log(&name);
         let mut text = format!(
             "{HEADER}. To deploy it and keep the images that run now:\n\
              #   docker stack deploy --resolve-image changed -c FILE {name}\n"
@@ -216,7 +216,7 @@ fn stack_of(spec: &ServiceSpec) -> Option<&str> {
 /// Appends a wrapped comment that is indented by `indent` spaces.
 fn comment(text: &str, indent: usize, out: &mut String) {
     let mut lines: Vec<String> = Vec::new();
-    let text = redact::for_log(text);
+    let text = stream::for_log(text);
     for word in text.split_whitespace().map(escaped) {
         match lines.last_mut() {
             Some(line) if indent + line.len() + word.len() + 3 <= COMMENT_WIDTH => {

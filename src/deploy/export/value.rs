@@ -5,7 +5,7 @@ use std::fmt::Write;
 use swarm_plan_core::value::duration;
 use swarm_plan_core::yaml::emit::{self, Item};
 
-use crate::secrecy::redact;
+use crate::secrecy::mask::stream;
 
 /// The maximum width of a list that is printed on one line, in bytes.
 const MAX_INLINE: usize = 72;
@@ -94,7 +94,7 @@ pub(super) fn command(words: Vec<String>) -> Item {
 /// Returns a double-quoted YAML string.
 pub(super) fn quoted(text: &str) -> String {
     let mut out = String::from('"');
-    let has_command = redact::has_command(text);
+    let has_command = stream::has_command(text);
     for c in text.chars() {
         match c {
             '"' | '\\' => out.extend(['\\', c]),
@@ -117,9 +117,9 @@ pub(super) fn quoted(text: &str) -> String {
 /// same.
 pub(super) fn defused(item: Item) -> Item {
     // A key can begin a command that its value ends.
-    let is_command = |key: &str| redact::has_command(&format!("{key} ::"));
+    let is_command = |key: &str| stream::has_command(&format!("{key} ::"));
     match item {
-        Item::Text(text) if redact::has_command(&text) => Item::Raw(quoted(&text)),
+        Item::Text(text) if stream::has_command(&text) => Item::Raw(quoted(&text)),
         Item::Map(ref entries) if entries.iter().any(|(key, _)| is_command(key)) => {
             Item::Raw(flow(&item))
         }

@@ -10,7 +10,7 @@ use swarm_plan_core::swarm::spec::{Map, ServiceSpec};
 use swarm_plan_core::yaml::emit::Item;
 
 use crate::deploy::export::value::{self, escape};
-use crate::secrecy::redact;
+use crate::secrecy::mask::stream;
 
 /// Variables that a shell usually sets. A deploy would silently use their values.
 const SHELL_VARIABLES: [&str; 6] = ["HOME", "OLDPWD", "PATH", "PWD", "SHELL", "USER"];
@@ -58,7 +58,7 @@ impl Variables {
         let is_word =
             |value: &str| value.chars().all(|c| c.is_ascii_lowercase() || "_-".contains(c));
         let found = self.names.keys().filter(|it| it.len() >= MIN_SEARCHED && !is_word(it));
-        let of_process = if self.is_enabled { redact::secrets_of_process() } else { Vec::new() };
+        let of_process = if self.is_enabled { stream::secrets_of_process() } else { Vec::new() };
         let known: Vec<&String> = found.chain(&of_process).collect();
         if !known.is_empty() {
             self.finder =

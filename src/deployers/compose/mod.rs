@@ -32,7 +32,7 @@ use crate::deployers::compose::output::Printer;
 use crate::deployers::compose::project::{GivenUp, Paths, Project};
 use crate::deployers::tool_files::ComposeEnvFiles;
 use crate::deployers::{ToolLoader, tree};
-use crate::secrecy::redact;
+use crate::secrecy::mask::stream;
 
 /// The files that Compose looks for if none is named, in its order.
 pub(crate) const DEFAULT_FILES: [&str; 4] =
@@ -115,7 +115,7 @@ fn read_project(pipeline: &Pipeline, root: &Path, sources: &mut Sources, input: 
 /// Returns the environment with the variables of included projects, and the name of the project.
 fn with_variables(outer: &Environment, project: &Project, is_name_unknown: bool) -> Environment {
     let mut added = project.variables.clone();
-    redact::add_stack("", &Environment::from(added.clone()), &Sources::default());
+    stream::add_stack("", &Environment::from(added.clone()), &Sources::default());
     let mut given = Given::clone(outer.given());
     given.others |= project.lacks_variables && !outer.unknown().is_strict;
     if is_name_unknown {

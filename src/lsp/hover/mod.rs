@@ -58,8 +58,8 @@ fn text_at(server: &mut Server, path: &Path, text: &str, offset: usize) -> Optio
     if let Some(found) = variable::at(server, path, &tree, &target, offset) {
         return Some(found);
     }
-    if let Some(found) = traefik::hover(server, path, text, offset) {
-        return Some(found);
+    if let Some((found, span)) = traefik::hover(server, path, text, offset) {
+        return Some((masked(server, path, found), span));
     }
     let trees = server.trees(path);
     let mut parts = Vec::new();
@@ -72,7 +72,9 @@ fn text_at(server: &mut Server, path: &Path, text: &str, offset: usize) -> Optio
         }
     }
     if !target.on_key {
-        parts.extend(value::meaning(server, path, &target));
+        parts.extend(
+            value::meaning(server, path, &target).into_iter().map(|it| masked(server, path, it)),
+        );
     }
     if parts.is_empty() || target.on_key {
         // List items use the documentation of their list.
@@ -83,6 +85,11 @@ fn text_at(server: &mut Server, path: &Path, text: &str, offset: usize) -> Optio
         parts.extend(keys::lookup(&keys).map(key_text));
     }
     (!parts.is_empty()).then(|| (parts.join("\n\n"), span))
+}
+
+/// Hides the secrets of the stack in a text about its values.
+fn masked(server: &mut Server, path: &Path, text: String) -> String {
+    server.last_snapshot(path).map(|it| it.mask().message(&text)).unwrap_or(text)
 }
 
 /// Formats the documentation of a key as Markdown.

@@ -69,7 +69,7 @@ fn describe(server: &mut Server, path: &Path, used: &VariableUse) -> String {
     stacks.extend(server.other_snapshots(path));
     let is_public = |value: &str| {
         secret::in_variable(name, value).is_empty()
-            && !stacks.iter().any(|it| it.has_secret_in(value))
+            && stacks.iter().all(|it| it.mask().text(value) == value)
     };
     let mut description = format!("**variable** `{name}`");
     // The environment of the process wins over files, and a later file over an earlier one.

@@ -15,7 +15,6 @@ use crate::output::changes::gaps::{Gaps, has_changed_file};
 use crate::output::changes::headline::Effect;
 use crate::output::changes::place::Place;
 use crate::output::changes::problem::Problem;
-use crate::output::changes::value::SecretFilter;
 use crate::output::changes::{Reviewed, left, routes, words};
 use crate::output::connections::Dependents;
 use crate::output::plan::lost_managers;
@@ -23,6 +22,7 @@ use crate::output::signs::Sign;
 use crate::output::views::order::Listing;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::traefik::route_change::RouteChange;
+use crate::secrecy::mask::Mask;
 
 pub(super) struct Answer {
     /// An extra sentence below the headline.
@@ -94,10 +94,10 @@ pub(super) struct Row {
 }
 
 impl Answer {
-    pub(super) fn of(reviewed: &Reviewed, document: &Document, veil: &SecretFilter) -> Self {
+    pub(super) fn of(reviewed: &Reviewed, document: &Document, mask: &Mask) -> Self {
         let moves_tasks = reviewed.diff.changes().any(moves_tasks);
         let mut gaps = Gaps::of(reviewed, moves_tasks && !reviewed.review.is_old_refused);
-        let mut content = Content::of(reviewed, document, veil);
+        let mut content = Content::of(reviewed, document, mask);
         if reviewed.review.old_gaps.is_some() && !has_changed_file(&gaps.all) {
             gaps.add_unversioned(std::mem::take(&mut content.unread));
         }
@@ -114,11 +114,11 @@ impl Answer {
 
 impl Content {
     /// Returns as much as the first line needs.
-    pub(super) fn summary(reviewed: &Reviewed, veil: &SecretFilter) -> Self {
+    pub(super) fn summary(reviewed: &Reviewed, mask: &Mask) -> Self {
         let review = reviewed.review;
         Self {
             label: review.label.as_deref().unwrap_or(reviewed.diff.name).to_owned(),
-            problems: reviewed.problems(veil),
+            problems: reviewed.problems(mask),
             effects: if review.is_old_refused { Vec::new() } else { reviewed.effects() },
             event: review.is_old_refused.then_some("Docker no longer refuses the file"),
             fails_on: review.adds_too_much,
@@ -126,7 +126,7 @@ impl Content {
         }
     }
 
-    fn of(reviewed: &Reviewed, document: &Document, veil: &SecretFilter) -> Self {
+    fn of(reviewed: &Reviewed, document: &Document, mask: &Mask) -> Self {
         let (diff, review) = (reviewed.diff, reviewed.review);
         // After a refused version, everything only seems to be new.
         let lists_new = !review.is_old_refused;
@@ -141,7 +141,7 @@ impl Content {
                 .and_then(lost_managers)
                 .map(|it| format!("Note that {it}.")),
             left: left::groups(diff),
-            ..Self::summary(reviewed, veil)
+            ..Self::summary(reviewed, mask)
         };
         if review.concerns.iter().any(|it| it.is_of_removal) {
             content.left.retain(|it| it.object != Some(Object::Service));
@@ -161,7 +161,7 @@ impl Content {
                 } else if change.is_unread() && change.fields.len() == 1 {
                     content.unread.push(change.name.clone());
                 } else if lists_new || change.outcome != Outcome::Create {
-                    let row = Row::of(reviewed, (change, shown), &dependents, veil);
+                    let row = Row::of(reviewed, (change, shown), &dependents, mask);
                     content.rows.push(Row { reached, ..row });
                 }
             }
@@ -268,7 +268,7 @@ impl Row {
         reviewed: &Reviewed,
         (change, shown): (&diff::Change, &document::JsonChange),
         dependents: &Dependents,
-        veil: &SecretFilter,
+        mask: &Mask,
     ) -> Self {
         let mut row = Self::new(words::sign(change), change.name.clone(), reviewed.effect(change));
         let (contents, mut fields): (Vec<_>, Vec<_>) =
@@ -295,7 +295,7 @@ impl Row {
             (Outcome::Fails, None) => error.take(),
             (Outcome::None, _) if !row.notes.is_empty() => Some(row.notes.remove(0)),
             (Outcome::Create, _) => reviewed.spec(change).map(|spec| {
-                let image = veil.text(&spec.task_template.container_spec.image);
+                let image = mask.text(&spec.task_template.container_spec.image);
                 format!("{}, {}", row.effect, image.split("@sha256:").next().unwrap_or_default())
             }),
             _ => None,

@@ -10,13 +10,14 @@ use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
 use crate::output::changes::routes;
-use crate::output::changes::value::SecretFilter;
+use crate::output::changes::value::{SAVED_AS_HASH, is_saved_as_hash};
 use crate::output::changes::{Reviewed, advice, left, words};
 use crate::output::concern::{ShownConcern, verdict_word};
 use crate::output::plan::PlanJson;
 #[cfg(test)]
 use crate::output::schema;
 use crate::rules::traefik::route_change::RouteChange;
+use crate::secrecy::mask::Mask;
 use swarm_plan_core::plan::diff::{self, Object};
 use swarm_plan_core::plan::effect::Unit;
 use swarm_plan_core::source::Span;
@@ -241,11 +242,11 @@ struct Volume<'a> {
 }
 
 impl<'a> Document<'a> {
-    pub(super) fn of(it: &Reviewed<'a>, veil: &SecretFilter) -> Self {
+    pub(super) fn of(it: &Reviewed<'a>, mask: &Mask) -> Self {
         let diff = it.diff;
-        let builder = StepBuilder { comparison: it, veil };
+        let builder = StepBuilder { comparison: it, mask };
         let steps = diff.steps.iter().enumerate().map(|(at, step)| builder.step(at, step));
-        let concerns = it.review.concerns.iter().map(|it| veil.concern(it));
+        let concerns = it.review.concerns.iter().map(|it| mask.concern(it));
         let (findings, earlier_findings) = concerns.partition(|it| it.is_new);
         let counts = diff.counts().into_iter().map(|(outcome, count)| (outcome.word(), count));
         Self {
@@ -256,7 +257,7 @@ impl<'a> Document<'a> {
             old: &diff.running.name,
             summary: Summary {
                 verdict: verdict_word(it.sign().into()),
-                text: it.verdict_with(veil),
+                text: it.verdict_with(mask),
                 succeeds: it.succeeds(),
                 changes: !diff.is_empty(),
                 counts: counts.collect(),
@@ -278,7 +279,7 @@ impl<'a> Document<'a> {
             not_checked: &it.review.not_checked,
             connections: &it.review.connections,
             safe_order: &it.review.order.steps,
-            route_changes: routes::masked(&it.review.routes, veil),
+            route_changes: routes::masked(&it.review.routes, mask),
             versions: diff.running.versions(),
             plan: it.plan.map(|plan| PlanJson {
                 plan,
@@ -299,7 +300,7 @@ impl<'a> Document<'a> {
 /// Converts the steps of a diff for the document, and masks their secrets.
 struct StepBuilder<'w, 'a> {
     comparison: &'w Reviewed<'a>,
-    veil: &'w SecretFilter<'w>,
+    mask: &'w Mask,
 }
 
 impl<'a> StepBuilder<'_, 'a> {
@@ -316,11 +317,11 @@ impl<'a> StepBuilder<'_, 'a> {
     }
 
     fn change(&self, it: &'a diff::Change) -> JsonChange<'a> {
-        let note = |it: &diff::Remark| Some(self.veil.text(&words::note(it)?));
+        let note = |it: &diff::Remark| Some(self.mask.text(&words::note(it)?));
         let service_note =
-            |it: &diff::ServiceNote| Some(self.veil.text(&service_note::sentence(it)?));
+            |it: &diff::ServiceNote| Some(self.mask.text(&service_note::sentence(it)?));
         let reason = self.comparison.review.image_reasons.get(&it.name);
-        let reason = reason.filter(|_| it.object == Object::Service).map(|it| self.veil.text(it));
+        let reason = reason.filter(|_| it.object == Object::Service).map(|it| self.mask.text(it));
         // Every deploy costs all unchanged services their rollback, so only JSON says that.
         let is_changed = it.outcome != diff::Outcome::None;
         let is_scaled = it.outcome == diff::Outcome::Scale;
@@ -334,7 +335,7 @@ impl<'a> StepBuilder<'_, 'a> {
         };
         let more = it.service_notes.iter().filter(is_for_text).filter_map(service_note);
         let told = remarks.filter_map(note).chain(more).chain(reason.clone()).collect();
-        let message = it.message().as_ref().map(|it| self.veil.text(it));
+        let message = it.message().as_ref().map(|it| self.mask.text(it));
         let advice = advice::advice(self.comparison, it, message.as_deref());
         let more = it.service_notes.iter().filter_map(service_note).chain(reason);
         let notes = it
@@ -366,7 +367,8 @@ impl<'a> StepBuilder<'_, 'a> {
         let shown = |value: &Option<Value>| {
             value.as_ref().map(|value| match it.unit {
                 Unit::Content => content(change.object, value),
-                _ => self.veil.value(&it.path, key, value),
+                _ if is_saved_as_hash(&it.path, value) => SAVED_AS_HASH.into(),
+                _ => self.mask.value(&it.path, key, value),
             })
         };
         let (old, new) = (shown(&it.old), shown(&it.new));
@@ -377,7 +379,7 @@ impl<'a> StepBuilder<'_, 'a> {
         let note = words::field(it, change.outcome);
         Field {
             path: &it.path,
-            name: self.veil.text(&it.name),
+            name: self.mask.text(&it.name),
             hidden,
             order: it.is_order,
             outcome: it.outcome,

@@ -5,9 +5,9 @@ use swarm_plan_core::plan::diff::{Object, Outcome};
 use crate::output::changes::answer::Row;
 use crate::output::changes::document::Document;
 use crate::output::changes::edit::Edit;
-use crate::output::changes::value::SecretFilter;
 use crate::output::changes::{Comparison, Review, Reviewed};
 use crate::output::signs::Sign;
+use crate::secrecy::mask::Mask;
 
 /// A row for each edited service, without secrets.
 #[derive(Clone, Debug, Default)]
@@ -17,8 +17,7 @@ impl DraftEdits {
     /// Takes the comparison of as much of both versions as can be converted.
     pub(in crate::output) fn of(comparison: Comparison) -> Self {
         let (review, diff) = (&Review::default(), comparison.diff);
-        let document =
-            Document::of(&Reviewed { comparison, review }, &SecretFilter::of(comparison.hidden));
+        let document = Document::of(&Reviewed { comparison, review }, &Mask::of(comparison.hidden));
         let row = |name: &str, effect: &str| {
             Row::new((Sign::Update, "edit"), name.to_owned(), effect.to_owned())
         };

@@ -11,16 +11,16 @@ use swarm_plan_core::plan::diff::{
 use swarm_plan_core::plural::count;
 
 use crate::output::changes::problem::Problem;
-use crate::output::changes::value::SecretFilter;
 use crate::output::changes::{Comparison, Reviewed, words};
 use crate::output::plan::{nowhere, time};
 use crate::output::text::few;
+use crate::secrecy::mask::Mask;
 
 /// Returns the summary of each service, keyed by its name in the stack file.
 pub fn service_lines(it: &Comparison) -> BTreeMap<String, String> {
     // Finding the secrets is slow, so do it only when a message could contain one.
-    let filter = OnceCell::new();
-    let shown = |text: &str| filter.get_or_init(|| SecretFilter::of(it.hidden)).text(text);
+    let mask = OnceCell::new();
+    let shown = |text: &str| mask.get_or_init(|| Mask::of(it.hidden)).text(text);
     let docker =
         |message: &str| format!("Docker refuses: {}", first_line(&shown(&words::docker(message))));
     let stop = stop(it.diff).map(&docker);
@@ -54,8 +54,8 @@ impl Reviewed<'_> {
         &self,
         is_told: &dyn Fn(&str) -> bool,
     ) -> BTreeMap<String, String> {
-        let filter = OnceCell::new();
-        let shown = |text: &str| filter.get_or_init(|| SecretFilter::of(self.hidden)).text(text);
+        let mask = OnceCell::new();
+        let shown = |text: &str| mask.get_or_init(|| Mask::of(self.hidden)).text(text);
         let (diff, plan) = (self.diff, self.plan);
         let entry = |change: &Change| {
             let key = change.key.as_ref()?;

@@ -41,8 +41,8 @@ use termcolor::WriteColor;
 
 use crate::output::changes::answer::Answer;
 use crate::output::changes::document::{Document, Undeclared};
-use crate::output::changes::value::SecretFilter;
 use crate::output::{Checked, PlanFormat};
+use crate::secrecy::mask::Mask;
 
 /// A diff with everything that is needed to print it.
 #[derive(Clone, Copy, Debug)]
@@ -90,9 +90,9 @@ impl Reviewed<'_> {
         view: View,
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
-        let veil = SecretFilter::of(self.hidden);
-        let document = Document::of(self, &veil);
-        self.write(&document, &Answer::of(self, &document, &veil), (format, view), out)
+        let mask = Mask::of(self.hidden);
+        let document = Document::of(self, &mask);
+        self.write(&document, &Answer::of(self, &document, &mask), (format, view), out)
     }
 
     fn write(
@@ -118,8 +118,8 @@ impl Reviewed<'_> {
         standalone: &[String],
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
-        let veil = SecretFilter::of(self.hidden);
-        let mut document = Document::of(self, &veil);
+        let mask = Mask::of(self.hidden);
+        let mut document = Document::of(self, &mask);
         document.undeclared = Undeclared::all(undeclared);
         document.standalone_services = standalone.iter().map(String::as_str).collect();
         document.write(out)

@@ -11,7 +11,6 @@ use swarm_plan_core::plural::count;
 use crate::analysis::outcome::{DeploySign, failures};
 use crate::output::changes::answer::Content;
 use crate::output::changes::place::Places;
-use crate::output::changes::value::SecretFilter;
 use crate::output::changes::{Reviewed, words};
 use crate::output::concern::ShownConcern;
 use crate::output::plan::{causes, nowhere};
@@ -20,6 +19,7 @@ use crate::output::text::{few, listed};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Harm, Stops};
 use crate::rules::framework::suppression::acceptance;
+use crate::secrecy::mask::Mask;
 
 /// Something that keeps a stack from getting a tick.
 #[derive(Clone, Debug)]
@@ -60,7 +60,7 @@ impl Problem {
 
 impl Reviewed<'_> {
     /// Returns the problems of the deploy.
-    pub(super) fn problems(&self, veil: &SecretFilter) -> Vec<Problem> {
+    pub(super) fn problems(&self, mask: &Mask) -> Vec<Problem> {
         let mut stop = self
             .diff
             .halt
@@ -83,12 +83,12 @@ impl Reviewed<'_> {
                 }
                 _ => None,
             };
-            problems.push(Problem::of(veil.concern(finding), effect));
+            problems.push(Problem::of(mask.concern(finding), effect));
         }
         let is_explained =
             self.sign() < DeploySign::Fails || problems.iter().any(|it| it.sign == Sign::Fails);
         let failure = stop.or_else(|| if is_explained { None } else { self.failure_of_plan() });
-        problems.extend(failure.map(|it| Problem::failure(veil.text(&it))));
+        problems.extend(failure.map(|it| Problem::failure(mask.text(&it))));
         problems
     }
 

@@ -11,13 +11,13 @@ use crate::deploy::ChangedVariable;
 use crate::deployers::command::SwarmSelection;
 use crate::output::changes::answer::Content;
 use crate::output::changes::headline::Headline;
-use crate::output::changes::value::SecretFilter;
 use crate::output::changes::{Comparison, DraftEdits, problem};
 use crate::output::views::concerns;
 use crate::output::views::order::UpdateOrder;
 use crate::output::{Connections, ShownConcern};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::traefik::route_change::RouteChange;
+use crate::secrecy::mask::Mask;
 
 /// The parts of an outcome for which [`Comparison`] has no fields.
 #[derive(Clone, Debug, Default)]
@@ -114,11 +114,11 @@ impl Reviewed<'_> {
 
     /// Returns the headline, which follows the name of the stack.
     pub(crate) fn verdict(&self) -> String {
-        self.verdict_with(&SecretFilter::of(self.hidden))
+        self.verdict_with(&Mask::of(self.hidden))
     }
 
-    pub(super) fn verdict_with(&self, veil: &SecretFilter) -> String {
-        let stacks = [&Content::summary(self, veil)];
+    pub(super) fn verdict_with(&self, mask: &Mask) -> String {
+        let stacks = [&Content::summary(self, mask)];
         Headline::of(&stacks, &problem::list(&stacks)).text
     }
 }

@@ -2,17 +2,17 @@
 
 use std::collections::BTreeSet;
 
-use crate::output::changes::value::SecretFilter;
 use crate::output::text::few;
 use crate::rules::traefik::route_change::{RouteChange, RouteEvent};
+use crate::secrecy::mask::Mask;
 
 /// Returns the changes with their secrets masked. A mask needs the whole secret, so a rule that has one is shown in
 /// place of the address that was cut from it.
-pub(super) fn masked(changes: &[RouteChange], veil: &SecretFilter) -> Vec<RouteChange> {
-    let names = |all: &BTreeSet<String>| all.iter().map(|it| veil.text(it)).collect();
-    let mask = |it: &RouteChange| {
-        let rule = veil.text(&it.route.rule);
-        let address = if rule == it.route.rule { veil.text(&it.address) } else { rule };
+pub(super) fn masked(changes: &[RouteChange], mask: &Mask) -> Vec<RouteChange> {
+    let names = |all: &BTreeSet<String>| all.iter().map(|it| mask.text(it)).collect();
+    let masked = |it: &RouteChange| {
+        let rule = mask.text(&it.route.rule);
+        let address = if rule == it.route.rule { mask.text(&it.address) } else { rule };
         RouteChange {
             address,
             old_services: names(&it.old_services),
@@ -20,7 +20,7 @@ pub(super) fn masked(changes: &[RouteChange], veil: &SecretFilter) -> Vec<RouteC
             ..it.clone()
         }
     };
-    changes.iter().map(mask).collect()
+    changes.iter().map(masked).collect()
 }
 
 /// Describes an address that appears or moves, such as `wiki.example.org appears`. A loss is a finding.

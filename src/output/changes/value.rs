@@ -1,139 +1,15 @@
-//! Formats field values in stack file syntax, and masks the secrets in them.
-
-use std::ops::Range;
+//! Formats field values in stack file syntax.
 
 use serde_json::Value;
 use swarm_plan_core::plan::effect::Unit;
-use swarm_plan_core::secret::{self, Context, Text};
 use swarm_plan_core::value::sha256;
-
-use crate::output::Checked;
-use crate::output::ShownConcern;
-use crate::output::mask::veil;
-
-/// Masks secrets in the values and messages of a diff.
-pub(super) struct SecretFilter<'a> {
-    /// One mask for each stack, or `None` with `--show-secrets`.
-    masks: Option<Vec<Mask<'a>>>,
-}
-
-/// Returns a string with the secrets of one stack masked.
-type Mask<'a> = Box<dyn Fn(&str) -> String + 'a>;
 
 /// The placeholder for a value of which a snapshot has only the hash.
 pub(super) const SAVED_AS_HASH: &str = "(not shown)";
 
-impl<'a> SecretFilter<'a> {
-    /// Masks a finding. A rule about changes may quote the old side, whose secrets its analysis does not know.
-    pub(super) fn concern(&self, concern: &ShownConcern) -> ShownConcern {
-        ShownConcern {
-            message: self.text(&concern.message),
-            help: concern.help.as_ref().map(|it| self.text(it)),
-            effects: concern.effects.iter().map(|it| self.text(it)).collect(),
-            outages: concern.outages.iter().map(|it| self.text(it)).collect(),
-            ..concern.clone()
-        }
-    }
-
-    pub(super) fn of(hidden: Option<&'a [Checked<'a>]>) -> Self {
-        Self { masks: hidden.map(|them| them.iter().map(veil).collect()) }
-    }
-
-    /// Masks the known secrets in a message, such as Docker's error.
-    pub(super) fn text(&self, text: &str) -> String {
-        let mut text = text.to_owned();
-        for mask in self.masks.iter().flatten() {
-            text = mask(&text);
-        }
-        text
-    }
-
-    /// Masks the secrets in a field's value. `path` is the field's path in the service spec, and
-    /// `name` is the name of the variable or label.
-    pub(super) fn value(&self, path: &str, name: &str, value: &Value) -> Value {
-        if let Value::String(text) = value
-            && path.contains("Env[")
-            && sha256::digits(text).is_some()
-        {
-            return SAVED_AS_HASH.into();
-        }
-        if self.masks.is_none() {
-            return value.clone();
-        }
-        let starred = match value {
-            Value::Array(items) if is_command(path) => words(items),
-            other => starred(path, name, other, 0),
-        };
-        self.masked(&starred)
-    }
-
-    fn masked(&self, value: &Value) -> Value {
-        match value {
-            Value::String(it) => self.text(it).into(),
-            Value::Array(items) => items.iter().map(|it| self.masked(it)).collect(),
-            Value::Object(map) => {
-                map.iter().map(|(key, it)| (self.text(key), self.masked(it))).collect()
-            }
-            other => other.clone(),
-        }
-    }
-}
-
-fn is_command(path: &str) -> bool {
-    ["ContainerSpec.Args", "ContainerSpec.Command", "Healthcheck.Test"]
-        .iter()
-        .any(|it| path.ends_with(it))
-}
-
-fn words(items: &[Value]) -> Value {
-    let texts: Vec<&str> = items.iter().map(|it| it.as_str().unwrap_or_default()).collect();
-    let mut ranges: Vec<Vec<Range<usize>>> = texts.iter().map(|it| secret::suspects(it)).collect();
-    for (ranges, more) in ranges.iter_mut().zip(secret::in_deployed_words(&texts)) {
-        ranges.extend(more);
-    }
-    texts.iter().zip(ranges).map(|(text, ranges)| Value::from(stars(text, &ranges))).collect()
-}
-
-fn starred(path: &str, name: &str, value: &Value, depth: usize) -> Value {
-    match value {
-        Value::String(text) => stars(text, &leaks(path, name, text)).into(),
-        Value::Array(items) if depth < 9 => {
-            items.iter().map(|it| starred(path, name, it, depth + 1)).collect()
-        }
-        Value::Object(map) if depth < 9 => map
-            .iter()
-            .map(|(key, it)| (key.clone(), starred(&format!("{path}.{key}["), key, it, depth + 1)))
-            .collect(),
-        other => other.clone(),
-    }
-}
-
-fn leaks(path: &str, name: &str, text: &str) -> Vec<Range<usize>> {
-    let context = match () {
-        () if path.contains("Env[") => Context::Environment,
-        () if path.contains("Labels[") => Context::Label,
-        () if ["Options[", "DriverOpts["].iter().any(|it| path.contains(it)) => Context::Option,
-        () => Context::Other,
-    };
-    let mut ranges = secret::shapes(text);
-    if context == Context::Environment {
-        ranges.extend(secret::in_variable(name, text));
-    }
-    if context != Context::Other {
-        let text = Text { name: Some(name), value: text, context };
-        ranges.extend(secret::in_deployed(&text));
-    }
-    ranges.extend(secret::suspects(text));
-    ranges
-}
-
-/// Replaces each character in the byte `ranges` with `*`.
-fn stars(text: &str, ranges: &[Range<usize>]) -> String {
-    if ranges.is_empty() {
-        return text.to_owned();
-    }
-    let is_hidden = |at: usize| ranges.iter().any(|it| it.contains(&at));
-    text.char_indices().map(|(at, c)| if is_hidden(at) { '*' } else { c }).collect()
+/// Whether a snapshot has replaced the value of the field at `path` with its hash.
+pub(super) fn is_saved_as_hash(path: &str, value: &Value) -> bool {
+    path.contains("Env[") && value.as_str().and_then(sha256::digits).is_some()
 }
 
 fn plain(value: &Value, depth: usize) -> String {
@@ -220,7 +96,8 @@ pub(super) fn written(value: &Value, unit: Unit) -> String {
 mod tests {
     use swarm_plan_core::plan::effect::Unit;
 
-    use super::{SecretFilter, duration, written};
+    use super::{duration, written};
+    use crate::secrecy::mask::Mask;
     use serde_json::json;
 
     #[test]
@@ -234,12 +111,12 @@ mod tests {
 
     #[test]
     fn possible_secrets_are_masked() {
-        let veil = SecretFilter::of(Some(&[]));
+        let mask = Mask::of(Some(&[]));
         let path = "TaskTemplate.ContainerSpec.Env[DB_PASSWORD]";
-        assert_eq!(veil.value(path, "DB_PASSWORD", &json!("hunter22")), json!("********"));
+        assert_eq!(mask.value(path, "DB_PASSWORD", &json!("hunter22")), json!("********"));
         let args = json!(["serve", "--password", "hunter22"]);
         let path = "TaskTemplate.ContainerSpec.Args";
-        assert_eq!(veil.value(path, "", &args), json!(["serve", "--password", "********"]));
-        assert_eq!(SecretFilter::of(None).value(path, "", &args), args);
+        assert_eq!(mask.value(path, "", &args), json!(["serve", "--password", "********"]));
+        assert_eq!(Mask::of(None).value(path, "", &args), args);
     }
 }

@@ -11,7 +11,6 @@ use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::analysis::requests::Entrances;
-use crate::output::mask::veil;
 use crate::output::text::few;
 use crate::output::{Checked, place};
 use crate::rules::calls::incoming;
@@ -19,6 +18,7 @@ use crate::rules::calls::{Balancing, Call, Calls, Resolution, ServiceId};
 use crate::rules::order::Dependencies;
 use crate::rules::reach::Proxy;
 use crate::rules::traefik::route;
+use crate::secrecy::mask::Mask;
 
 /// Who calls whom, with the services by their names in the swarm.
 #[derive(Clone, Debug, Default, Serialize)]
@@ -132,12 +132,14 @@ impl Connections {
     }
 
     fn masked(mut self, hidden: Option<&Checked>) -> Self {
-        let is_empty = self.calls.is_empty() && self.routes.is_empty();
-        let Some(mask) = hidden.filter(|_| !is_empty).map(veil) else { return self };
+        if self.calls.is_empty() && self.routes.is_empty() {
+            return self;
+        }
+        let mask = Mask::of(hidden.map(std::slice::from_ref));
         let calls = self.calls.iter_mut().flat_map(|it| [&mut it.host, &mut it.setting]);
         let routes = self.routes.iter_mut().flat_map(|it| it.path.iter_mut().chain([&mut it.host]));
         for text in calls.chain(routes) {
-            *text = mask(text);
+            *text = mask.text(text);
         }
         self
     }

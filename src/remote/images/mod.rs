@@ -22,7 +22,7 @@ use crate::remote::engine::{Surroundings, Target};
 use crate::remote::images::batch::Results;
 use crate::remote::registry::Client;
 use crate::secrecy::confidential::Confidential;
-use crate::secrecy::redact;
+use crate::secrecy::mask::stream;
 
 /// The number of images that are read from registries at the same time.
 const REGISTRY_WORKERS: usize = 20;
@@ -115,7 +115,7 @@ pub(crate) fn names<'a>(
 /// Like [`name`], but returns `None` if a request would reveal a confidential value.
 fn public_name<'a>(service: &'a Service, confidential: &Confidential) -> Option<&'a str> {
     let image = service.image.as_ref()?;
-    name(service).filter(|it| !confidential.has_text(image) && !redact::would_hide(it))
+    name(service).filter(|it| !confidential.has_text(image) && !stream::would_hide(it))
 }
 
 /// Returns the image of a service, unless it is invalid, a bare identifier, or partly unknown.

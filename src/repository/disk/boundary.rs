@@ -14,7 +14,7 @@ use rustc_hash::FxHashMap;
 
 use crate::repository::disk::decode::decode;
 use crate::repository::disk::{absolute, clean, git};
-use crate::secrecy::redact;
+use crate::secrecy::mask::stream;
 
 /// The paths on the command line.
 #[derive(Debug, Default)]
@@ -70,7 +70,7 @@ pub(crate) fn is_outside(path: &Path) -> bool {
 pub(super) fn observe(path: &Path, content: &[u8]) {
     if is_outside(path) {
         let lossy = |_| String::from_utf8_lossy(content).into_owned();
-        redact::add_outside_file(path, &decode(content.to_vec()).unwrap_or_else(lossy));
+        stream::add_outside_file(path, &decode(content.to_vec()).unwrap_or_else(lossy));
     }
 }
 

@@ -15,12 +15,12 @@ use crate::output::changes::gaps::Gaps;
 use crate::output::changes::html::PlanData;
 use crate::output::changes::markdown::PlanText;
 use crate::output::changes::problem::Problem;
-use crate::output::changes::value::SecretFilter;
 use crate::output::changes::{Comparison, Refusal, Review, Reviewed, View};
 use crate::output::plan::problems;
 use crate::output::signs::Sign;
 use crate::output::views::concerns;
 use crate::output::{About, PlanFormat, ShownConcern};
+use crate::secrecy::mask::Mask;
 
 /// The result of comparing one stack.
 pub struct StackChange {
@@ -87,9 +87,9 @@ impl StackChange {
         (format, view): (PlanFormat, View),
         mut out: Buffer,
     ) -> io::Result<Self> {
-        let veil = SecretFilter::of(it.hidden);
-        let document = Document::of(it, &veil);
-        let answer = Answer::of(it, &document, &veil);
+        let mask = Mask::of(it.hidden);
+        let document = Document::of(it, &mask);
+        let answer = Answer::of(it, &document, &mask);
         let state = match (it.sign() != DeploySign::Fails, is_new, document.summary.changes) {
             (false, _, _) => State::Fails,
             (true, true, _) => State::New,

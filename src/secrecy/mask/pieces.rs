@@ -1,4 +1,4 @@
-//! Finds confidential text in finished output and replaces it with stars.
+//! Finds confidential text by its words, also if it is split or escaped, and replaces it with stars.
 //!
 //! Only letters, digits and single punctuation marks between them are replaced, so JSON, XML and HTML stay
 //! valid and tables stay aligned. Text that is public anyway is kept: with the password `postgres`, masking
@@ -11,9 +11,10 @@ use std::ops::Range;
 
 use aho_corasick::AhoCorasick;
 use rustc_hash::{FxBuildHasher, FxHashSet};
-use swarm_plan_core::hidden::is_odd;
+use swarm_plan_core::hidden::{is_odd, is_unmistakable};
 
-use crate::secrecy::redact::words::{self, Words};
+use crate::secrecy::mask::Vocabulary;
+use crate::secrecy::mask::words::{self, Words};
 
 /// Shorter words occur by chance, in bytes.
 const MIN_WORD: usize = 4;
@@ -56,9 +57,9 @@ const MARKUP: &str = "true false null notice title endLine endColumn details sum
     region properties markdown doctype html head meta body style script class table thead tbody span \
     const function return document";
 
-/// The confidential text of one run, and the public text that is exempt.
+/// Confidential text, and the public text that is exempt.
 #[derive(Debug, Default)]
-pub(super) struct Filter {
+pub(super) struct Pieces {
     /// Hashes of confidential lowercase words and of their fragments.
     words: FxHashSet<u64>,
     fragments: FxHashSet<u64>,
@@ -69,9 +70,9 @@ pub(super) struct Filter {
     public: Public,
 }
 
-impl Filter {
-    /// Creates a filter that keeps the words of the texts that `vocabulary` returns.
-    pub(super) fn new(vocabulary: fn() -> Vec<String>) -> Self {
+impl Pieces {
+    /// Creates a filter that keeps the words of the `vocabulary` and of all formats.
+    pub(super) fn new(vocabulary: Vocabulary) -> Self {
         Self {
             public: Public { vocabulary: Some(vocabulary), ..Public::default() },
             ..Self::default()
@@ -91,8 +92,8 @@ impl Filter {
             let start = form.char_indices().nth(MAX_VALUE_LENGTH).map_or(form, |it| &form[..it.0]);
             let joined = Words::new(start).joined.trim_end().to_owned();
             if joined.len() >= MIN_VALUE && (even_if_public || self.values.len() < MAX_VALUES) {
+                self.finder.take_if(|_| !self.values.contains_key(&joined));
                 *self.values.entry(joined).or_default() |= even_if_public;
-                self.finder = None;
             }
         }
     }
@@ -109,6 +110,13 @@ impl Filter {
         });
     }
 
+    /// Hides the words of a secret that cannot be a name or a word of a sentence.
+    pub(super) fn add_random_words(&mut self, secret: &str) {
+        let all = words::ranges(secret).map(|it| &secret[it]);
+        all.filter(|it| it.len() >= MIN_VALUE && is_odd(it) || is_unmistakable(it))
+            .for_each(|it| self.add_words(it));
+    }
+
     /// Exempts the words of `text`, which the readers of the output can see anyway.
     pub(super) fn add_public(&mut self, text: &str) {
         self.public.pending.push(text.to_owned());
@@ -121,7 +129,7 @@ impl Filter {
         }
         let words = Words::new(text);
         let mut hidden: Vec<bool> = words.iter().map(|it| self.hides(it)).collect();
-        if self.finder.is_none() {
+        if self.finder.is_none() && !self.values.is_empty() {
             self.finder = AhoCorasick::new(self.values.keys()).ok();
         }
         for found in self.finder.iter().flat_map(|it| it.find_overlapping_iter(&words.joined)) {
@@ -150,8 +158,7 @@ pub(super) fn is_unique(value: &str) -> bool {
 /// confidential, which is rare.
 #[derive(Debug, Default)]
 struct Public {
-    /// Returns the texts that the program itself prints.
-    vocabulary: Option<fn() -> Vec<String>>,
+    vocabulary: Option<Vocabulary>,
     pending: Vec<String>,
     /// The indexed strings as joined words.
     joined: String,
@@ -172,9 +179,10 @@ impl Public {
     }
 
     fn index(&mut self) {
-        if self.joined.is_empty() {
-            self.pending.extend(self.vocabulary.iter().flat_map(|it| it()));
-            self.pending.extend(SCHEMAS.into_iter().chain([MARKUP]).map(str::to_owned));
+        if let Some(vocabulary) = self.vocabulary.take() {
+            self.pending.extend(
+                SCHEMAS.into_iter().chain([MARKUP, vocabulary.as_str()]).map(str::to_owned),
+            );
         }
         for text in self.pending.drain(..) {
             self.phrases.clear();

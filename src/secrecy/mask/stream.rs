@@ -1,14 +1,10 @@
 //! The last step before output leaves the program: removes secrets, the content of files outside the
 //! repository, and workflow commands.
 //!
-//! Inputs are registered where they are read, and [`Redacted`] filters the finished text of every command
+//! Inputs are registered where they are read, and [`MaskedWriter`] filters the finished text of every command
 //! and format. A new message or format therefore cannot leak them. The state belongs to the process, like
 //! standard output itself. Nothing is registered until the command-line program calls [`enable`], so the
 //! library and the language server are not affected.
-
-mod commands;
-mod filter;
-mod words;
 
 use std::borrow::Cow;
 use std::io::{self, Write};
@@ -16,19 +12,21 @@ use std::path::{Path, PathBuf};
 use std::sync::{Mutex, OnceLock, PoisonError};
 
 use rustc_hash::{FxHashMap, FxHashSet};
+use swarm_plan_core::hidden::{Hidden, is_unmistakable};
 use swarm_plan_core::secret;
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::environment::Environment;
 
-use crate::secrecy::confidential;
-use crate::secrecy::redact::filter::Filter;
+use crate::secrecy::mask::Vocabulary;
+use crate::secrecy::mask::pieces::{self, Pieces};
+use crate::secrecy::{commands, confidential};
 
 /// Output is filtered when it is flushed, or at the end of a line after this many bytes.
 const BUFFER: usize = 1 << 18;
 
 #[derive(Debug, Default)]
 struct State {
-    filter: Filter,
+    pieces: Pieces,
     /// The values of each variable that were already examined.
     variables: FxHashMap<String, FxHashSet<String>>,
     /// The unmistakable secrets among the variables of the process.
@@ -52,23 +50,23 @@ fn shows_secrets() -> bool {
     SHOWS_SECRETS.get().is_some_and(|it| it())
 }
 
-/// Turns redaction on. Of the process's `variables`, only unmistakable secrets are hidden from the start,
-/// because there is no stack yet to show which words are public. `arguments` are public, and so are
-/// the texts that `vocabulary` returns.
+/// Turns masking on. Of the process's `variables`, only unmistakable secrets are hidden from the start,
+/// because there is no stack yet to show which words are public. `arguments` are public, and so is
+/// the `vocabulary`.
 pub(crate) fn enable(
     variables: impl Iterator<Item = (String, String)>,
     arguments: &str,
-    vocabulary: fn() -> Vec<String>,
+    vocabulary: Vocabulary,
     shows_secrets: fn() -> bool,
 ) {
-    let mut state = State { filter: Filter::new(vocabulary), ..State::default() };
+    let mut state = State { pieces: Pieces::new(vocabulary), ..State::default() };
     for (name, value) in variables {
-        for secret in secrets(&name, &value).filter(|it| filter::is_unique(it)) {
-            state.filter.add_value(secret, true);
+        for secret in secrets(&name, &value).filter(|it| pieces::is_unique(it)) {
+            state.pieces.add_value(secret, true);
             state.of_process.push(secret.to_owned());
         }
     }
-    state.filter.add_public(arguments);
+    state.pieces.add_public(arguments);
     SHOWS_SECRETS.get_or_init(|| shows_secrets);
     STATE.get_or_init(|| Mutex::new(state));
 }
@@ -95,21 +93,30 @@ pub(crate) fn add_stack(name: &str, environment: &Environment, sources: &Sources
                 continue;
             }
             state.variables.entry(variable.clone()).or_default().insert(value.clone());
-            secrets(variable, value).for_each(|it| state.filter.add_secret(it));
+            secrets(variable, value).for_each(|it| state.pieces.add_secret(it));
         }
-        state.filter.add_public(name);
+        state.pieces.add_public(name);
         for (_, source) in sources.all() {
-            state.filter.add_public(&source.name);
+            state.pieces.add_public(&source.name);
             if !confidential::is_outside(&source.text) {
-                state.filter.add_public(&source.text);
+                state.pieces.add_public(&source.text);
             }
+        }
+    });
+}
+
+/// Hides the secrets that only the loaded stack shows to be such.
+pub(crate) fn add_located(sources: &Sources, hidden: &Hidden) {
+    with_state(|state| {
+        for secret in super::secrets(sources, hidden) {
+            state.pieces.add_value(secret, is_unmistakable(secret));
         }
     });
 }
 
 /// Hides a value of an env file that Git ignores.
 pub(crate) fn add_ignored_value(value: &str) {
-    with_state(|state| state.filter.add_secret(value));
+    with_state(|state| state.pieces.add_secret(value));
 }
 
 /// Hides the content of a file outside the repository.
@@ -118,15 +125,15 @@ pub(crate) fn add_outside_file(path: &Path, text: &str) {
         if text.is_empty() || confidential::is_outside(text) {
             return;
         }
-        state.filter.add_words(text);
-        assigned_values(text).for_each(|it| state.filter.add_value(it, false));
-        state.filter.add_public(&path.to_string_lossy());
+        state.pieces.add_words(text);
+        assigned_values(text).for_each(|it| state.pieces.add_value(it, false));
+        state.pieces.add_public(&path.to_string_lossy());
         confidential::add_outside_file(path, text);
     });
 }
 
 /// Returns the values of the `NAME=value` lines in `text`.
-pub(crate) fn assigned_values(text: &str) -> impl Iterator<Item = &str> {
+pub(super) fn assigned_values(text: &str) -> impl Iterator<Item = &str> {
     text.lines().filter_map(|it| Some(it.split_once('=')?.1)).filter(|it| !it.is_empty())
 }
 
@@ -161,7 +168,7 @@ pub(crate) fn has_command(text: &str) -> bool {
 
 /// Returns whether a report would show stars in `text`, without `--show-secrets`.
 pub(crate) fn would_hide(text: &str) -> bool {
-    with_state(|it| it.filter.apply(text) != text) == Some(true)
+    with_state(|it| it.pieces.apply(text) != text) == Some(true)
 }
 
 /// Lets one line through as a workflow command.
@@ -171,7 +178,7 @@ pub(crate) fn allow_command(line: &str) {
 
 /// Returns `text` without secrets and without the content of files outside the repository.
 pub(crate) fn without_secrets(text: &str) -> Cow<'_, str> {
-    match with_state(|it| it.filter.apply(text)) {
+    match with_state(|it| it.pieces.apply(text)) {
         Some(Cow::Owned(hidden)) if !shows_secrets() => {
             note_hidden();
             Cow::Owned(hidden)
@@ -187,12 +194,12 @@ pub(crate) fn for_log(text: &str) -> String {
 }
 
 /// A buffered writer that applies [`for_log`]. It flushes when it is dropped.
-pub(crate) struct Redacted<W: Write> {
+pub(crate) struct MaskedWriter<W: Write> {
     out: W,
     buffer: Vec<u8>,
 }
 
-impl<W: Write> Redacted<W> {
+impl<W: Write> MaskedWriter<W> {
     pub(crate) fn new(out: W) -> Self {
         Self { out, buffer: Vec::new() }
     }
@@ -204,7 +211,7 @@ impl<W: Write> Redacted<W> {
     }
 }
 
-impl<W: Write> Write for Redacted<W> {
+impl<W: Write> Write for MaskedWriter<W> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         let before = self.buffer.len();
         self.buffer.extend_from_slice(bytes);
@@ -224,7 +231,7 @@ impl<W: Write> Write for Redacted<W> {
     }
 }
 
-impl<W: Write> Drop for Redacted<W> {
+impl<W: Write> Drop for MaskedWriter<W> {
     fn drop(&mut self) {
         // Callers that need the error flush first.
         let _ = self.flush();
