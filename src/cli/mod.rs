@@ -78,6 +78,7 @@ fn run(arguments: Arguments) -> ExitCode {
         }
         Command::Check(args) => {
             args.with_revision(global).and_then(check::hook::enter).and_then(|it| {
+                let Some(it) = it else { return Ok(Outcome::Clean) };
                 check::run(&it.with_base_of_gate(), global, gate::compare, &mut terminal)
             })
         }

@@ -5,14 +5,15 @@ use std::env;
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 
-use swarm_plan_core::source::SourceId;
-use swarm_plan_core::yaml::{self, Node};
+use swarm_plan_core::source::Files;
 
 use crate::cli::check::arguments::Arguments;
+use crate::cli::check::pre_commit::{self, Batch, Run};
 use crate::cli::error::Error;
+use crate::deploy::change::prose;
 use crate::deploy::{self, full_path};
 use crate::repository::disk::history::{self, Staged};
-use crate::repository::disk::{Disk, stored};
+use crate::repository::disk::{Disk, ask_git, has_many_files, stored, touched};
 use crate::repository::project::root_of;
 
 fn variable(name: &str) -> Option<String> {
@@ -37,18 +38,25 @@ pub(in crate::cli) fn protect_file_names(words: &mut [OsString]) {
     }
 }
 
-/// During a commit or a push, puts what Git stores in place of the work tree. Returns the arguments to run with.
+/// During a commit or a push, puts what Git stores in place of the work tree. Returns the arguments to run with,
+/// or `None` if another run checks these files.
 ///
 /// # Errors
 ///
 /// If Git cannot give that tree.
-pub(in crate::cli) fn enter(mut args: Arguments) -> Result<Arguments, Error> {
+pub(in crate::cli) fn enter(mut args: Arguments) -> Result<Option<Arguments>, Error> {
     if !args.changed && args.new.is_none() {
-        return Ok(args);
+        return Ok(Some(args));
     }
     let root = root_of(&deploy::directory_of(None)?, &Disk);
     if !root.join(".git").exists() {
-        return Ok(args);
+        return Ok(Some(args));
+    }
+    let run = (args.changed && is_run_by_pre_commit()).then(Run::of_parent).flatten();
+    match run.and_then(|it| it.batch(&root, &args.paths)) {
+        Some(Batch::First(all)) => args.paths = all,
+        Some(Batch::Later) => return Ok(None),
+        None => {}
     }
     let pushed = if args.changed { pushed() } else { None };
     let is_commit = variable("GIT_INDEX_FILE").is_some();
@@ -64,11 +72,43 @@ pub(in crate::cli) fn enter(mut args: Arguments) -> Result<Arguments, Error> {
     if args.changed && args.new == Some(None) && is_run_by_pre_commit() && !has_change {
         // Only `--all-files` and `--files` pass a file that is not staged.
         let staged = changed_since(&root, "HEAD");
-        if args.paths.iter().any(|it| !staged.contains(&full_path(it))) {
+        if run == Some(Run::AllFiles)
+            || args.paths.iter().any(|it| !staged.contains(&full_path(it)))
+        {
             args.new = None;
         }
     }
-    Ok(args)
+    if args.changed
+        && !has_change
+        && let Some(documents) = only_prose(&args, &root)
+    {
+        args.paths = documents;
+        stored::list_from_index(&root);
+    }
+    Ok(Some(args))
+}
+
+/// Returns the changed paths of a large work tree, if only the prose of documents differs from the last commit.
+fn only_prose(args: &Arguments, root: &Path) -> Option<Vec<PathBuf>> {
+    /// Each document costs a run of Git.
+    const MAX_DOCUMENTS: usize = 10;
+    if matches!(args.new, Some(Some(_))) || stored::tree_of(root).is_some() || !has_many_files(root)
+    {
+        return None;
+    }
+    let paths: Vec<_> = if args.paths.is_empty() {
+        touched::since_head(root)?.iter().map(|it| root.join(it)).collect()
+    } else {
+        args.paths.iter().map(|it| in_repository(it, root)).collect()
+    };
+    let is_prose = |path: &PathBuf| {
+        let name = path.strip_prefix(root).ok().filter(|it| prose::is_document(it))?;
+        let object = format!("HEAD:{}", name.to_str()?.replace('\\', "/"));
+        let old = ask_git(root, &["cat-file", "blob", &object])?;
+        Some(prose::has_same_commands(old.as_bytes(), &Disk.read(path).ok()?))
+    };
+    let is_few = (1..=MAX_DOCUMENTS).contains(&paths.len());
+    (is_few && paths.iter().all(|it| is_prose(it) == Some(true))).then_some(paths)
 }
 
 fn changed_since(root: &Path, commit: &str) -> BTreeSet<PathBuf> {
@@ -117,7 +157,8 @@ pub(super) fn given(args: &Arguments, root: &Path, bases: &[String]) -> Option<B
         return None;
     }
     let mut named: BTreeSet<_> = args.paths.iter().map(|it| in_repository(it, root)).collect();
-    let has_names = !named.is_empty() || is_run_by_pre_commit() && gets_file_names(root);
+    let has_names =
+        !named.is_empty() || is_run_by_pre_commit() && pre_commit::passes_file_names(root);
     let changed = match (stored::tree_of(root), bases.first()) {
         (Some(_), Some(base)) => changed_since(root, base),
         _ => BTreeSet::new(),
@@ -146,22 +187,4 @@ fn in_repository(path: &Path, root: &Path) -> PathBuf {
         Some(full_path(&real.join(path.strip_prefix(start).ok()?)))
     });
     inside.last().unwrap_or(path)
-}
-
-/// Whether pre-commit passes the changed files straight to swarm-plan. If there are none, it has excluded them all.
-fn gets_file_names(root: &Path) -> bool {
-    fn items<'a>(node: &'a Node, key: &str) -> &'a [Node] {
-        node.get(key).and_then(Node::as_list).unwrap_or_default()
-    }
-    let text = deploy::read_text(&root.join(".pre-commit-config.yaml")).unwrap_or_default();
-    let document = yaml::parse(SourceId::default(), &text);
-    let hooks = items(&document.root, "repos").iter().flat_map(|it| items(it, "hooks"));
-    let is_ours = |hook: &&Node| {
-        let command = hook.get("entry").or_else(|| hook.get("id")).and_then(Node::as_text);
-        let program = command.and_then(|it| it.split(' ').next()?.rsplit('/').next());
-        matches!(program, Some("swarm-plan" | "swarm-plan-system"))
-    };
-    let mut ours = hooks.filter(is_ours).peekable();
-    ours.peek().is_some()
-        && ours.all(|hook| hook.get("pass_filenames").is_none_or(|it| it.as_bool() == Some(true)))
 }

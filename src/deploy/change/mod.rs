@@ -12,7 +12,7 @@ mod loose;
 mod lost;
 mod outside_git;
 mod paths;
-mod prose;
+pub(crate) mod prose;
 mod routes;
 
 pub(crate) use consequences::{Consequences, consequences};

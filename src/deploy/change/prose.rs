@@ -5,13 +5,13 @@ use std::path::Path;
 use crate::repository::project::{Origin, deployed_by};
 
 /// Whether the commands in a file are only examples.
-pub(super) fn is_document(path: &Path) -> bool {
+pub(crate) fn is_document(path: &Path) -> bool {
     let origin = Origin::Deployed { path: path.to_string_lossy().replace('\\', "/"), line: 1 };
     deployed_by(&origin).is_none()
 }
 
 /// Whether two versions of a document differ only in their prose.
-pub(super) fn has_same_commands(old: &[u8], new: &[u8]) -> bool {
+pub(crate) fn has_same_commands(old: &[u8], new: &[u8]) -> bool {
     let (Ok(old), Ok(new)) = (str::from_utf8(old), str::from_utf8(new)) else { return false };
     // This word decides whether a `docker compose up` counts.
     let has_both = |it: &str| it.contains("compose ") && it.to_ascii_lowercase().contains("swarm");

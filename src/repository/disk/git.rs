@@ -41,7 +41,8 @@ static TRACKED: LazyLock<Mutex<FxHashMap<(OsString, Part), Tracked>>> =
 pub(super) fn is_tracked(path: &Path) -> bool {
     let path = clean(path);
     let may_be_filtered = || path.ancestors().skip(1).any(has_filter);
-    lists(&path, Part::All) && !(may_be_filtered() && lists(&path, Part::Filtered))
+    let is_plain = || stored::holder(&path).is_some_and(|(tree, it)| tree.adds_verbatim(&it));
+    lists(&path, Part::All) && (!(may_be_filtered() && lists(&path, Part::Filtered)) || is_plain())
 }
 
 /// Returns the root of the repository that contains a directory.
@@ -129,6 +130,18 @@ pub(crate) fn answer(root: &Path, args: &[&str]) -> Option<String> {
 /// Returns whether the index of the repository around a file has it, also if a filter stores it.
 pub(crate) fn is_in_index(path: &Path) -> bool {
     lists(path, Part::All)
+}
+
+/// Returns the sorted paths of the index, without links and submodules.
+pub(crate) fn regular_files(root: &Path) -> Vec<String> {
+    let listing = answer(root, &["ls-files", "--stage", "-z"]).unwrap_or_default();
+    let files = listing.split('\0').filter(|it| it.starts_with("100"));
+    files.filter_map(|it| Some(it.split_once("0\t")?.1.to_owned())).collect()
+}
+
+/// Returns whether the index has more than about a thousand files.
+pub(crate) fn has_many_files(root: &Path) -> bool {
+    index(root).and_then(|it| it.metadata().ok()).is_some_and(|it| it.len() > 100_000)
 }
 
 /// Returns whether Git stores LF for CRLF in files without attributes.

@@ -29,7 +29,9 @@ use swarm_plan_core::source::Files;
 
 use crate::secrecy::escape::escaped;
 pub(crate) use ahead::ReadAhead;
-pub(crate) use git::{answer as ask_git, is_in_index, is_left_out, is_stored_with_cr};
+pub(crate) use git::{
+    answer as ask_git, has_many_files, is_in_index, is_left_out, is_stored_with_cr, regular_files,
+};
 pub use head::Head;
 pub(crate) use path::{absolute, below, is_tidy};
 pub(crate) use recorded::{Question, Record, Recorded};

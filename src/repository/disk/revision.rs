@@ -201,6 +201,12 @@ impl Revision {
             && matches!(self.origin(path), Ok(Origin::Missing))
     }
 
+    /// Whether the shown tree changes a file, and stores it as it is on disk. Its filter, if any, is not set up.
+    pub(super) fn adds_verbatim(&self, path: &Path) -> bool {
+        let Ok(Origin::Commit(name)) = self.origin(path) else { return false };
+        self.staged().changed.contains(&name) && self.show(&name).ok() == read_present(path).ok()
+    }
+
     /// Takes the files at these absolute paths from the disk if the commit lacks them.
     pub(crate) fn with_unversioned(mut self, paths: BTreeSet<PathBuf>) -> Self {
         self.unversioned = paths;

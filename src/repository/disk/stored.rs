@@ -12,6 +12,16 @@ use crate::repository::disk::{absolute, git, walk};
 
 static TREE: OnceLock<Revision> = OnceLock::new();
 
+/// The root of the repository whose files are listed from its index, and read from its work tree.
+static INDEXED: OnceLock<PathBuf> = OnceLock::new();
+
+/// Saves the walk through a work tree whose untracked files do not matter, for the rest of the process.
+pub(crate) fn list_from_index(root: &Path) {
+    if !git::is_sparse(root) && !root.join(".gitmodules").exists() {
+        INDEXED.get_or_init(|| root.to_owned());
+    }
+}
+
 /// Shows the `pushed` commit, or else the index, for the rest of the process.
 ///
 /// # Errors
@@ -44,6 +54,7 @@ pub(crate) fn has(path: &Path) -> bool {
 /// Like [`walk::files`], for what is shown.
 pub(crate) fn files(root: &Path) -> (Vec<String>, Vec<String>) {
     let mut files = match tree_of(root).map(Revision::files_with_submodules) {
+        None if INDEXED.get().is_some_and(|it| it == root) => git::regular_files(root),
         None => return walk::files(root),
         Some(Err(error)) => return (Vec::new(), vec![error.to_string()]),
         Some(Ok(files)) => files,

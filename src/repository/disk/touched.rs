@@ -33,3 +33,17 @@ pub(super) fn below(root: &Path, path: &str, files: &[String]) -> Vec<String> {
     let added = files.iter().filter(|it| !known.contains_key(it.as_str())).cloned();
     written.map(|(path, _)| (*path).to_owned()).chain(added).collect()
 }
+
+/// Returns the paths that differ from `HEAD`, with the untracked ones. Returns `None` if Git cannot tell that without
+/// running a filter, as before version 2.41.
+pub(crate) fn since_head(root: &Path) -> Option<Vec<String>> {
+    const STATUS: &str = "--attr-source=4b825dc642cb6eb9a060e54bf8d69288fbee4904 -c core.attributesFile= \
+        --no-optional-locks status --porcelain -z --no-renames --untracked-files=normal";
+    // The empty tree takes the place of all other attributes.
+    let attributes = git::common_folder(&git::folder(root)?).join("info/attributes");
+    if attributes.exists() || root.join(".gitmodules").exists() {
+        return None;
+    }
+    let status = git::answer(root, &Vec::from_iter(STATUS.split(' ')))?;
+    Some(status.split('\0').filter_map(|it| Some(it.get(3..)?.to_owned())).collect())
+}

@@ -1,0 +1,112 @@
+//! Tells which files pre-commit passes to the hook. It splits a long list into batches, and starts a run for each.
+
+use std::path::{Path, PathBuf};
+
+use swarm_plan_core::source::SourceId;
+use swarm_plan_core::yaml::{self, Document, Node};
+
+use crate::deploy;
+use crate::repository::disk::history::{self, Staged};
+use crate::repository::disk::regular_files;
+
+/// Fewer names in a row can be a choice of the user.
+const MIN_BATCH: usize = 100;
+
+/// A way to run pre-commit for which the whole list of files is known.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Run {
+    AllFiles,
+    Commit,
+}
+
+/// The place of a batch in the list of files.
+pub(super) enum Batch {
+    /// Holds the whole list, which this run checks.
+    First(Vec<PathBuf>),
+    Later,
+}
+
+impl Run {
+    /// Reads the command line of pre-commit, which only Linux shows. No variable has its options.
+    pub(super) fn of_parent() -> Option<Self> {
+        let status = std::fs::read_to_string("/proc/self/status").ok()?;
+        let parent = status.lines().find_map(|it| it.strip_prefix("PPid:"))?.trim();
+        let line = std::fs::read_to_string(format!("/proc/{parent}/cmdline")).ok()?;
+        let words: Vec<_> = line.split('\0').collect();
+        let is_config = |it: &&str| it.starts_with("-c") || it.starts_with("--con");
+        if words.iter().any(|it| is_config(it) && *it != "--config=.pre-commit-config.yaml") {
+            None
+        } else if words.contains(&"--hook-type=pre-commit") {
+            Some(Self::Commit)
+        } else {
+            let has_all = words.contains(&"--all-files") || words.contains(&"-a");
+            (has_all && words.contains(&"run")).then_some(Self::AllFiles)
+        }
+    }
+
+    /// Returns `None` unless the `names` certainly are a batch, and the first batch can know the whole list.
+    pub(super) fn batch(self, root: &Path, names: &[PathBuf]) -> Option<Batch> {
+        if names.len() < MIN_BATCH || !passes_every_file(root) {
+            return None;
+        }
+        let all = match self {
+            Self::AllFiles => regular_files(root),
+            Self::Commit if history::parents(root).len() > 1 => return None,
+            Self::Commit => {
+                let staged = Staged::since(root, "HEAD");
+                staged.changed.difference(&staged.unpassed).cloned().collect()
+            }
+        };
+        let start = all.iter().position(|it| names[0].as_os_str() == it.as_str())?;
+        let expected = all.get(start..start + MIN_BATCH)?;
+        let is_plain = |it: &String| {
+            !it.starts_with('-') && root.join(it).symlink_metadata().is_ok_and(|it| it.is_file())
+        };
+        // If one of the first files is not passed, no run takes its batch for the first.
+        if !names[..MIN_BATCH].iter().eq(expected.iter().map(Path::new))
+            || !all[..MIN_BATCH].iter().all(is_plain)
+        {
+            return None;
+        }
+        Some(if start == 0 {
+            Batch::First(all.into_iter().map(PathBuf::from).collect())
+        } else {
+            Batch::Later
+        })
+    }
+}
+
+fn configuration(root: &Path) -> Document {
+    let text = deploy::read_text(&root.join(".pre-commit-config.yaml")).unwrap_or_default();
+    yaml::parse(SourceId::default(), &text)
+}
+
+/// Whether the configuration has hooks that run swarm-plan, and all of them pass the `test`.
+fn our_hooks_all(configuration: &Document, test: impl Fn(&Node) -> bool) -> bool {
+    fn items<'a>(node: &'a Node, key: &str) -> &'a [Node] {
+        node.get(key).and_then(Node::as_list).unwrap_or_default()
+    }
+    let hooks = items(&configuration.root, "repos").iter().flat_map(|it| items(it, "hooks"));
+    let is_ours = |hook: &&Node| {
+        let command = hook.get("entry").or_else(|| hook.get("id")).and_then(Node::as_text);
+        let program = command.and_then(|it| it.split(' ').next()?.rsplit('/').next());
+        matches!(program, Some("swarm-plan" | "swarm-plan-system"))
+    };
+    let mut ours = hooks.filter(is_ours).peekable();
+    ours.peek().is_some() && ours.all(test)
+}
+
+/// Whether pre-commit passes the changed files straight to swarm-plan. If there are none, it has excluded them all.
+pub(super) fn passes_file_names(root: &Path) -> bool {
+    our_hooks_all(&configuration(root), |hook| {
+        hook.get("pass_filenames").is_none_or(|it| it.as_bool() == Some(true))
+    })
+}
+
+/// Whether the configuration keeps no file from swarm-plan.
+fn passes_every_file(root: &Path) -> bool {
+    const FILTERS: [&str; 5] = ["files", "exclude", "types", "types_or", "exclude_types"];
+    let is_unfiltered = |node: &Node| FILTERS.iter().all(|it| node.get(it).is_none());
+    let configuration = configuration(root);
+    is_unfiltered(&configuration.root) && our_hooks_all(&configuration, is_unfiltered)
+}
