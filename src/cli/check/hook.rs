@@ -96,10 +96,10 @@ fn only_prose(args: &Arguments, root: &Path) -> Option<Vec<PathBuf>> {
     {
         return None;
     }
-    let paths: Vec<_> = if args.paths.is_empty() {
-        touched::since_head(root)?.iter().map(|it| root.join(it)).collect()
-    } else {
+    let paths: Vec<_> = if has_names(args, root) {
         args.paths.iter().map(|it| in_repository(it, root)).collect()
+    } else {
+        touched::since_head(root)?.iter().map(|it| root.join(it)).collect()
     };
     let is_prose = |path: &PathBuf| {
         let name = path.strip_prefix(root).ok().filter(|it| prose::is_document(it))?;
@@ -109,6 +109,11 @@ fn only_prose(args: &Arguments, root: &Path) -> Option<Vec<PathBuf>> {
     };
     let is_few = (1..=MAX_DOCUMENTS).contains(&paths.len());
     (is_few && paths.iter().all(|it| is_prose(it) == Some(true))).then_some(paths)
+}
+
+/// Whether the caller says which files have changed, even if there are none.
+fn has_names(args: &Arguments, root: &Path) -> bool {
+    !args.paths.is_empty() || is_run_by_pre_commit() && pre_commit::passes_file_names(root)
 }
 
 fn changed_since(root: &Path, commit: &str) -> BTreeSet<PathBuf> {
@@ -157,8 +162,7 @@ pub(super) fn given(args: &Arguments, root: &Path, bases: &[String]) -> Option<B
         return None;
     }
     let mut named: BTreeSet<_> = args.paths.iter().map(|it| in_repository(it, root)).collect();
-    let has_names =
-        !named.is_empty() || is_run_by_pre_commit() && pre_commit::passes_file_names(root);
+    let has_names = has_names(args, root);
     let changed = match (stored::tree_of(root), bases.first()) {
         (Some(_), Some(base)) => changed_since(root, base),
         _ => BTreeSet::new(),

@@ -6,10 +6,10 @@ use swarm_plan_core::source::SourceId;
 use swarm_plan_core::yaml::{self, Document, Node};
 
 use crate::deploy;
-use crate::repository::disk::history::{self, Staged};
-use crate::repository::disk::regular_files;
+use crate::repository::disk::history;
+use crate::repository::disk::{ask_git, regular_files};
 
-/// Fewer names in a row can be a choice of the user.
+/// This many names in a row of the list show that no pattern has chosen them.
 const MIN_BATCH: usize = 100;
 
 /// A way to run pre-commit for which the whole list of files is known.
@@ -53,26 +53,21 @@ impl Run {
             Self::AllFiles => regular_files(root),
             Self::Commit if history::parents(root).len() > 1 => return None,
             Self::Commit => {
-                let staged = Staged::since(root, "HEAD");
-                staged.changed.difference(&staged.unpassed).cloned().collect()
+                let args = ["diff", "--staged", "--name-only", "-z", "--diff-filter=d"];
+                ask_git(root, &args)?.split_terminator('\0').map(str::to_owned).collect()
             }
         };
-        let start = all.iter().position(|it| names[0].as_os_str() == it.as_str())?;
-        let expected = all.get(start..start + MIN_BATCH)?;
-        let is_plain = |it: &String| {
-            !it.starts_with('-') && root.join(it).symlink_metadata().is_ok_and(|it| it.is_file())
-        };
-        // If one of the first files is not passed, no run takes its batch for the first.
-        if !names[..MIN_BATCH].iter().eq(expected.iter().map(Path::new))
-            || !all[..MIN_BATCH].iter().all(is_plain)
-        {
+        let all: Vec<_> = all.into_iter().map(PathBuf::from).collect();
+        // If pre-commit does not pass the first file by this name, no run takes its batch for the first.
+        let first = all.first().filter(|it| !it.to_string_lossy().starts_with('-'))?;
+        if !root.join(first).symlink_metadata().ok()?.is_file() {
             return None;
         }
-        Some(if start == 0 {
-            Batch::First(all.into_iter().map(PathBuf::from).collect())
-        } else {
-            Batch::Later
-        })
+        if names.contains(first) {
+            return Some(Batch::First(all));
+        }
+        let start = all.iter().position(|it| it.as_os_str() == names[0].as_os_str())?;
+        all[start..].starts_with(&names[..MIN_BATCH]).then_some(Batch::Later)
     }
 }
 

@@ -4,7 +4,7 @@
 shop
 echo '    portz: []' >> stack.yml
 echo 'repos: [{repo: x, hooks: [{id: swarm-plan}]}]' > .pre-commit-config.yaml
-mkdir lib; touch lib/{1..297}.c
+mkdir lib; touch .first lib/{1..296}.c
 commit
 put ../pre-commit <<'END'
 while read -r -a names; do
@@ -15,7 +15,7 @@ END
 batches() { last="pre-commit $*"; out=$(bash ../pre-commit "$@"); }
 batches run --all-files; says 100
 batches run --files; says 101
-rm lib/1.c
+rm .first
 batches run --all-files; says 101
-touch lib/1.c; echo 'exclude: ^docs/' >> .pre-commit-config.yaml
+touch .first; echo 'exclude: ^docs/' >> .pre-commit-config.yaml
 batches run --all-files; says 101
