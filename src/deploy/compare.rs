@@ -119,7 +119,7 @@ fn observe(inputs: &Inputs, old: &OldState, prepared: &Prepared, diff: &Diff) ->
     let stack = &prepared.stack;
     let of_deploy = || {
         let earlier = old.stack.as_ref().map_or(&stack.surroundings.routing, |it| &it.routing);
-        let mut routes = route_change::of_deploy(diff, earlier, old.neighbors.as_ref(), stack);
+        let mut routes = route_change::of_deploy(diff, earlier, old.others.as_ref(), stack);
         if let Some(old) = &old.stack {
             for route in &mut routes {
                 route.hide(&old.hidden);

@@ -13,7 +13,6 @@ use swarm_plan_core::stack::Fact;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::derived::Derived;
 use swarm_plan_core::stack::environment::Environment;
-use swarm_plan_core::stack::neighborhood::Neighborhood;
 use swarm_plan_core::stack::refused::Refused as Refusal;
 use swarm_plan_core::swarm::facts::SpecFacts;
 use swarm_plan_core::swarm::spec::Specs;
@@ -29,6 +28,7 @@ use crate::deploy::Inputs;
 use crate::deploy::change::Effect;
 use crate::deploy::compare::Refused;
 use crate::deploy::footprint::Loaded;
+use crate::rules::traefik::route_change::OtherStacks;
 
 /// What runs before a deploy. It belongs to one inventory.
 #[derive(Debug)]
@@ -39,7 +39,7 @@ pub(crate) struct OldState {
     /// The new findings and lost inputs of the stack, if the state is a revision of its repository.
     pub effect: Option<Effect>,
     /// The other stacks of the revision, if they may have changed too and there is no `effect` to say how.
-    pub neighbors: Option<Neighborhood>,
+    pub others: Option<OtherStacks>,
     /// The nodes with `running` on them, built on first use.
     swarm: OnceLock<Cluster>,
     /// The same with the other stacks of the swarm, if the state comes from stack files.
@@ -116,7 +116,7 @@ impl OldState {
             running,
             stack: None,
             effect: None,
-            neighbors: None,
+            others: None,
             swarm: OnceLock::new(),
             earlier: OnceLock::new(),
         }
@@ -190,7 +190,7 @@ impl OldState {
             },
             stack: Some(stack),
             effect: None,
-            neighbors: None,
+            others: None,
             swarm: OnceLock::new(),
             earlier: OnceLock::new(),
         }

@@ -21,6 +21,7 @@ use crate::lsp::project::{Key, Projects};
 use crate::repository::disk::{Disk, Head, Question, Record, Recorded};
 use crate::repository::project::{is_repository, root_of};
 use crate::rules::framework::finding::{Finding, Origin};
+use crate::rules::traefik::route_change::OtherStacks;
 
 /// How a stack relates to the last commit.
 #[derive(Debug)]
@@ -100,8 +101,10 @@ impl OldStates {
 }
 
 impl Commit {
-    fn neighbors_of(&self, key: &Key) -> Option<Neighborhood> {
-        self.neighbors.get((*self.pairs.get(key)?)?).cloned()
+    fn other_stacks(&self, snapshot: &Snapshot) -> Option<OtherStacks> {
+        let earlier = self.neighbors.get((*self.pairs.get(&snapshot.job.key)?)?)?.clone();
+        let pruned = snapshot.related.deploys.values().filter(|it| it.removes_left_services());
+        Some(OtherStacks { earlier, pruned: pruned.map(StackDeploy::stack_name).collect() })
     }
 
     /// Returns the files of the commit, and the deploy that a stack follows unless it is new.
@@ -156,7 +159,7 @@ pub(super) fn compare(snapshot: &Snapshot, projects: &Projects, variables: &Envi
         let workspace = projects.workspace(&snapshot.tree, variables).with_files(files);
         let loaded = Loaded::read(deploy.clone(), &workspace).ok()?;
         let mut state = OldState::revision(loaded, "HEAD", Depth::Secrets);
-        state.neighbors = lock(commit).neighbors_of(key);
+        state.others = lock(commit).other_stacks(snapshot);
         let state = Arc::new(state);
         lock(states).insert(key.clone(), KeptState { head, deploy, state: Arc::clone(&state) });
         Some(state)

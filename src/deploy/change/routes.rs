@@ -38,6 +38,13 @@ fn load(deploy: &StackDeploy, workspace: &Workspace) -> Option<(Stack, Neighbors
     Some((stack, deploy.neighbors.all()))
 }
 
+impl StackDeploy {
+    /// Whether the deploy removes the services that have left the files.
+    pub(crate) fn removes_left_services(&self) -> bool {
+        self.flags().prunes() || self.method.removal.is_some()
+    }
+}
+
 impl Base {
     /// Returns what the change does to the routes. A new finding of `report` takes over those that it takes down.
     pub(super) fn routes(
@@ -123,11 +130,8 @@ impl Base {
         let covered: Vec<_> = open.extract_if(.., has_same_table).collect();
         let stacks: BTreeMap<&str, &Edited> =
             covered.iter().chain([stack]).map(|it| (it.name.as_str(), it)).collect();
-        let is_pruned = |name: &str| {
-            stacks
-                .get(name)
-                .is_some_and(|it| it.deploy.flags().prunes() || it.deploy.method.removal.is_some())
-        };
+        let is_pruned =
+            |name: &str| stacks.get(name).is_some_and(|it| it.deploy.removes_left_services());
         for mut change in route_change::between(&old, new, &is_pruned) {
             let cause = change.cause.as_ref().map_or(&stack.name, |it| &it.stack);
             let owner = change.route.owner.as_ref().and_then(|it| stacks.get(it.stack.as_str()));

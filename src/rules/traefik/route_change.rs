@@ -53,12 +53,21 @@ pub(super) fn public_name(route: &Route) -> String {
     }
 }
 
+/// The other stacks of a change, which are deployed too.
+#[derive(Debug)]
+pub(crate) struct OtherStacks {
+    /// What they were before.
+    pub earlier: Neighborhood,
+    /// The names of the stacks whose deploy removes the services that have left their files.
+    pub pruned: BTreeSet<String>,
+}
+
 /// Returns what a deploy of `stack` does to the routes. `earlier` has the proxies of the old stack files, if
-/// there are any. With `old_neighbors`, the other stacks are deployed too, and answer for their own edits.
+/// there are any. The `others` answer for their own edits.
 pub(crate) fn of_deploy(
     diff: &Diff,
     earlier: &Derived,
-    old_neighbors: Option<&Neighborhood>,
+    others: Option<&OtherStacks>,
     stack: &Stack,
 ) -> Vec<RouteChange> {
     let services = || diff.changes().filter(|it| it.object == Object::Service);
@@ -71,7 +80,7 @@ pub(crate) fn of_deploy(
         return Vec::new();
     }
     let neighbors = stack.neighborhood().all();
-    let in_old_swarm = old_neighbors.map(|neighbors| {
+    let in_old_swarm = others.map(|it| &it.earlier).map(|neighbors| {
         let mut stack = stack.clone();
         stack.surroundings.neighborhood = neighbors.clone().into();
         (stack, neighbors.all())
@@ -82,8 +91,11 @@ pub(crate) fn of_deploy(
         old = Side::of_files(stack, diff.name, neighbors).before(diff, earlier);
     }
     let prunes = services().any(|it| it.outcome == Outcome::Delete);
-    let mut changes = between(&old, new, &|it| prunes && it == diff.name);
-    if old_neighbors.is_some() {
+    let is_pruned = |name: &str| {
+        if name == diff.name { prunes } else { others.is_some_and(|it| it.pruned.contains(name)) }
+    };
+    let mut changes = between(&old, new, &is_pruned);
+    if others.is_some() {
         changes.retain(|it| it.cause.as_ref().is_none_or(|it| it.stack == diff.name));
     }
     // A mistake in a service can hide its labels, or all of it.

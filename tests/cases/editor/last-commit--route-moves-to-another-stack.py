@@ -6,17 +6,27 @@ from pathlib import Path
 
 from editing import WEB, Window, commit
 
+NETWORK = "    networks: [proxy]\nnetworks: {proxy: {external: true}}\n"
+
 
 def stack(*labels: str) -> str:
     lines = ["enable=true", "http.services.NAME.loadbalancer.server.port=80", "http.routers.NAME.rule=Host(`NAME.example.org`)", *labels]
-    return WEB + "    deploy:\n      labels:\n" + "".join(f"        - traefik.{it}\n" for it in lines)
+    return WEB + "    deploy:\n      labels:\n" + "".join(f"        - traefik.{it}\n" for it in lines) + NETWORK
 
 
 ROUTE, USE = "http.routers.admin.rule=Host(`admin.example.org`)", "http.routers.admin.middlewares=login"
 LOGIN, OTHER = "http.middlewares.login.forwardauth.address=https://login.example.org", "http.routers.NAME.priority=5"
-commit({"deploy.sh": "docker stack deploy -c a.yml a\ndocker stack deploy -c b.yml b\n",
+PROXY = """services:
+  proxy:
+    image: traefik:v3.6
+    command: [--providers.swarm, "--entrypoints.web.address=:80"]
+    ports: ["80:80"]
+    volumes: [/var/run/docker.sock:/var/run/docker.sock]
+"""
+commit({"deploy.sh": "".join(f"docker stack deploy --prune -c {it}.yml {it}\n" for it in "pab"), "p.yml": PROXY + NETWORK,
         "a.yml": stack(ROUTE, USE).replace("NAME", "a"), "b.yml": stack(LOGIN).replace("NAME", "b")})
 for a, b, wanted in [(stack(), stack(LOGIN, ROUTE, USE), []),
+                     (WEB.replace("web", "job"), stack(LOGIN, ROUTE, USE), ["route-removed"]),
                      (stack(), stack(LOGIN, ROUTE), ["route-loses-protection"]),
                      (stack(ROUTE), stack(), ["route-loses-protection"]),
                      (stack(), stack(), ["route-removed"]),
