@@ -44,6 +44,6 @@ pub(crate) fn since_head(root: &Path) -> Option<Vec<String>> {
     if attributes.exists() || root.join(".gitmodules").exists() {
         return None;
     }
-    let status = git::answer(root, &Vec::from_iter(STATUS.split(' ')))?;
+    let status = git::answer(root, &STATUS.split(' ').collect::<Vec<_>>())?;
     Some(status.split('\0').filter_map(|it| Some(it.get(3..)?.to_owned())).collect())
 }
