@@ -10,7 +10,7 @@ mod tree;
 use std::collections::BTreeSet;
 
 use swarm_plan_core::sentence::Sentence;
-use swarm_plan_core::source::{SourceId, Sources};
+use swarm_plan_core::source::{SourceId, Sources, Span};
 
 use crate::analysis::Analysis;
 use crate::analysis::fix::select::Candidate;
@@ -58,6 +58,9 @@ const MAX_ROUNDS: usize = 50;
 /// The maximum number of trial analyses used to validate the fixes of one stack.
 const MAX_TRIES: usize = 500;
 
+/// The bytes that [`sound`] analyzes to tell sound fixes from others. It does not return those that are left then.
+const SEARCHED_BYTES: usize = 256 << 10;
+
 /// Applies fixes until none is left. Only safe fixes are applied unless `most` is
 /// [`Safety::Unsafe`], and only `files` are changed. A rejected fix adds a note to its finding.
 ///
@@ -72,13 +75,10 @@ pub fn fix(
     let mut now = fixer.state(sources.clone());
     let (mut applied, mut refused) = (Vec::new(), Vec::new());
     for _ in 0..MAX_ROUNDS {
-        let candidates = select::select(&now.analysis.diagnostics, files, most);
-        let (harmless, others): (Vec<_>, Vec<_>) =
-            candidates.into_iter().partition(|it| it.effect == Effect::None);
         let mut rejected = Vec::new();
         let mut next = None;
-        for batch in [harmless, others] {
-            if next.is_none() && !batch.is_empty() {
+        for batch in batches(&now.analysis.diagnostics, files, most) {
+            if next.is_none() {
                 let mut round = Round { base: &now, accepted: Vec::new(), next: None };
                 fixer.accept_valid(&mut round, &batch, &mut rejected);
                 next = round.next.map(|it| (it, round.accepted));
@@ -113,31 +113,39 @@ pub fn is_sound(
     guard::check(before, &analyze(edits), &chosen).is_ok()
 }
 
-/// Like [`is_sound`] for all findings that `analyze` gives a fix. Returns those whose fix [`fix`] would make. Fixes that
-/// do not overlap are tried together.
+/// Like [`is_sound`] for all findings of `analysis`, which is that of `sources`. Returns the rule and the span of those
+/// whose fix [`fix`] would make. Fixes are tried together, and in halves only if that fails.
 pub(crate) fn sound(
     sources: &Sources,
+    analysis: Analysis,
     files: &[SourceId],
     analyze: &mut dyn FnMut(&mut Sources) -> Analysis,
-) -> Vec<Diagnostic> {
-    let mut fixer = Fixer { files, analyze, tries: MAX_TRIES };
-    let base = fixer.state(sources.clone());
-    let (mut untried, mut sound) = (base.analysis.diagnostics.clone(), Vec::new());
-    let findings = |fixes: &[Candidate]| -> BTreeSet<_> {
-        fixes.iter().flat_map(|it| &it.findings).copied().collect()
-    };
+) -> BTreeSet<(&'static str, Span)> {
+    let bytes: usize = files.iter().map(|it| sources.get(*it).text.len()).sum();
+    let mut fixer =
+        Fixer { files, analyze, tries: (SEARCHED_BYTES / bytes.max(1)).clamp(4, MAX_TRIES) };
+    let (mut untried, mut sound) = (analysis.diagnostics.clone(), BTreeSet::new());
+    let base = AnalyzedSources { texts: sources.clone(), loaded: Sources::default(), analysis };
     for _ in 0..MAX_ROUNDS {
-        let batch = select::select(&untried, files, Safety::Unsafe);
-        if batch.is_empty() {
-            break;
-        }
+        let Some(batch) = batches(&untried, files, Safety::Unsafe).next() else { break };
         let mut round = Round { base: &base, accepted: Vec::new(), next: None };
         fixer.accept_valid(&mut round, &batch, &mut Vec::new());
-        let (tried, accepted) = (findings(&batch), findings(&round.accepted));
-        let done = untried.extract_if(.., |it| tried.contains(&(it.rule, it.span)));
-        sound.extend(done.filter(|it| accepted.contains(&(it.rule, it.span))));
+        sound.extend(round.accepted.into_iter().flat_map(|it| it.findings));
+        let tried: BTreeSet<_> = batch.into_iter().flat_map(|it| it.findings).collect();
+        untried.retain(|it| !tried.contains(&(it.rule, it.span)));
     }
     sound
+}
+
+/// Returns the fixes that can be tried together: first those that must leave the specs as they are, then the others.
+fn batches(
+    findings: &[Diagnostic],
+    files: &[SourceId],
+    most: Safety,
+) -> impl Iterator<Item = Vec<Candidate>> + use<> {
+    let (harmless, others): (Vec<_>, Vec<_>) =
+        select::select(findings, files, most).into_iter().partition(|it| it.effect == Effect::None);
+    [harmless, others].into_iter().filter(|it| !it.is_empty())
 }
 
 /// One version of the sources and its analysis.

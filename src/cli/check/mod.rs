@@ -71,14 +71,6 @@ pub(super) fn run(
     let mut novelty = change
         .as_mut()
         .and_then(|it| novelty::mark(it, &mut stacks, &mut found, (args, compared_from)));
-    if fixer.is_none() {
-        let least = if CheckFormat::from(args.format).is_document() {
-            Severity::Hint
-        } else {
-            least_listed
-        };
-        offered_fixes::withdraw_unsound(&mut found, &stacks, least, novelty.is_some());
-    }
     errors.extend(found.unreadable.into_iter().map(|it| Error::from(it.1)));
     for error in &errors {
         terminal::complain(&error.to_string());
@@ -88,8 +80,6 @@ pub(super) fn run(
         found.stacks.into_iter().map(|it| CheckedStack::new(it, &stacks.chosen)).collect();
     let loose = change.iter_mut().flat_map(|it| std::mem::take(&mut it.loose));
     checked.extend(loose.map(|it| CheckedStack::new(it.report, &[it.deploy])));
-    // The process exits soon, which frees the stacks faster than dropping them.
-    std::mem::forget(stacks);
     if let Some(novelty) = &mut novelty {
         novelty::hide_kept(&mut checked, novelty);
     } else if refused > 0 && !global.quiet {
@@ -103,11 +93,8 @@ pub(super) fn run(
     let gate = Gate::open(args, global, &mut checked, fail_on, compare);
     let fails = checked.iter().flat_map(|it| &it.diagnostics).any(|it| it.severity >= fail_on);
 
-    let stacks: Vec<_> = checked.iter().map(CheckedStack::summary_view).collect();
-    let about: Vec<_> = checked.iter().map(|it| &it.about).collect();
     let again = repeated_options::collect(args, global);
-    let report = CheckView {
-        about: &about,
+    let options = CheckView {
         folder: &folder,
         below: &relative_to_root(&folder),
         width: terminal.room(),
@@ -116,8 +103,16 @@ pub(super) fn run(
         show: Show { info: shows(Section::Info), stacks: shows(Section::Stacks) },
         // With `--fix`, the summary of the fixes replaces the suggested commands.
         again: (!global.quiet && fixer.is_none()).then_some(&again),
-        ..CheckView::of(&stacks)
+        ..CheckView::of(&[])
     };
+    if fixer.is_none() && gate.is_none() {
+        offered_fixes::keep_sound(&mut checked, &stacks, args.format.into(), options);
+    }
+    // The process exits soon, which frees the stacks faster than dropping them.
+    std::mem::forget(stacks);
+    let stacks: Vec<_> = checked.iter().map(CheckedStack::summary_view).collect();
+    let about: Vec<_> = checked.iter().map(|it| &it.about).collect();
+    let report = CheckView { stacks: &stacks, about: &about, ..options };
     if let Some(gate) = gate {
         return gate.finish(report, &checked, failed, terminal);
     }

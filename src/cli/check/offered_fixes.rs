@@ -1,96 +1,93 @@
-//! Tries the fixes that a report offers, so that `--fix` makes each of them.
+//! Tries the fixes that a report offers, so that `--fix` makes each of them. A fix that is not tried is not offered.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
-use swarm_plan_core::source::{Sources, Span};
+use swarm_plan_core::parallel::in_parallel;
 
-use crate::analysis::fix;
-use crate::deploy::report::{Report, StackReport, Stacks};
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::framework::finding::Finding;
+use crate::analysis::{Analysis, fix};
+use crate::cli::check::checked_stack::CheckedStack;
+use crate::cli::write;
+use crate::deploy::is_stdin;
+use crate::deploy::report::Stacks;
+use crate::output::{CheckFormat, CheckView, Quoted};
+use crate::rules;
+use crate::rules::framework::diagnostic::{Diagnostic, Safety, Severity};
 
-/// The bytes of source whose fixes are tried in any run. A trial analyzes its stack at least twice more.
-const LEAST_TRIED_BYTES: usize = 2 << 10;
+/// The rule and the bytes of a finding. A trial can number env files differently than the report.
+type Key = (&'static str, usize, usize);
 
-/// The further bytes for stacks with a fix that often fails.
-const DOUBTFUL_BYTES: usize = 16 << 10;
-
-/// One in this many bytes of all sources is tried in addition.
-const TRIED_SHARE: usize = 50;
-
-/// Takes the fix from each finding that `--fix` would leave, from the level `least` on. With `only_new`, findings that
-/// the change does not add are not shown, and so not tried.
-pub(super) fn withdraw_unsound(
-    report: &mut Report,
+/// Takes the fix from each finding, unless a report in this format offers it and `--fix` would make it. `view` has the
+/// options of the report.
+pub(super) fn keep_sound(
+    checked: &mut [CheckedStack],
     stacks: &Stacks,
-    least: Severity,
-    only_new: bool,
+    format: CheckFormat,
+    view: CheckView,
 ) {
-    let is_offered = |it: &Finding| {
-        it.fix.is_some()
-            && it.severity >= least
-            && it.is_listed()
-            && (!only_new || it.listing.as_ref().is_some_and(|it| it.is_new))
-    };
-    let size = |it: &StackReport| it.sources.all().map(|(_, file)| file.text.len()).sum::<usize>();
-    let mut budget =
-        LEAST_TRIED_BYTES + report.stacks.iter().map(size).sum::<usize>() / TRIED_SHARE;
-    let mut for_doubtful = budget + DOUBTFUL_BYTES;
-    for stack in report.stacks.iter_mut().filter(|it| it.findings.iter().any(is_offered)) {
-        let mut edits = stack
-            .findings
-            .iter()
-            .filter(|it| is_offered(it))
-            .flat_map(|it| &it.fix)
-            .flat_map(|it| &it.edits);
-        let is_doubtful =
-            size(stack) <= for_doubtful && edits.any(|it| is_shared(it.span, &stack.sources));
-        let budget = if is_doubtful { &mut for_doubtful } else { &mut budget };
-        let Some(rest) = budget.checked_sub(size(stack)) else { continue };
-        *budget = rest;
-        let offered: BTreeSet<_> =
-            stack.findings.iter().filter(|it| is_offered(it)).map(|it| key(it)).collect();
-        let Ok(mut inputs) = stacks.chosen[stack.index].clone().read_from(&stacks.workspace) else {
-            continue;
-        };
-        let mut files = inputs.files.clone();
-        files.extend(inputs.add_misread_files());
-        let sound = fix::sound(&inputs.sources, &files, &mut |sources| {
-            let mut analysis = inputs.analyze(sources);
-            for finding in analysis.diagnostics.iter_mut().filter(|it| !offered.contains(&key(it)))
-            {
-                finding.fix = None;
+    let views: Vec<_> = checked.iter().map(CheckedStack::summary_view).collect();
+    // A summary suggests how to see the findings, before any fix that needs a review.
+    let is_summary = format.quoted(CheckView { stacks: &views, ..view }) != Quoted::All;
+    let least = if view.show.info { Severity::Hint } else { view.least };
+    let is_offered = |finding: &Diagnostic| {
+        finding.fix.as_ref().is_some_and(|fix| match format {
+            CheckFormat::Json | CheckFormat::Sarif => true,
+            CheckFormat::Human => {
+                view.again.is_some()
+                    && finding.severity >= least
+                    && (fix.safety == Safety::Safe || !is_summary)
             }
-            analysis
-        });
-        let sound: BTreeSet<_> = sound.iter().map(key).collect();
-        for finding in
-            stack.findings.iter_mut().filter(|it| is_offered(it) && !sound.contains(&key(it)))
-        {
-            finding.fix = None;
+            _ => false,
+        })
+    };
+    checked.iter_mut().for_each(|it| keep_fixes(&mut it.diagnostics, is_offered));
+    let fixable = checked.iter_mut().filter(|it| it.diagnostics.iter().any(|it| it.fix.is_some()));
+    in_parallel(fixable.collect(), |stack: &mut CheckedStack| {
+        let sound = sound(stack, stacks).unwrap_or_default();
+        keep_fixes(&mut stack.diagnostics, |it| sound.contains(&key(it)));
+    });
+}
+
+/// Returns the findings whose fix `--fix` would make, or `None` if the files can no longer be read.
+fn sound(stack: &mut CheckedStack, stacks: &Stacks) -> Option<BTreeSet<Key>> {
+    let offered: BTreeSet<_> =
+        stack.diagnostics.iter().filter(|it| it.fix.is_some()).map(key).collect();
+    let mut inputs =
+        stacks.chosen.get(stack.report.index)?.clone().read_from(&stacks.workspace).ok()?;
+    // A trial asks only whether these findings stay. That of an unused comment depends on all other rules.
+    let mut asked: BTreeSet<_> = offered.iter().map(|(rule, ..)| *rule).collect();
+    if !asked.contains(rules::id::UNUSED_IGNORE) {
+        let covering = rules::COVERED.iter().filter(|(_, covered)| asked.contains(covered));
+        asked.extend(covering.map(|(rule, _)| *rule).collect::<Vec<_>>());
+        inputs.deploy.levels.choose(Some(&asked), &BTreeSet::new());
+    }
+    let mut files = inputs.add_misread_files();
+    let mut before = match stack.report.analyzed.take().and_then(Arc::into_inner) {
+        Some(analyzed) if files.is_empty() => {
+            let view = stack.summary_view();
+            let all =
+                view.diagnostics.iter().chain(view.unshown).filter(|it| asked.contains(it.rule));
+            Analysis { diagnostics: all.cloned().collect(), ..Analysis::of(analyzed) }
         }
+        _ => inputs.analyze(&mut inputs.sources.clone()),
+    };
+    keep_fixes(&mut before.diagnostics, |it| offered.contains(&key(it)));
+    let paths = inputs.files.iter().zip(&inputs.deploy.files);
+    files.extend(
+        paths
+            .filter(|(_, path)| is_stdin(path) || write::check_inside(path).is_ok())
+            .map(|(file, _)| *file),
+    );
+    let sound = fix::sound(&inputs.sources, before, &files, &mut |sources| inputs.analyze(sources));
+    Some(sound.into_iter().map(|(rule, span)| (rule, span.start(), span.end())).collect())
+}
+
+fn keep_fixes(findings: &mut [Diagnostic], is_kept: impl Fn(&Diagnostic) -> bool) {
+    for finding in findings.iter_mut().filter(|it| !is_kept(it)) {
+        finding.fix = None;
     }
 }
 
-/// Whether several services can use the text at `span`, because it is in an env file or below an anchor.
-fn is_shared(span: Span, sources: &Sources) -> bool {
-    let source = sources.get(span.source);
-    let mut depth = usize::MAX;
-    let above = source.text.get(..span.start()).unwrap_or_default().lines().rev();
-    let mut parents = above.filter(|line| {
-        let content = line.trim_start_matches([' ', '-']);
-        let indentation = line.len() - content.len();
-        let is_parent = indentation < depth && !content.is_empty() && !content.starts_with('#');
-        if is_parent {
-            depth = indentation;
-        }
-        is_parent
-    });
-    !matches!(source.name.rsplit_once('.'), Some((_, "yml" | "yaml")))
-        || parents.any(|it| it.contains(": &") || it.contains("- &"))
-}
-
-/// Returns the rule and the bytes of a finding. The trial numbers env files differently than the report.
-fn key(finding: &Diagnostic) -> (&'static str, usize, usize) {
+fn key(finding: &Diagnostic) -> Key {
     (finding.rule, finding.span.start(), finding.span.end())
 }

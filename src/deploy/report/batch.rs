@@ -106,8 +106,8 @@ fn finish(stack: &mut LoadedStack, mut analysis: Analyzed, options: Options) -> 
         checked.drop_unproven(&stack.inputs.deploy, &*stack.inputs.disk.0);
     }
     if stack.is_peak && options.is_last {
-        // Exiting frees a tree faster than dropping it node by node.
-        std::mem::forget(analysis.stack);
+        // Exiting also frees a tree faster than dropping it node by node.
+        checked.analyzed = Some(analysis.into());
     }
     checked
 }

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
-use std::sync::OnceLock;
+use std::sync::{Arc, OnceLock};
 
 use swarm_plan_core::hidden::{Clues, Hidden};
 use swarm_plan_core::source::{Sources, Span};
@@ -39,6 +39,8 @@ pub(crate) struct StackReport {
     pub variables: BTreeMap<String, bool>,
     /// See [`side::digest`].
     pub routing: Option<u64>,
+    /// The stack and its specs, if keeping them takes no further memory. Fixes are compared with them.
+    pub analyzed: Option<Arc<Analyzed>>,
     /// The data needed to locate the secrets in `sources`.
     clues: Clues,
     /// The secrets to mask, located on first use.
@@ -113,6 +115,7 @@ impl StackReport {
                 .map(|it| (it.name.clone(), is_set(&it.name)))
                 .collect(),
             routing: side::digest(stack),
+            analyzed: None,
             clues,
             hidden: OnceLock::new(),
         }
