@@ -18,6 +18,7 @@ static DESTRUCTIVE: LazyLock<Regex> = LazyLock::new(|| {
         r"(remove|delete) (the |its )?(old |other )?(service|stack|volume)\b|remove the port[^ ]|remove (`ports`|it from each)",
         r"run 1 replica|(mount|use) a (named|new|local) volume|the constraint `node\.role",
         r"Command::(remove|restart)_service",
+        r"(so|then) remove\b|stop (it|the container),|create the (swarm|network again)",
     ];
     Regex::new(&format!("(?i){}", patterns.join("|"))).unwrap()
 });
@@ -49,6 +50,26 @@ fn plain_help_is_never_destructive() {
         }
     }
     assert!(wrong.is_empty(), "print these through an `Action` of src/rules/advice: {wrong:#?}");
+}
+
+#[test]
+fn reports_ask_for_the_cost_of_destructive_commands() {
+    let command = Regex::new(r#"Command::((remove|restart)_service|docker\([^"]*"(\w+ rm|service (rollback|scale|update)|node update))"#).unwrap();
+    let asks = Regex::new(r"\.(advise|offer|losses)\(").unwrap();
+    let sources = ["src/analysis", "src/cli", "src/deploy", "src/lsp", "src/output"]
+        .into_iter()
+        .flat_map(files);
+    let printing: Vec<_> = sources
+        .filter(|it| it.extension().is_some_and(|it| it == "rs") && command.is_match(&read(it)))
+        .collect();
+    assert!(printing.len() > 8, "{printing:?}");
+    for path in printing {
+        assert!(
+            asks.is_match(&read(&path)),
+            "{} needs an `Action` of src/rules/advice",
+            path.display()
+        );
+    }
 }
 
 #[test]

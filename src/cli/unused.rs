@@ -5,7 +5,7 @@ use clap::Args;
 use serde_json::Value;
 use swarm_plan_core::source::Files;
 use swarm_plan_core::stack::{Object, Step, verdict};
-use swarm_plan_core::unused::{Declared, Swarm, spare_volume_secrets, unused_on};
+use swarm_plan_core::unused::{Declared, Swarm, Users, removable};
 
 use crate::cli::args::{Global, ListFormat};
 use crate::cli::error::Error;
@@ -57,15 +57,16 @@ pub(super) fn run(
     for it in &unknown {
         terminal::complain(&format!("cannot read the {it}: {place} forbids GET /{it}"));
     }
-    let mut unused = unused_on(&swarm, &nodes, &declared);
+    let mut users = Users::new(&swarm, &nodes, &declared);
+    let mut unused = removable(&swarm);
+    UnusedReport::keep_harmless(&mut unused, &users);
     if unused.iter().any(|it| it.object == Object::Secret) {
-        if let Some(volumes) = session.cluster_volumes()? {
-            spare_volume_secrets(&mut unused, &volumes);
-        } else {
+        users.volumes = session.cluster_volumes()?;
+        UnusedReport::keep_harmless(&mut unused, &users);
+        if users.volumes.is_none() {
             terminal::complain(&format!(
                 "secrets are not checked, because cluster volumes can use them: {place} forbids GET /volumes"
             ));
-            unused.retain(|it| it.object != Object::Secret);
             unknown.push("secrets");
         }
     }

@@ -13,6 +13,7 @@ use crate::output::plan::{NodeRefusal, Page, time};
 use crate::output::text::{column, listed};
 use crate::output::watch::without_secrets;
 use crate::output::watch_release::Release;
+use crate::rules::advice::{Action, Workload};
 
 /// An error with more characters than this is printed in full only once.
 const LONG_ERROR: usize = 100;
@@ -103,7 +104,7 @@ pub(super) fn diagnoses<'a>(failed: &[&'a Progress], evidence: &Evidence) -> Vec
         let texts = match details.map_or((None, None), |it| (it.ended, it.health)) {
             (Some(reason), _) => {
                 let same = known().filter(|it| it.1.ended == Some(reason));
-                vec![ended(&evidence.swarm, reason, same.map(|it| it.0))]
+                vec![ended(&evidence.swarm, reason, same)]
             }
             (None, Some(health)) => {
                 let same = known().filter_map(|it| it.1.health);
@@ -158,10 +159,14 @@ fn known_texts(swarm: &SwarmSelection, cause: &Cause) -> Vec<[String; 3]> {
 fn ended<'a>(
     swarm: &SwarmSelection,
     reason: EndedServer,
-    services: impl Iterator<Item = &'a String>,
+    services: impl Iterator<Item = (&'a String, &'a Details)>,
 ) -> [String; 3] {
-    let commands: Vec<String> =
-        services.map(|it| format!("`{}`", Command::restart_service(swarm, it))).collect();
+    let restart = |(name, details): (&String, &Details)| {
+        let losses = Action::Restart(Workload::of_spec(&details.spec)).losses();
+        let command = format!("`{}`", Command::restart_service(swarm, name));
+        losses.iter().fold(command, |text, loss| format!("{text} ({loss})"))
+    };
+    let commands: Vec<String> = services.map(restart).collect();
     let (why, first) = match reason {
         EndedServer::Unhealthy => (
             "It has probably failed its health check, after which Swarm stops a task.",
@@ -178,7 +183,7 @@ fn ended<'a>(
             .to_owned(),
         why.to_owned(),
         format!(
-            "{first}Set `deploy.restart_policy.condition` to `any`. Until then, start the tasks again with {}. A new task can start on another node, so first pin a service that has a local volume.",
+            "{first}Set `deploy.restart_policy.condition` to `any`. Until then, start the tasks again with {}.",
             listed(&commands)
         ),
     ]

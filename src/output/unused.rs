@@ -10,9 +10,10 @@ use crate::deployers::command::{Command, SwarmSelection};
 use crate::output::plan::Page;
 #[cfg(test)]
 use crate::output::schema;
+use crate::rules::advice::Action;
 use swarm_plan_core::plural::count;
 use swarm_plan_core::stack::Object;
-use swarm_plan_core::unused::Unused;
+use swarm_plan_core::unused::{Unused, Users};
 
 use crate::output::signs::Sign;
 use crate::output::text::{either, few, listed};
@@ -81,6 +82,11 @@ struct Volumes<'a> {
 }
 
 impl UnusedReport<'_> {
+    /// Keeps the objects whose removal costs nothing.
+    pub(crate) fn keep_harmless(objects: &mut Vec<Unused>, users: &Users) {
+        objects.retain(|it| Action::RemoveObject(it, users).losses().is_empty());
+    }
+
     pub fn json(&self, out: &mut dyn WriteColor) -> io::Result<()> {
         self.json_for(SwarmSelection::DEFAULT, out)
     }

@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use swarm_plan_core::plan::moved::MovedTask;
 
-use crate::deployers::command::Command;
 use crate::output::plan::time;
 use crate::output::signs::Sign;
 use crate::output::text::few;
@@ -17,10 +16,10 @@ pub(crate) enum WatchNote {
     Moved(MovedTask),
     /// A task of this service exited with 0 after so many milliseconds that it may be a server.
     Ended(String, u64),
-    /// Swarm may no longer try to place a pending task of this service. The command replaces it.
+    /// Swarm may no longer try to place a pending task of this service. The advice replaces it.
     Forgotten {
         service: String,
-        restart: Command,
+        restart: String,
     },
     /// The managers with these host names are down.
     LostManagers(Vec<String>),
@@ -51,7 +50,7 @@ impl WatchNote {
             ),
             Self::Forgotten { service, restart } => format!(
                 "Swarm may have forgotten the pending task of {service}, and another deploy does not \
-                 start it. Once a node can take it, run `{restart}`."
+                 start it. Once a node can take it, {restart}."
             ),
             Self::LostManagers(names) => match names.as_slice() {
                 [name] => format!("The manager {name} is down."),

@@ -4,15 +4,15 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 
 use serde::Serialize;
-use swarm_plan_core::image::{self, Known};
 use swarm_plan_core::plural::count;
+use swarm_plan_core::swarm::spec::Specs;
 use swarm_plan_core::watch::{Details, Earlier, Progress, State};
 
 use crate::deployers::command::Command;
 use crate::output::diagnosis::Evidence;
 use crate::output::plan::Page;
 use crate::output::text::listed;
-use crate::rules::advice::Action;
+use crate::rules::advice::{Action, Loss};
 
 /// What is known about the command that deployed.
 #[derive(Debug, Default)]
@@ -109,10 +109,8 @@ impl Evidence {
             _ if self.release.unattributed.contains(name) => return None,
             // After a rollback, another one would restore the failed version.
             (State::RollingBack | State::RolledBack | State::Removed, _) => return None,
-            (_, Earlier::Other(_)) if details.is_one_shot => {
-                return Some(Undo::Withheld(format!(
-                    "{name} cannot be undone: going back would run its old version again."
-                )));
+            (_, Earlier::Other(image)) if details.is_one_shot => {
+                return Some(self.way_back(progress, details, image));
             }
             _ if details.is_one_shot => return None,
             (State::RollbackPaused, _) => (
@@ -120,43 +118,36 @@ impl Evidence {
                 "resumes the rollback".to_owned(),
             ),
             _ if details.is_rolling_back => return None,
-            _ if is_new => (Command::docker(&self.swarm, "service rm"), "it is new".to_owned()),
-            (_, Earlier::Other(image)) => {
-                if let Some((old, new)) = major_versions(image, &details.image) {
-                    return Some(Undo::Withheld(format!(
-                        "{name} went from version {old} to {new}, which may have converted its data. \
-                         Check that before you go back, or restore a backup."
-                    )));
-                }
-                self.way_back(progress, details, image)
-            }
+            _ if is_new => (
+                Command::docker(&self.swarm, "service rm"),
+                Action::Remove(&details.spec, &Specs::default()).advise("it is new"),
+            ),
+            (_, Earlier::Other(image)) => return Some(self.way_back(progress, details, image)),
             _ => return None,
         };
         Some(Undo::Run(command.argument(name), effect))
     }
 
-    /// Starts the command that returns a service to its previous spec, which has `image`. Also returns its effect.
-    fn way_back(&self, progress: &Progress, details: &Details, image: &str) -> (Command, String) {
+    /// Returns how a service gets back to its previous spec, which has `image`.
+    fn way_back(&self, progress: &Progress, details: &Details, image: &str) -> Undo {
         let rollback = Command::docker(&self.swarm, "service rollback --detach");
         let effect = format!("to {}", without_digest(image));
-        // A rollback keeps the tasks of the previous spec.
-        if progress.done == 0 {
-            return (rollback, effect);
-        }
-        let action = Action::RollBack { service: &progress.service, rollback: &details.rollback };
-        match &details.rollback.only_image {
+        let loss = Action::RollBack(progress, details).losses().pop();
+        let (command, effect) = match (loss, &details.rollback.only_image) {
+            (None, _) => (rollback, effect),
             // Without the label, a later deploy could take the failed image for the one that runs.
-            Some(written) => (
+            (Some(Loss::StopsFirst { .. }), Some(written)) => (
                 Command::docker(&self.swarm, "service update --detach")
                     .option("--image", image)
                     .option("--label-add", &format!("com.docker.stack.image={written}")),
                 format!("{effect}; a rollback would be stop-first"),
             ),
-            None if details.rollback.changes_order => {
-                (rollback, action.advise(effect) + "; to avoid that, deploy the previous files")
+            (Some(loss @ Loss::StopsFirst { .. }), None) => {
+                (rollback, format!("{effect}; {loss}; to avoid that, deploy the previous files"))
             }
-            None => (rollback, effect),
-        }
+            (Some(loss), _) => return Undo::Withheld(format!("{loss}.")),
+        };
+        Undo::Run(command.argument(&progress.service), effect)
     }
 
     /// Writes the commands that finish or undo a failed deploy, unless it has left nothing to undo.
@@ -181,12 +172,6 @@ impl Evidence {
         commands.iter().try_for_each(|it| page.command(2, it))?;
         reasons.iter().try_for_each(|it| page.line(0, it))
     }
-}
-
-/// Returns the major versions of two images of one data store, if they differ.
-fn major_versions(old: &str, new: &str) -> Option<(u32, u32)> {
-    let major = |it: &str| image::known(it).filter(Known::is_stateful)?.major();
-    major(old).zip(major(new)).filter(|(old, new)| old != new)
 }
 
 /// Names the images that run: `runs api:2`, or `runs api:1 (2 tasks) and api:2 (1 task)`.

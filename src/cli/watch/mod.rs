@@ -32,6 +32,7 @@ use crate::cli::{choose, live};
 use crate::deployers::command::Command;
 use crate::output::{Evidence, NodeRefusal, Release, WatchEnd, WatchNote, node_refusals};
 use crate::remote::engine::{self, may_hide_objects};
+use crate::rules::advice::{Action, Workload};
 
 /// A program that exits with 0 after more milliseconds than this may be a server.
 const LONG_LIFE: u64 = 10 * 60_000;
@@ -195,9 +196,10 @@ fn remarks(
     let lost = Some(manager.lost_managers().to_vec()).filter(|it| !it.is_empty());
     let unattributed = owners(&scope.unattributed).filter(|_| !end.unconverged().is_empty());
     let forgotten = evidence.details.iter().filter(|(_, it)| it.may_be_forgotten);
-    let forgotten = forgotten.map(|(name, _)| WatchNote::Forgotten {
+    let forgotten = forgotten.map(|(name, details)| WatchNote::Forgotten {
         service: name.clone(),
-        restart: Command::restart_service(&evidence.swarm, name),
+        restart: Action::Restart(Workload::of_spec(&details.spec))
+            .advise(format!("run `{}`", Command::restart_service(&evidence.swarm, name))),
     });
     ended
         .chain(forgotten)

@@ -7,7 +7,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::cluster::{Availability, Cluster, NodeStatus};
 use crate::plan::assumptions::Conditions;
 use crate::plan::failure::FailureSimulator;
-use crate::plan::local_data::left_behind;
 use crate::plan::{Failure, Lost, Move, Outcome, Plan, Service, budget, is_running, place};
 use crate::scheduler::{self, Fate, Options};
 use crate::swarm::facts::SpecFacts;
@@ -30,7 +29,7 @@ pub struct Maintenance {
     /// The placement of each service before the first step, and after the last.
     pub before: Vec<Placement>,
     pub after: Vec<Placement>,
-    /// The services that end on fewer nodes, and that a forced update spreads without leaving data behind.
+    /// The services that end on fewer nodes.
     pub uneven: Vec<usize>,
     /// The services that move, and use one of their `max_attempts` each time.
     pub limited: BTreeSet<usize>,
@@ -95,7 +94,6 @@ impl Plan<'_> {
             let spec = self.services[*index].spec;
             matches!(spec.mode, Mode::Replicated(_))
                 && crowding(&after[*index]) > crowding(&before[*index])
-                && left_behind(spec, &facts.shared_paths).is_empty()
         };
         let uneven = (0..self.services.len()).filter(is_uneven).collect();
         let has_pending = swarm.services.iter().any(|it| it.waiting() > 0);

@@ -42,26 +42,45 @@ pub struct Unused {
 
 /// Returns the unused objects, sorted by kind and name. Unknown lists are skipped.
 pub fn unused(swarm: &Swarm, declared: &Declared) -> Vec<Unused> {
-    unused_on(swarm, &[], declared)
+    let users = Users::new(swarm, &[], declared);
+    removable(swarm).into_iter().filter(|it| !users.need(it)).collect()
 }
 
-/// Removes the secrets that cluster volumes pass to their CSI plugins, given the items of `GET /volumes`.
-/// Swarm does not protect these secrets from removal.
+/// All that can need a config, a secret or a network.
 #[doc(hidden)]
-pub fn spare_volume_secrets(unused: &mut Vec<Unused>, volumes: &[Value]) {
-    let lists =
-        volumes.iter().filter_map(|it| it.pointer("/ClusterVolume/Spec/Secrets")?.as_array());
-    let used: BTreeSet<&str> =
-        lists.flatten().filter_map(|it| it.get("Secret")?.as_str()).collect();
-    let is_used = |it: &Unused| used.contains(it.id.as_str()) || used.contains(it.name.as_str());
-    unused.retain(|it| it.object != Object::Secret || !is_used(it));
+#[derive(Debug)]
+pub struct Users<'a> {
+    /// The IDs in the specs of services and tasks.
+    ids: BTreeSet<&'a str>,
+    declared: &'a Declared,
+    /// The items of `GET /volumes`. Swarm does not protect the secrets of cluster volumes from removal. `None` if they
+    /// cannot be read, so that they may need any secret.
+    pub volumes: Option<Vec<Value>>,
 }
 
-/// Like [`unused`], but ignores tasks that are due to stop on a node that is down. `nodes` are the
-/// items of `GET /nodes`.
+impl<'a> Users<'a> {
+    /// `nodes` are the items of `GET /nodes`. Tasks that are due to stop on a node that is down need nothing.
+    pub fn new(swarm: &'a Swarm, nodes: &[Value], declared: &'a Declared) -> Self {
+        Self { ids: used(swarm, &activity::down_nodes(nodes)), declared, volumes: Some(Vec::new()) }
+    }
+
+    /// Whether one of them needs the object, or might.
+    pub fn need(&self, object: &Unused) -> bool {
+        let has_secret = |volume: &Value| {
+            let mut secrets =
+                volume["ClusterVolume"]["Spec"]["Secrets"].as_array().into_iter().flatten();
+            secrets.any(|it| it["Secret"] == object.id || it["Secret"] == object.name)
+        };
+        self.ids.contains(object.id.as_str())
+            || self.declared.has(object.object, &object.name)
+            || object.object == Object::Secret
+                && self.volumes.as_ref().is_none_or(|it| it.iter().any(has_secret))
+    }
+}
+
+/// Returns the objects that a command can remove, whether or not they are used, sorted by kind and name.
 #[doc(hidden)]
-pub fn unused_on(swarm: &Swarm, nodes: &[Value], declared: &Declared) -> Vec<Unused> {
-    let ids = used(swarm, &activity::down_nodes(nodes));
+pub fn removable(swarm: &Swarm) -> Vec<Unused> {
     let lists = [
         (Object::Config, &swarm.configs),
         (Object::Secret, &swarm.secrets),
@@ -71,11 +90,12 @@ pub fn unused_on(swarm: &Swarm, nodes: &[Value], declared: &Declared) -> Vec<Unu
     for (object, list) in lists {
         let all: Vec<(&Value, Unused)> =
             list.iter().flatten().map(|it| (it, described(object, it))).collect();
-        let is_alone = |name: &str| all.iter().filter(|it| it.1.name == name).count() < 2;
+        let mut names = BTreeSet::new();
+        let repeated: BTreeSet<_> =
+            all.iter().map(|(_, it)| &it.name).filter(|it| !names.insert(*it)).collect();
         let mut free: Vec<Unused> = (all.iter())
             .filter(|(value, _)| object != Object::Network || is_removable_network(value))
-            .filter(|(_, it)| !ids.contains(it.id.as_str()) && !declared.has(object, &it.name))
-            .map(|(_, it)| Unused { is_ambiguous: !is_alone(&it.name), ..it.clone() })
+            .map(|(_, it)| Unused { is_ambiguous: repeated.contains(&it.name), ..it.clone() })
             .collect();
         free.sort_by(|a, b| natural(&a.name).cmp(&natural(&b.name)));
         found.extend(free);

@@ -1,6 +1,7 @@
 //! The status of nodes, the configured delays of services, and the versions of services and tasks.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use serde_json::Value;
 
@@ -35,6 +36,8 @@ pub struct Context {
     earlier: BTreeMap<String, Earlier>,
     /// The rollback of each service, by its id.
     rollbacks: BTreeMap<String, Rollback>,
+    /// The spec of each service, by its id.
+    specs: BTreeMap<String, Arc<ServiceSpec>>,
     /// The image of each task, by its id.
     images: BTreeMap<String, String>,
     /// The program of each service, by its id.
@@ -81,7 +84,10 @@ impl Context {
     /// Reads the items of `GET /services`.
     pub fn set_services(&mut self, services: &[Value]) {
         self.delays = by_id(services, Delays::read);
-        self.programs = programs(services);
+        self.specs = by_id(services, |it| {
+            Arc::new(serde_json::from_value(without_nulls(&it["Spec"])).unwrap_or_default())
+        });
+        self.programs = programs(&self.specs);
         self.rollbacks = by_id(services, Rollback::read);
         self.deployed_at = by_id(services, |it| deployed_at(it).map(str::to_owned));
         self.completed_at =
@@ -128,6 +134,10 @@ impl Context {
         self.earlier.get(&service.id).cloned().unwrap_or_default()
     }
 
+    pub(super) fn spec(&self, service: &Service) -> Arc<ServiceSpec> {
+        self.specs.get(&service.id).cloned().unwrap_or_default()
+    }
+
     pub(super) fn rollback(&self, service: &Service) -> Rollback {
         self.rollbacks.get(&service.id).cloned().unwrap_or_default()
     }
@@ -154,15 +164,13 @@ fn by_id<T>(items: &[Value], read: impl Fn(&Value) -> T) -> BTreeMap<String, T> 
     items.iter().filter_map(|it| Some((it.get("ID")?.as_str()?.to_owned(), read(it)))).collect()
 }
 
-fn programs(services: &[Value]) -> BTreeMap<String, Program> {
-    let specs: BTreeMap<String, ServiceSpec> = by_id(services, |it| {
-        serde_json::from_value(without_nulls(&it["Spec"])).unwrap_or_default()
-    });
+fn programs(specs: &BTreeMap<String, Arc<ServiceSpec>>) -> BTreeMap<String, Program> {
     let program = |spec: &ServiceSpec| {
         // Callers matter only if Swarm lets a task end, and finding them takes long in a large stack.
         let policy = spec.task_template.restart_policy.as_ref();
         let may_end = policy.is_some_and(|it| !matches!(it.condition.as_str(), "" | "any"));
-        let lifetime = Lifetime::of_spec(spec, specs.values().take_while(|_| may_end));
+        let lifetime =
+            Lifetime::of_spec(spec, specs.values().map(Arc::as_ref).take_while(|_| may_end));
         Program { lifetime, has_health_check: has_health_check(spec) }
     };
     specs.iter().map(|(id, spec)| (id.clone(), program(spec))).collect()

@@ -314,6 +314,7 @@ impl<'a> ServiceView<'a> {
             images,
             earlier,
             rollback: self.context.rollback(self.service),
+            spec: self.context.spec(self.service),
             is_rolling_back,
             has_recent_update: self.context.has_recent_update(self.service),
             image: self.service.image.clone(),

@@ -20,7 +20,9 @@ pub use log::{Log, LogSecrets, unreadable_driver};
 #[doc(hidden)]
 pub use rollback::Rollback;
 
+use crate::swarm::spec::ServiceSpec;
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use serde::Serialize;
 
@@ -107,8 +109,10 @@ pub struct Cause {
 
 /// Facts about a service that [`Progress`] has no field for.
 #[doc(hidden)]
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Details {
+    /// The current spec.
+    pub spec: Arc<ServiceSpec>,
     /// The number of running tasks that were not created from the service's current spec.
     pub old_tasks: u64,
     /// Set if the service is not ready and none of its tasks has changed for a while.

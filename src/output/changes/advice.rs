@@ -9,7 +9,7 @@ use swarm_plan_core::swarm::spec::PortConfig;
 
 use crate::deployers::command::{Command, SwarmSelection};
 use crate::output::changes::Reviewed;
-use crate::rules::advice::{Action, Workload, new_name};
+use crate::rules::advice::{Action, new_name};
 
 /// How to avoid a refusal.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -63,10 +63,7 @@ pub(super) fn advice(it: &Reviewed, change: &Change, message: Option<&str>) -> O
         }
         (Object::Service, Outcome::Fails) if has("Mode") => {
             let spec = diff.specs.services.get(change.key.as_ref()?)?;
-            Some(remove(
-                Action::Recreate(Workload::of_spec(spec)).advise("remove the service first"),
-                &change.name,
-            ))
+            Some(remove(Action::Recreate(spec).advise("remove the service first"), &change.name))
         }
         (Object::Service, Outcome::Fails) => {
             let old = change.remarks.iter().find_map(|it| match it {
@@ -74,7 +71,7 @@ pub(super) fn advice(it: &Reviewed, change: &Change, message: Option<&str>) -> O
                 _ => None,
             })?;
             Some(remove(
-                Action::Remove(Workload::of_spec(&old.spec))
+                Action::Remove(&old.spec, diff.specs)
                     .advise("remove the old service before the deploy"),
                 &old.spec.name,
             ))

@@ -7,9 +7,9 @@ use crate::output::changes::advice::Advice;
 use crate::output::changes::answer::{Content, Reached, Row};
 use crate::output::changes::edit::Edit;
 use crate::output::changes::place::Places;
-use crate::output::connections::Affected;
 use crate::output::signs::Sign;
 use crate::output::text::few;
+use crate::rules::advice::dependents::Affected;
 
 /// The number of services from which an edit that reaches them all gets a heading of its own.
 const LEAST_SHARED: usize = 3;

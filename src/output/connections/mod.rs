@@ -2,17 +2,16 @@
 
 mod caddy;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use serde::Serialize;
-use swarm_plan_core::plural::plural;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::analysis::requests::Entrances;
-use crate::output::text::few;
 use crate::output::{Checked, place};
+use crate::rules::advice::dependents::{Address, Caller, Dependents};
 use crate::rules::calls::incoming;
 use crate::rules::calls::{Balancing, Call, Calls, Resolution, ServiceId};
 use crate::rules::order::Dependencies;
@@ -161,12 +160,20 @@ impl Connections {
         let mut index = Dependents::default();
         for call in self.calls.iter().filter(|it| it.shares_network != Some(false)) {
             for service in call.services.iter().filter(|it| **it != call.caller) {
-                index.calls.entry(service).or_default().push(call);
+                index
+                    .callers
+                    .entry(service)
+                    .or_default()
+                    .push(Caller { name: &call.caller, is_scrape: call.is_scrape });
             }
         }
         for route in &self.routes {
             for service in route.proxy.iter().chain([&route.service]) {
-                index.routes.entry(service).or_default().push(route);
+                index
+                    .routes
+                    .entry(service)
+                    .or_default()
+                    .push(Address { text: route.address(), service: &route.service });
             }
         }
         index
@@ -284,66 +291,6 @@ impl ShownCall {
             setting: call.setting.clone(),
             place,
             is_scrape: call.balancing == Balancing::Scrape,
-        }
-    }
-}
-
-/// The calls and routes that lead to each service.
-#[derive(Default)]
-pub(in crate::output) struct Dependents<'a> {
-    calls: BTreeMap<&'a str, Vec<&'a ShownCall>>,
-    routes: BTreeMap<&'a str, Vec<&'a ShownRoute>>,
-}
-
-/// Who notices that a service is down.
-pub(in crate::output) struct Affected<'a> {
-    /// The services that call it themselves.
-    pub callers: BTreeSet<&'a str>,
-    /// The addresses of the routes that lead to it, also through other services. The nearest come first.
-    pub routes: Vec<String>,
-}
-
-impl<'a> Dependents<'a> {
-    /// Returns who depends on the service with this name in the swarm.
-    pub(in crate::output) fn of(&self, service: &str) -> Affected<'a> {
-        let calls = |name: &str| self.calls.get(name).into_iter().flatten().copied();
-        let (mut reached, mut seen) = (vec![service], BTreeSet::from([service]));
-        let (mut routes, mut addresses) = (Vec::new(), BTreeSet::new());
-        let mut next = 0;
-        while let Some(&name) = reached.get(next).filter(|_| !self.routes.is_empty()) {
-            // A proxy serves its other routes without the services that it calls.
-            let own = self.routes.get(name).into_iter().flatten();
-            let own = own.filter(|it| next == 0 || it.service == name).map(|it| it.address());
-            routes.extend(own.filter(|it| addresses.insert(it.clone())));
-            let callers = calls(name).filter(|it| !it.is_scrape).map(|it| it.caller.as_str());
-            reached.extend(callers.filter(|it| seen.insert(it)));
-            next += 1;
-        }
-        Affected { callers: calls(service).map(|it| it.caller.as_str()).collect(), routes }
-    }
-}
-
-impl Affected<'_> {
-    /// Returns a line such as `Affects shop_api, which calls it, and the route shop.example.org.`, or
-    /// `None` if nothing is known to depend on the service.
-    pub(in crate::output) fn sentence(&self) -> Option<String> {
-        self.sentence_about(1)
-    }
-
-    /// Like [`Self::sentence`], for this number of services.
-    pub(in crate::output) fn sentence_about(&self, services: usize) -> Option<String> {
-        let names = few(&self.callers.iter().collect::<Vec<_>>());
-        let it = if services == 1 { "it" } else { "them" };
-        let callers = format!(
-            "{names}, which {} {it}",
-            if self.callers.len() == 1 { "calls" } else { "call" }
-        );
-        let routes = format!("the {} {}", plural(self.routes.len(), "route"), few(&self.routes));
-        match (self.callers.is_empty(), self.routes.is_empty()) {
-            (true, true) => None,
-            (true, false) => Some(format!("Affects {routes}.")),
-            (false, true) => Some(format!("Affects {callers}.")),
-            (false, false) => Some(format!("Affects {callers}, and {routes}.")),
         }
     }
 }

@@ -41,9 +41,9 @@ use crate::analysis::outcome;
 use crate::analysis::requests::Entrances;
 use crate::deployers::command::SwarmSelection;
 use crate::output::concern::Broken;
-use crate::output::connections::Dependents;
 use crate::output::signs::Sign;
 use crate::output::{Connections, ShownConcern, not_checked};
+use crate::rules::advice::dependents::Dependents;
 
 /// Returns the color, sign and text of the plan's problems, for display below the headline of a
 /// diff.

@@ -2,8 +2,10 @@
 
 use std::fmt;
 
+use swarm_plan_core::plural::{count, plural};
 use swarm_plan_core::stack::Object;
 
+use crate::rules::advice::dependents;
 use crate::rules::words::{code, path, together};
 
 /// One cost of an action. It is displayed as a clause that follows the advice.
@@ -43,59 +45,142 @@ pub(crate) enum Loss {
     Callers(Vec<String>),
     /// The edit also changes the other users of a YAML anchor.
     SharedAnchor,
+    /// These addresses or routers no longer answer.
+    Routes(Vec<String>),
+    /// These callers and routes get no answer while a service is down.
+    Dependents { callers: Vec<String>, routes: Vec<String> },
+    /// This port in host mode leaves the address of its node.
+    Address(u32),
+    /// Too few of the managers are left.
+    Quorum { left: usize, managers: usize },
+    /// All tasks of the service are replaced at the same time.
+    AllTasks,
+    /// The tasks of a node stop.
+    TasksOfNode,
+    /// So many tasks do not run again by themselves.
+    TasksForGood(usize),
+    /// These volumes and directories stay on a drained node.
+    DataOnDrained { node: String, places: Vec<String> },
+    /// The data is in the format of this major version.
+    DataOfVersion(u32),
+    /// The old major version may no longer read the data.
+    ConvertedData { service: String, old: u32, new: u32 },
+    /// The files that were written so far stay in the old volume.
+    FilesOfOldVolume,
+    /// This one-shot runs once more.
+    RunsAgain(String),
+    /// A service, a volume or a stack file needs the object.
+    Object,
+    /// All that the managers store is gone.
+    Swarm,
+}
+
+impl Loss {
+    /// Whether it lasts after a drained node is back. The nodes may share a directory, but not a volume.
+    pub(crate) fn outlasts_drain(&self) -> bool {
+        match self {
+            Self::DataOnDrained { places, .. } => {
+                places.iter().any(|it| !it.starts_with(['/', '$']))
+            }
+            _ => matches!(self, Self::TasksForGood(_)),
+        }
+    }
+
+    /// Returns it as a sentence of its own.
+    pub(crate) fn sentence(&self) -> String {
+        let mut text = format!("{self}.");
+        if let Some(first) = text.get_mut(..1) {
+            first.make_ascii_uppercase();
+        }
+        text
+    }
 }
 
 impl fmt::Display for Loss {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let names = |names: &[String]| together(names.iter().map(String::as_str));
-        match self {
+        let text: &str = match self {
             Self::DownUntilDeploy(service) => {
-                write!(f, "{} is down until the deploy", code(service))
+                &format!("{} is down until the deploy", code(service))
             }
-            Self::Mode => f.write_str(
-                "to change its `mode`, a deployed service has to be removed, and is down until the deploy",
+            Self::Mode => {
+                "to change its `mode`, a deployed service has to be removed, and is down \
+                 until the deploy"
+            }
+            Self::StopsFirst { service, is_down } => &format!(
+                "{service} {} meanwhile, because its rollback is stop-first",
+                if *is_down { "is down" } else { "has fewer tasks" }
             ),
-            Self::StopsFirst { service, is_down: true } => {
-                write!(f, "{service} is down meanwhile, because its rollback is stop-first")
+            Self::ServicesOf(file) => &format!("that also removes the services of {}", path(file)),
+            Self::Name(object) => {
+                &format!("a {} that is already deployed needs a new name for that", object.word())
             }
-            Self::StopsFirst { service, is_down: false } => {
-                write!(f, "{service} has fewer tasks meanwhile, because its rollback is stop-first")
-            }
-            Self::ServicesOf(file) => write!(f, "that also removes the services of {}", path(file)),
-            Self::Name(object) => write!(f, "a {} that is already deployed needs a new name for that", object.word()),
-Self::Orphan => f.write_str("a service that leaves the file keeps running until you remove it"),
-Self::Stack => f.write_str("removing a stack stops all its services, and keeps their volumes"),
-Self::PortUntilDeploy => f.write_str("it is closed until then"),
-Self::Tasks(services) => write!(f, "that leaves no node for {}", names(services)),
+            Self::Orphan => "a service that leaves the file keeps running until you remove it",
+            Self::Stack => "removing a stack stops all its services, and keeps their volumes",
+            Self::PortUntilDeploy => "it is closed until then",
+            Self::Tasks(services) => &format!("that leaves no node for {}", names(services)),
             Self::DataOnNode(storage) => {
-                write!(f, "if that moves the service, copy the data in {} first", path(storage))
+                &format!("if that moves the service, copy the data in {} first", path(storage))
             }
-            Self::DataOfUnpinned(storage) => write!(
-                f,
+            Self::DataOfUnpinned(storage) => &format!(
                 "first pin it to the node that has {}, or it can start without its data",
                 path(storage)
             ),
-            Self::DataOfReplicas => f.write_str(
-                "save the data of each replica first, because Swarm chooses which ones stop",
-            ),
+            Self::DataOfReplicas => {
+                "save the data of each replica first, because Swarm chooses which ones stop"
+            }
             Self::DataInTask(service) => {
-                write!(f, "save the data of {} first, because it is not on a volume", code(service))
+                &format!("save the data of {} first, because it is not on a volume", code(service))
             }
-            Self::FilesOfTask => {
-                f.write_str("it starts empty, so first copy the data out of a running task")
-            }
-            Self::FilesOfMount => f.write_str("the new place starts empty, so copy the data first"),
+            Self::FilesOfTask => "it starts empty, so first copy the data out of a running task",
+            Self::FilesOfMount => "the new place starts empty, so copy the data first",
             Self::Callers(services) if services.is_empty() => {
-                f.write_str("without the port, only services on its networks can connect")
+                "without the port, only services on its networks can connect"
             }
-            Self::Callers(services) => write!(
-                f,
+            Self::Callers(services) => &format!(
                 "closing the port cuts off {}, so change the address there first",
                 names(services)
             ),
-            Self::SharedAnchor => f.write_str(
-                "set it in this service, because an edit of the anchor changes all its users",
+            Self::SharedAnchor => {
+                "set it in this service, because an edit of the anchor changes all its users"
+            }
+            Self::Routes(all) => {
+                &format!("that takes down the {} {}", plural(all.len(), "route"), names(all))
+            }
+            Self::Dependents { callers, routes } => {
+                &format!("affects {}", dependents::describe(callers, routes, 1))
+            }
+            Self::Address(port) => &format!("on another node, port {port} has another address"),
+            Self::Quorum { left, managers } => &format!(
+                "no quorum during the reboot ({left} of {}): tasks on other nodes keep running, but \
+                 Swarm replaces none and accepts no command",
+                count(*managers, "manager")
             ),
-        }
+            Self::AllTasks => "that replaces all its tasks at once",
+            Self::TasksOfNode => {
+                "an update stops the tasks of a node, so see `swarm-plan plan --maintenance` first"
+            }
+            Self::TasksForGood(1) => "1 task does not return",
+            Self::TasksForGood(tasks) => &format!("{tasks} tasks do not return"),
+            Self::DataOnDrained { node, places } => &format!(
+                "the data in {} stays on {node}{}: add a constraint for that node first",
+                names(places),
+                if self.outlasts_drain() { "" } else { ", unless the nodes share it" }
+            ),
+            Self::DataOfVersion(major) => {
+                &format!("it may not read the files of version {major}, so dump the data first")
+            }
+            Self::ConvertedData { service, old, new } => &format!(
+                "{service} went from version {old} to {new}, which may have converted its data. \
+                 Check that before you go back, or restore a backup"
+            ),
+            Self::FilesOfOldVolume => "copy the data that is in the old volume first",
+            Self::RunsAgain(service) => {
+                &format!("{service} cannot be undone: going back would run its old version again")
+            }
+            Self::Object => "something still needs it",
+            Self::Swarm => "a new swarm has none of the services, secrets and configs",
+        };
+        f.write_str(text)
     }
 }

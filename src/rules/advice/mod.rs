@@ -4,45 +4,64 @@
 //! with that cost, and [`Action::offer`] withholds it unless it costs nothing. `tests/advice.rs` fails for a help that
 //! goes around them.
 
+pub(crate) mod dependents;
 mod loss;
 mod nodes;
 mod rename;
+mod routes;
 mod workload;
 
 pub(crate) use loss::Loss;
-pub(crate) use nodes::{NodeChange, label_command, misspelled_label};
+pub(crate) use nodes::{Drain, NodeChange, label_command, misspelled_label};
 pub(crate) use rename::new_name;
 pub(crate) use workload::Workload;
 
 use std::collections::BTreeSet;
 
 use swarm_plan_core::cluster::Cluster;
+use swarm_plan_core::image::{self, Known};
+use swarm_plan_core::plan::{self, Quorum};
 use swarm_plan_core::source::{Named, Place};
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::model::{Mount, Port};
 use swarm_plan_core::stack::{Object, Service, Stack};
-use swarm_plan_core::swarm::spec::ServiceSpec;
-use swarm_plan_core::watch::Rollback;
+use swarm_plan_core::swarm::spec::{ServiceSpec, Specs};
+use swarm_plan_core::unused::{Unused, Users};
+use swarm_plan_core::watch::{Details, Earlier, Progress};
 
 use crate::rules::calls::published::PublishedPort;
 use crate::rules::framework::rule::Findings;
 use crate::rules::services::may_be_global;
 
-/// Something that a report tells people to do, and that can cost them data, tasks or callers.
+/// Something that a report tells people to do, and that can cost them data, tasks, callers, routes or the quorum.
 #[derive(Debug)]
 pub(crate) enum Action<'a> {
-    /// Remove a service that has left its stack.
-    Remove(Workload),
+    /// Remove a service. Holds the services of its stack that can take over its routes.
+    Remove(&'a ServiceSpec, &'a Specs),
     /// Remove a service, which the next deploy creates again.
-    Recreate(Workload),
-    /// Remove a stack that no file deploys any more.
+    Recreate(&'a ServiceSpec),
+    /// Remove a config, a secret or a network.
+    RemoveObject(&'a Unused, &'a Users<'a>),
+    /// Remove a stack.
     RemoveStack,
     /// Deploy a stack with `--prune`.
     Prune(&'a Stack),
-    /// Replace the tasks of a service.
+    /// Replace the tasks of a service, of which some do not run.
     Restart(Workload),
+    /// Replace the tasks of a healthy service, so that they return from these moves.
+    Spread(&'a plan::Service<'a>, &'a [plan::Move]),
+    /// Drain a node, as far as one service is concerned.
+    Drain(Drain<'a>),
+    /// Reboot the node with this index.
+    Reboot(u32, &'a Quorum),
+    /// Install another version of Docker on nodes.
+    UpdateDocker,
+    /// Leave the swarm on all nodes, and create a new one.
+    RecreateSwarm,
+    /// Run a newer major version of this image.
+    Upgrade(&'a str),
     /// Return a service to its previous spec.
-    RollBack { service: &'a str, rollback: &'a Rollback },
+    RollBack(&'a Progress, &'a Details),
     /// Give a service a constraint that may exclude its node.
     Move(Workload),
     /// Run fewer tasks of a service.
@@ -53,6 +72,8 @@ pub(crate) enum Action<'a> {
     AddVolume,
     /// Keep the files of a mount in another place.
     ReplaceMount,
+    /// Mount another volume that exists.
+    SwitchVolume,
     /// Create the volume of a mount again, with the same driver and device.
     RecreateVolume(&'a Mount, &'a Stack),
     /// Change the options of a network, which Docker does not update.
@@ -89,24 +110,63 @@ impl Action<'_> {
     pub(crate) fn losses(&self) -> Vec<Loss> {
         let mut losses = Vec::new();
         match self {
-            Self::Remove(service) => losses.extend(service.data_in_task()),
-            Self::Recreate(service) => {
-                losses.push(Loss::DownUntilDeploy(service.name.clone()));
+            Self::Remove(spec, others) => {
+                losses.extend(routes::of_removed(spec, others));
+                losses.extend(Workload::of_spec(spec).data_in_task());
+            }
+            Self::Recreate(spec) => {
+                let service = Workload::of_spec(spec);
+                losses.push(Loss::DownUntilDeploy(spec.name.clone()));
+                losses.extend(routes::of_service(spec));
                 losses.extend(service.data_in_task().or_else(|| service.data_of_unpinned()));
+            }
+            Self::RemoveObject(object, users) => {
+                losses.extend(users.need(object).then_some(Loss::Object))
             }
             Self::Prune(stack) => {
                 losses.extend(stack.unknown.namesake.clone().map(Loss::ServicesOf));
             }
             Self::Restart(service) => losses.extend(service.data_of_unpinned()),
-            Self::RollBack { service, rollback } => {
-                if rollback.changes_order {
-                    losses.push(Loss::StopsFirst {
-                        service: (*service).to_owned(),
-                        is_down: rollback.stops_all_tasks,
+            Self::Spread(service, moves) => {
+                let workload = Workload::of_spec(service.spec);
+                let update =
+                    service.spec.update_config.as_ref().filter(|it| it.order != "start-first");
+                let at_once = update.map_or(1, |it| it.parallelism);
+                losses.extend(
+                    (at_once == 0 || service.wanted() as u64 <= at_once).then_some(Loss::AllTasks),
+                );
+                losses.extend(
+                    moves
+                        .iter()
+                        .find_map(|it| it.left_behind.first())
+                        .cloned()
+                        .map(Loss::DataOnNode),
+                );
+                losses.extend(workload.data_in_task());
+                losses.extend(workload.host_port.map(Loss::Address));
+            }
+            Self::Drain(drain) => losses = drain.losses(),
+            Self::Reboot(node, quorum) => {
+                if !quorum.survives(&[*node]) {
+                    losses.push(Loss::Quorum {
+                        left: quorum.without(&[*node]),
+                        managers: quorum.managers.len(),
                     });
                 }
             }
-            Self::Move(service) => losses.extend(service.local_data.clone().map(Loss::DataOnNode)),
+            Self::UpdateDocker => losses.push(Loss::TasksOfNode),
+            Self::RecreateSwarm => losses.push(Loss::Swarm),
+            Self::Upgrade(image) => losses.extend(major_of_data(image).map(Loss::DataOfVersion)),
+            Self::RollBack(progress, details) => losses.extend(of_rollback(progress, details)),
+            Self::Move(service) => {
+                losses.extend(
+                    service
+                        .data_in_task()
+                        .or_else(|| service.local_data.clone().map(Loss::DataOnNode)),
+                );
+                losses.extend(service.host_port.map(Loss::Address));
+            }
+            Self::SwitchVolume => losses.push(Loss::FilesOfOldVolume),
             Self::ScaleDown(service) => losses.extend(service.data_of_replicas()),
             Self::RunOne(service, stack) => {
                 losses.extend(may_be_global(service).then_some(Loss::Mode));
@@ -128,7 +188,10 @@ impl Action<'_> {
             Self::RecreateVolume(mount, stack) => {
                 losses.extend(workload::owns_files(mount, stack).then_some(Loss::FilesOfMount));
             }
-            Self::ClosePort(port, found) => losses.push(Loss::Callers(callers(port, found))),
+            Self::ClosePort(port, found) => {
+                losses.push(Loss::Callers(callers(port, found)));
+                losses.extend(found.stack().and_then(|it| routes::of_port(port, it)));
+            }
             Self::StopFirst(order) => losses.extend(order.via.map(|_| Loss::SharedAnchor)),
             Self::ChangeNodes { change, nodes, cluster, services } => {
                 losses.extend(change.loss(nodes, cluster, services));
@@ -159,4 +222,23 @@ fn callers(port: &Port, found: &Findings) -> Vec<String> {
     let names: BTreeSet<_> =
         port.users(stack, found.calls()).iter().map(|it| it.service.full_name()).collect();
     names.into_iter().collect()
+}
+
+/// Returns the worst cost of a rollback.
+fn of_rollback(progress: &Progress, details: &Details) -> Option<Loss> {
+    let (service, Earlier::Other(image)) = (progress.service.clone(), &details.earlier) else {
+        return None;
+    };
+    match major_of_data(image).zip(major_of_data(&details.image)) {
+        _ if details.is_one_shot => Some(Loss::RunsAgain(service)),
+        Some((old, new)) if old != new => Some(Loss::ConvertedData { service, old, new }),
+        // A rollback keeps the tasks of the previous spec.
+        _ if progress.done == 0 || !details.rollback.changes_order => None,
+        _ => Some(Loss::StopsFirst { service, is_down: details.rollback.stops_all_tasks }),
+    }
+}
+
+/// Returns the major version of an image, if it is that of a data store.
+fn major_of_data(image: &str) -> Option<u32> {
+    image::known(image).filter(Known::is_stateful)?.major()
 }

@@ -1,10 +1,12 @@
 //! Advice that changes nodes.
 
 use swarm_plan_core::cluster::{Cluster, Node};
+use swarm_plan_core::plan::{Hit, Move, Outcome, Plan};
 use swarm_plan_core::swarm::spec::ServiceSpec;
 use swarm_plan_core::value::constraint::Role;
 
 use crate::deployers::command::{Command, SwarmSelection};
+use crate::rules::advice::dependents::{Affected, Dependents};
 use crate::rules::advice::{Loss, Workload};
 use crate::rules::constraints::constraints;
 use crate::rules::words::{nearest, path};
@@ -55,6 +57,46 @@ impl NodeChange<'_> {
             Self::Labels(labels) => node.labels.extend(labels.iter().cloned()),
         }
         node
+    }
+}
+
+/// What the simulation of a drain shows for one service.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Drain<'a> {
+    pub plan: &'a Plan<'a>,
+    pub hit: &'a Hit,
+    pub moves: &'a [Move],
+    /// The number of its running tasks after the node is active again.
+    pub restored: usize,
+    pub dependents: &'a Dependents<'a>,
+}
+
+impl Drain<'_> {
+    pub(super) fn losses(self) -> Vec<Loss> {
+        let Self { plan, hit, moves, restored, dependents } = self;
+        let mut losses = Vec::new();
+        let mut replaced = moves.iter().filter(|it| matches!(it.outcome, Outcome::To(_)));
+        if let Some(task) = replaced.find(|it| !it.left_behind.is_empty()) {
+            losses.push(Loss::DataOnDrained {
+                node: plan.node(task.from).to_owned(),
+                places: task.left_behind.clone(),
+            });
+        }
+        losses.extend(Workload::of_spec(plan.services[hit.service].spec).data_in_task());
+        if restored < hit.before {
+            losses.push(Loss::TasksForGood(hit.before - restored));
+        }
+        losses.extend(moves.iter().flat_map(|it| plan.moved_ports(it)).map(Loss::Address));
+        if hit.at_once == 0 {
+            let Affected { callers, routes } = dependents.of(plan.services[hit.service].name);
+            if !callers.is_empty() || !routes.is_empty() {
+                losses.push(Loss::Dependents {
+                    callers: callers.into_iter().map(str::to_owned).collect(),
+                    routes,
+                });
+            }
+        }
+        losses
     }
 }
 

@@ -1,24 +1,25 @@
 //! What a service has to lose.
 
 use swarm_plan_core::image::Known;
-use swarm_plan_core::plan::{is_system_path, left_behind};
+use swarm_plan_core::plan::{host_directory, is_system_path, left_behind};
 use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::model::{Mount, text};
 use swarm_plan_core::stack::nodes::Holds;
 use swarm_plan_core::stack::{Service, Stack};
-use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
+use swarm_plan_core::swarm::spec::{self, Mode, ServiceSpec};
 use swarm_plan_core::value::shared_paths::SharedPaths;
 
 use crate::rules::advice::Loss;
 use crate::rules::constraints::{constraints, pins};
-use crate::rules::data::{DataDirectory, data_mounts, storage};
+use crate::rules::data::{DataDirectory, storage};
 use crate::rules::mounts::{ending, host_path, is_read_only, volume, volume_option, volume_source};
-use crate::rules::services::known;
+use crate::rules::services::{host_port, known};
 
 /// A service, as far as it decides the cost of an action.
 #[derive(Clone, Debug)]
 pub(crate) struct Workload {
-    pub(super) name: String,
+    name: String,
     /// A volume or a directory that it writes to, and that stays on its node.
     pub(super) local_data: Option<String>,
     /// Whether it is a data store whose data is on no mount.
@@ -26,6 +27,8 @@ pub(crate) struct Workload {
     /// Whether more than one node can run it.
     has_several_nodes: bool,
     is_global: bool,
+    /// A port that it publishes only at the address of its node.
+    pub(super) host_port: Option<u32>,
 }
 
 impl Workload {
@@ -36,32 +39,51 @@ impl Workload {
         Self {
             name: service.name.value.clone(),
             local_data: written.find_map(|it| local_storage(it, stack)),
-            has_data_in_task: service.volumes.is_empty()
+            has_data_in_task: service.volumes.iter().all(|it| is_read_only(it, stack))
                 && known(service).as_ref().is_some_and(Known::is_keeper),
             has_several_nodes: nodes.let_move(service) != Holds::No,
             is_global: service.mode().is(|it| it == "global"),
+            host_port: service.ports.iter().filter(|it| host_port(it).is_some()).find_map(|it| {
+                match Field::of(&it.published) {
+                    Field::Known(port) => Some(port.value),
+                    _ => None,
+                }
+            }),
         }
     }
 
     /// Takes the spec of a service, and assumes that a constraint on a name or a label leaves it one node.
     pub(crate) fn of_spec(spec: &ServiceSpec) -> Self {
         let local = left_behind(spec, &SharedPaths::NONE);
+        let is_local = |mount: &&spec::Mount| {
+            local.iter().any(|it| it.trim_end_matches('/') == storage(mount))
+        };
+        let mut written = spec.task_template.container_spec.mounts.iter().filter(is_local);
+        let mut ports = spec.endpoint_spec.iter().flat_map(|it| &it.ports);
         let is_pinned = constraints(spec).iter().any(pins);
         Self {
             name: spec.name.clone(),
-            local_data: data_mounts(spec)
-                .map(storage)
-                .find(|data| local.iter().any(|it| it.trim_end_matches('/') == *data))
-                .map(str::to_owned),
+            local_data: written.find_map(|it| match host_directory(it) {
+                Some(path) => ending(path).is_none().then(|| it.target.clone()),
+                None => Some(it.source.clone()),
+            }),
             has_data_in_task: DataDirectory::of(spec).is_some_and(|it| it.mount.is_none()),
             has_several_nodes: !is_pinned,
             is_global: matches!(spec.mode, Mode::Global(_)),
+            host_port: ports
+                .find(|it| !it.is_ingress() && it.published_port > 0)
+                .map(|it| it.published_port),
         }
     }
 
     /// Says that its tasks are known to be on several nodes, whatever its constraints suggest.
     pub(crate) fn on_several_nodes(self) -> Self {
         Self { has_several_nodes: true, ..self }
+    }
+
+    /// Says that it does not work on the nodes that it has to leave, so that no client relies on their addresses.
+    pub(crate) fn without_clients(self) -> Self {
+        Self { host_port: None, ..self }
     }
 
     pub(super) fn data_in_task(&self) -> Option<Loss> {

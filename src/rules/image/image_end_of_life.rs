@@ -31,6 +31,7 @@ use swarm_plan_core::image::ended_by;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::image;
@@ -53,7 +54,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if let Some(day) = ended_by(&written.value, stack.today) {
         found
             .report(written, format!("support for {} ended on {day}", code(&written.value)))
-            .help("use a version that is still supported");
+            .help(Action::Upgrade(&written.value).advise("use a version that is still supported"));
     }
 }
 

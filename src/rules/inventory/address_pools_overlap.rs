@@ -36,6 +36,7 @@
 
 use swarm_plan_core::cluster::subnet::{Subnet, overlaps};
 
+use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::inventory_facts::node_in;
@@ -112,8 +113,8 @@ fn check_default_pool(deployment: &Deployment, found: &mut Findings) {
             .report(&node.address, format!("node {name} is in `{range}`, which Swarm gives to {network} by default"))
             .note("Containers on that network cannot connect to the node, and published ports time out.")
             .help(
-                "create the swarm with another `--default-addr-pool`, and write that pool as \
-                 `cluster.default_addr_pool` in the inventory",
+                Action::RecreateSwarm.advise("create the swarm with another `--default-addr-pool`, and write that pool as \
+                 `cluster.default_addr_pool` in the inventory"),
             );
         return;
     }

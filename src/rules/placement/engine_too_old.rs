@@ -49,6 +49,7 @@ use swarm_plan_core::swarm::newer;
 use swarm_plan_core::value::constraint::Role;
 use swarm_plan_core::value::release::Version;
 
+use crate::rules::advice::Action;
 use crate::rules::constraints::has_unknown_constraint;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
@@ -91,7 +92,11 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
                 "Before Docker 28.3, the search never ends if a service has several preferences \
                  and no suitable node is left.",
             )
-            .help("update Docker on the managers to 28.3 or newer, or keep only 1 `spread`");
+            .help(
+                Action::UpdateDocker.advise(
+                    "update Docker on the managers to 28.3 or newer, or keep only 1 `spread`",
+                ),
+            );
     }
     let Some(spec) = deployment.spec(service) else { return };
     for field in newer::used(spec) {
@@ -114,7 +119,10 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
             code(field.name)
         );
         let finding = found.report(head(service), message);
-        finding.help(format!("update Docker on the node to {} or newer", field.docker));
+        finding.help(
+            Action::UpdateDocker
+                .advise(format!("update Docker on the node to {} or newer", field.docker)),
+        );
         let others = older.iter().skip(1).map(|it| it.0.name.as_str());
         let others: Vec<_> = others.filter(|it| *it != node.name.as_str()).collect();
         if !others.is_empty() {

@@ -46,6 +46,7 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 
+use crate::rules::advice::{Action, Workload};
 use crate::rules::constraints::parsed_constraints;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::Deployment;
@@ -88,7 +89,12 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
     if let Some(node) = of_proxy.find(|it| !nodes.is_empty() && !has_task(&it.name.value)) {
         let (node, name) = (code(&node.name.value), named(service));
         found
-            .report(&host.name, format!("nginx-proxy on node {node} does not see {name} on other nodes"))
-            .help("run both services on the same node, or use a proxy that reads services, such as Traefik");
+            .report(
+                &host.name,
+                format!("nginx-proxy on node {node} does not see {name} on other nodes"),
+            )
+            .help(Action::Move(Workload::of(service, deployment.stack)).advise(
+                "use a proxy that reads services, such as Traefik, or run both on the same node",
+            ));
     }
 }

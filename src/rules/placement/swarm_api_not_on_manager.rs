@@ -82,7 +82,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if !needs_manager(service) {
         return;
     }
-    let to_manager = Action::Move(Workload::of(service, stack));
+    let to_manager = Action::Move(Workload::of(service, stack).without_clients());
     let excludes_managers = parsed_constraints(service).into_iter().find(|written| {
         let Constraint { key, operator, value, .. } = written.constraint;
         let role = if *operator == Operator::Equal { "worker" } else { "manager" };

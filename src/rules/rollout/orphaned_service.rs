@@ -42,7 +42,7 @@ use swarm_plan_core::plan::diff::{Diff, Object, Remark};
 use swarm_plan_core::source::Span;
 
 use crate::deployers::command::{Command, SwarmSelection};
-use crate::rules::advice::{Action, Workload};
+use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::{guessed_stack, services_key};
@@ -77,7 +77,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         let prune =
             Action::Prune(deployment.stack).offer("deploy with `--prune`, or ").unwrap_or_default();
         let guessed = guessed_stack(diff, deployment.stack);
-        let help = Action::Remove(Workload::of_spec(&service.spec)).advise(format!(
+        let help = Action::Remove(&service.spec, deployment.all).advise(format!(
             "{prune}run `{}`",
             Command::remove_service(&found.swarm(), &left.name, guessed)
         ));

@@ -50,7 +50,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::spec::{Mode, Mount, ServiceSpec};
 
 use crate::deployers::command::Command;
-use crate::rules::advice::{Action, Workload};
+use crate::rules::advice::Action;
 use crate::rules::built::known_or_base;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
@@ -132,7 +132,7 @@ fn check_renamed(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         finding.service = Some(service.name.value.clone());
         finding
             .note("On the same node, the new service does not start, or the data is damaged.")
-            .help(Action::Remove(Workload::of_spec(old)).advise(format!(
+            .help(Action::Remove(old, deployment.all).advise(format!(
                 "run `{}` before the deploy",
                 Command::remove_service(&swarm, &old.name, guessed_stack(diff, deployment.stack))
             )));

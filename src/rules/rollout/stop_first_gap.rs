@@ -65,6 +65,6 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
                     code(&service.name.value)
                 ),
             )
-            .help("set `deploy.update_config.order` to `start-first`, or run 2 replicas");
+            .help("set `order: start-first` in `update_config` and `rollback_config`, or run 2 replicas");
     }
 }

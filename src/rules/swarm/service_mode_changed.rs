@@ -41,7 +41,7 @@ use swarm_plan_core::plan::{self, Cause};
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::deployers::command::{Command, SwarmSelection};
-use crate::rules::advice::{Action, Workload};
+use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::guessed_stack;
@@ -103,7 +103,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
 }
 
 fn help(swarm: &SwarmSelection, spec: &ServiceSpec, guessed_stack: Option<&str>) -> String {
-    Action::Recreate(Workload::of_spec(spec)).advise(format!(
+    Action::Recreate(spec).advise(format!(
         "run `{}` first",
         Command::remove_service(swarm, &spec.name, guessed_stack)
     ))

@@ -51,6 +51,7 @@ use swarm_plan_core::stack::model::{is_true, text};
 use swarm_plan_core::stack::neighborhood::Key;
 use swarm_plan_core::stack::neighbors::NeighborStack;
 
+use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::code;
@@ -116,6 +117,6 @@ fn check(stack: &Stack, found: &mut Findings) {
                 format!("{file} creates {}, not {}", code(&real), code(name)),
             )
             .note("Docker does not check this. A node without the volume creates an empty one.")
-            .help(format!("use `name: {real}`"));
+            .help(Action::SwitchVolume.advise(format!("use `name: {real}`")));
     }
 }

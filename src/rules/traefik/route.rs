@@ -2,16 +2,19 @@
 
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::rules::calls::ServiceId;
 use crate::rules::calls::config::traefik::tree::Node;
 pub(crate) use crate::rules::calls::route::{Presence, Route};
 use crate::rules::traefik::complete::service_of;
 use crate::rules::traefik::fault::{Effect, Fault};
-use crate::rules::traefik::labels::{Protocol, Section};
+use crate::rules::traefik::labels::{self, Protocol, Section};
 use crate::rules::traefik::matchers::Requests;
+use crate::rules::traefik::proxy::is_traefik;
 use crate::rules::traefik::resolve::Parts;
 use crate::rules::traefik::select::Selection;
+use crate::rules::traefik::side::Side;
 use crate::rules::traefik::tables::{proxies, readers};
 use crate::rules::traefik::view::{Definition, Entry, Member, Seen, View};
 use crate::rules::traefik::{judge, matchers, merge};
@@ -179,4 +182,31 @@ pub(crate) fn to_services(
     let members: Vec<_> =
         services.iter().map(|it| Member::of(it.1, Some(it.0).filter(|it| *it != name))).collect();
     routes(&proxies(&stack.surroundings.routing, stack), &members, name, stack)
+}
+
+/// Returns the routes that any proxy would take from the labels of a service.
+pub(crate) fn of_spec(spec: &ServiceSpec) -> Vec<Route> {
+    let labels = labels::of_spec(&spec.labels);
+    let member = Member {
+        service: &spec.name,
+        stack: None,
+        labels: &labels,
+        has_tasks: true,
+        is_tied: true,
+    };
+    routes(&[], &[member], "", &Stack::default())
+}
+
+/// Returns the routes of the swarm that `service` serves as a proxy, and only on this port of its container.
+pub(crate) fn on_port(service: &Named<Service>, port: u32, stack: &Stack) -> Vec<Route> {
+    /// The port of Traefik's own entry point, which routers do not use by default.
+    const DASHBOARD: u32 = 8080;
+    if port == DASHBOARD || !is_traefik(service) {
+        return Vec::new();
+    }
+    let name = &stack.surroundings.stack_name;
+    let mut all = Side::of_files(stack, name, &stack.neighborhood().all()).routes();
+    let proxy = Some(ServiceId { stack: name.clone(), service: service.name.value.clone() });
+    all.retain(|it| it.proxy == proxy && it.ports.iter().map(|it| u32::from(*it)).eq([port]));
+    all
 }

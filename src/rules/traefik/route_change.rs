@@ -39,7 +39,7 @@ impl RouteChange {
 }
 
 /// Returns the address of a route without a path that may be a secret.
-pub(super) fn public_name(route: &Route) -> String {
+pub(crate) fn public_name(route: &Route) -> String {
     let is_token =
         |it: &str| it.len() >= TOKEN_LENGTH && it.contains(|it: char| it.is_ascii_digit());
     match route.address.split_once('/') {

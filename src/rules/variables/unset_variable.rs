@@ -15,7 +15,7 @@
 //!
 //! ## Fix
 //!
-//! Export the variable before the deploy, or write a default. For this check, you can also use
+//! Export the variable before the deploy, or write a default unless it is a secret. For this check, you can also use
 //! `--env-file FILE`:
 //!
 //! ```yaml good
@@ -125,7 +125,7 @@ fn check(stack: &Stack, found: &mut Findings) {
 
 /// Whether a default for a variable could put a secret into the file: its name says so, or that of its key or option
 /// does, or it is the password of a URL.
-fn may_be_secret(variable: &VariableUse, found: &Findings) -> bool {
+pub(super) fn may_be_secret(variable: &VariableUse, found: &Findings) -> bool {
     let before = found.whole_text(variable.span).get(..variable.span.start()).unwrap_or_default();
     let mut words =
         before.rsplit(|it: char| !it.is_alphanumeric() && it != '_').filter(|it| !it.is_empty());

@@ -45,6 +45,7 @@ use swarm_plan_core::stack::{Stack, VariableUse};
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::variables::unset_variable::may_be_secret;
 use crate::rules::words::{code, listed};
 
 pub(crate) const RULE: Rule = Rule {
@@ -135,11 +136,12 @@ fn forgotten(name: &str, other: &str, stack: &Stack, found: &mut Findings) {
     else {
         return;
     };
+    let or_default = if may_be_secret(used, found) { "" } else { ", or write a default" };
     found
         .report(
             Place { span: used.span, ..used.place },
             format!("the env file of this deploy does not set variable {}", code(name)),
         )
         .note(format!("Another deploy of these files gets it from {other}."))
-        .help("set it in each environment, or write a default");
+        .help(format!("set it in each environment{or_default}"));
 }

@@ -21,6 +21,7 @@ use crate::output::signs::Sign;
 use crate::output::views::concerns;
 use crate::output::{About, PlanFormat, ShownConcern};
 use crate::secrecy::mask::Mask;
+use crate::rules::advice::Action;
 
 /// The result of comparing one stack.
 pub struct StackChange {
@@ -142,7 +143,8 @@ impl StackChange {
     /// Creates the entry for a stack that no file deploys any more. `left` names its services.
     pub fn gone(about: About, left: Vec<String>) -> Self {
         let removal = Command::docker(SwarmSelection::DEFAULT, "stack rm").argument(&about.name);
-        let text = format!("no file deploys it; it runs until `{removal}`");
+        let text =
+            Action::RemoveStack.advise(format!("no file deploys it; it runs until `{removal}`"));
         Self {
             left,
             ..Self::new(about, State::Gone, vec![Problem { sign: Sign::Risk, text, finding: None }])

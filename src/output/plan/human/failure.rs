@@ -3,17 +3,19 @@
 use std::collections::BTreeSet;
 use std::io;
 use std::mem::discriminant;
+use std::slice;
 
-use swarm_plan_core::plan::{Failure, Lost, Outcome, Plan};
+use swarm_plan_core::plan::{Failure, Lost, Move, Outcome, Plan};
 use swarm_plan_core::plural::count;
 
 use crate::deployers::command::{Command, SwarmSelection};
-use crate::output::connections::Dependents;
 use crate::output::plan::amount::time;
 use crate::output::plan::page::{Cell, Page, Table};
 use crate::output::plan::words::{self, Line};
 use crate::output::signs::Sign;
 use crate::output::text::either;
+use crate::rules::advice::Action;
+use crate::rules::advice::dependents::Dependents;
 
 /// The maximum number of failures and of services that are listed.
 const MOST: usize = 40;
@@ -61,11 +63,10 @@ fn rebalance(
 ) -> io::Result<()> {
     let steps = failures.iter().flat_map(|it| &it.moves);
     let elsewhere = steps.filter(|it| matches!(it.outcome, Outcome::To(_)));
-    // A forced update could move a service away from its data or its address once more.
-    let stateless =
-        elsewhere.filter(|it| it.left_behind.is_empty() && plan.moved_ports(it).is_empty());
-    let can_spread = |it: &usize| plan.services[*it].wanted() > 1;
-    let services: BTreeSet<usize> = stateless.map(|it| it.service).filter(can_spread).collect();
+    let can_spread = |it: &Move| {
+        Action::Spread(&plan.services[it.service], slice::from_ref(it)).offer(it.service)
+    };
+    let services: BTreeSet<usize> = elsewhere.filter_map(can_spread).collect();
     let Some(first) = services.first() else { return Ok(()) };
     page.line(0, "Swarm does not move tasks back when a node returns. To spread them again:")?;
     page.command(2, &Command::restart_service(swarm, plan.services[*first].name).to_string())?;

@@ -23,6 +23,7 @@ use crate::output::plan::maintenance::step::{Step, set_availability};
 use crate::output::plan::page::{Page, Table};
 use crate::output::plan::{PlanExtras, PlanFormat, words};
 use crate::output::text::{column, few};
+use crate::rules::advice::Action;
 
 const SCHEMA: &str = "swarm-plan/maintenance/1";
 
@@ -115,8 +116,12 @@ impl<'a> MaintenanceReport<'a> {
                 after: named(after),
             },
         );
-        let force =
-            |it: &usize| Command::restart_service(swarm, plan.services[*it].name).to_string();
+        let spread = |index: &usize| {
+            let service = &plan.services[*index];
+            let moves = maintenance.steps.iter().flat_map(|it| it.drain.moves_of(*index));
+            Action::Spread(service, &moves.cloned().collect::<Vec<_>>())
+                .offer(Command::restart_service(swarm, service.name).into())
+        };
         Self {
             schema: SCHEMA,
             stack: plan.stack,
@@ -130,7 +135,7 @@ impl<'a> MaintenanceReport<'a> {
             notes: notes(plan, swarm, maintenance, managers, extras),
             steps,
             moved: moved.collect(),
-            spread: maintenance.uneven.iter().map(force).collect(),
+            spread: maintenance.uneven.iter().filter_map(spread).collect(),
             not_checked: extras.not_checked,
             other_swarms: &[],
             sign,

@@ -10,11 +10,12 @@ use swarm_plan_core::plural::count;
 
 use crate::analysis::outcome::DeploySign;
 use crate::deployers::command::{Command, SwarmSelection};
-use crate::output::connections::Dependents;
 use crate::output::plan::amount::time;
 use crate::output::plan::maintenance::Managers;
 use crate::output::plan::words;
 use crate::output::text::{few, listed};
+use crate::rules::advice::dependents::Dependents;
+use crate::rules::advice::{self, Drain, Loss};
 
 /// The maintenance of one node.
 #[derive(Serialize)]
@@ -48,7 +49,7 @@ pub(super) enum Action {
 }
 
 /// The effect of a step on one service.
-#[derive(Serialize)]
+#[derive(Default, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(super) struct Effect<'a> {
     pub(super) service: &'a str,
@@ -74,6 +75,8 @@ pub(super) struct Effect<'a> {
     affects: Vec<String>,
     /// The effect as text.
     pub(super) text: String,
+    #[serde(skip)]
+    sign: DeploySign,
 }
 
 impl<'a> Step<'a> {
@@ -89,19 +92,13 @@ impl<'a> Step<'a> {
         let hits = step.drain.hits.iter().zip(&step.restored);
         let effect = |(hit, restored): (&Hit, &usize)| {
             let moves = step.drain.moves_of(hit.service);
-            Effect::new(
-                plan,
-                swarm,
-                hit,
-                moves,
-                *restored,
-                start[hit.service].len() > 1,
-                dependents,
-            )
+            let drain = Drain { plan, hit, moves, restored: *restored, dependents };
+            Effect::new(plan, drain, swarm, start[hit.service].len() > 1)
         };
         let services: Vec<Effect> = hits.map(effect).collect();
         let is_manager = plan.quorum.managers.contains(&step.node);
-        let has_quorum = plan.quorum.survives(&[step.node]);
+        let loss = advice::Action::Reboot(step.node, &plan.quorum).losses().pop();
+        let has_quorum = loss.is_none();
         let (left, all) =
             (plan.quorum.without(&[step.node]), count(plan.quorum.managers.len(), "manager"));
         let is_only_node = plan.cluster.nodes.len() == 1;
@@ -110,10 +107,7 @@ impl<'a> Step<'a> {
                 Some("This is the only node: no task runs until it is active again.".to_owned())
             }
             (true, _) => is_manager.then(|| format!("The quorum holds, with {left} of {all}.")),
-            (false, true) => Some(format!(
-                "No quorum during the reboot ({left} of {all}): tasks on other nodes keep running, but \
-                 Swarm replaces none and accepts no command."
-            )),
+            (false, true) => loss.as_ref().map(Loss::sentence),
             (false, false) => {
                 Some("The swarm has no quorum, so it cannot drain a node.".to_owned())
             }
@@ -207,50 +201,50 @@ fn actions(
 
 impl<'a> Effect<'a> {
     /// `was_spread` is whether the service ran on several nodes before the first step.
-    fn new(
-        plan: &'a Plan,
-        swarm: &SwarmSelection,
-        hit: &Hit,
-        moves: &[Move],
-        restored: usize,
-        was_spread: bool,
-        dependents: &Dependents,
-    ) -> Self {
-        let service = plan.services[hit.service].name;
-        let (mut moves_to, mut left_behind) = (BTreeMap::new(), Vec::new());
-        for task in moves {
-            if let Outcome::To(node) = task.outcome {
-                *moves_to.entry(plan.node(node)).or_default() += 1;
-                left_behind.clone_from(&task.left_behind);
-            }
-        }
-        let affected = (hit.at_once == 0).then(|| dependents.of(service));
-        let affects = affected.iter().flat_map(|it| {
-            it.callers.iter().map(|it| (*it).to_owned()).chain(it.routes.iter().cloned())
-        });
+    fn new(plan: &'a Plan, drain: Drain, swarm: &SwarmSelection, was_spread: bool) -> Self {
+        let Drain { hit, moves, restored, .. } = drain;
+        let (service, losses) =
+            (&plan.services[hit.service], advice::Action::Drain(drain).losses());
         let mut effect = Self {
-            service,
+            service: service.name,
             before: hit.before,
             at_once: hit.at_once,
             drained: hit.after,
             restored,
             back_after_ms: hit.back_after,
-            moves_to,
-            left_behind,
-            moved_ports: moves.iter().flat_map(|it| plan.moved_ports(it)).collect(),
-            affects: affects.collect(),
-            text: String::new(),
+            sign: DeploySign::of_drain(
+                losses.iter().any(Loss::outlasts_drain),
+                hit.at_once == 0 || !losses.is_empty(),
+            ),
+            ..Self::default()
         };
+        for task in moves {
+            if let Outcome::To(node) = task.outcome {
+                *effect.moves_to.entry(plan.node(node)).or_default() += 1;
+            }
+        }
         let node = moves.first().map_or("", |it| plan.node(it.from));
+        let restart = Command::restart_service(swarm, service.name);
         let mut sentences = vec![effect.course(node, moves)];
-        sentences.extend(effect.losses(swarm, node));
-        sentences.extend(words::dead_address(plan, moves));
-        sentences.extend(words::affected(plan, hit, dependents));
-        if was_spread && hit.at_once == 0 && hit.after > 1 && effect.left_behind.is_empty() {
-            sentences.push(format!(
-                "To avoid this, run `{}` first.",
-                Command::restart_service(swarm, service)
-            ));
+        for loss in losses {
+            sentences.extend(match loss {
+                Loss::TasksForGood(_) => Some(format!("{loss}; `{restart}` tries again.")),
+                Loss::Address(_) => words::dead_address(plan, moves),
+                _ => Some(loss.sentence()),
+            });
+            match loss {
+                Loss::DataOnDrained { places, .. } => effect.left_behind = places,
+                Loss::Address(port) => effect.moved_ports.push(port),
+                Loss::Dependents { callers, routes } => effect.affects = [callers, routes].concat(),
+                _ => {}
+            }
+        }
+        sentences.dedup();
+        if was_spread && hit.at_once == 0 && hit.after > 1 {
+            sentences.extend(
+                advice::Action::Spread(service, moves)
+                    .offer(format!("To avoid this, run `{restart}` first.")),
+            );
         }
         effect.text = sentences.join(" ");
         effect
@@ -286,37 +280,7 @@ impl<'a> Effect<'a> {
         parts.join("; ") + "."
     }
 
-    /// Says which tasks and data do not return, and what to do about it.
-    fn losses(&self, swarm: &SwarmSelection, node: &str) -> Vec<String> {
-        let mut sentences = Vec::new();
-        if !self.left_behind.is_empty() {
-            let names: Vec<String> = self.left_behind.iter().map(|it| format!("`{it}`")).collect();
-            let unless = if self.loses_volume() { "" } else { ", unless the nodes share it" };
-            sentences.push(format!(
-                "The data in {} stays on {node}{unless}: add a constraint for that node first.",
-                listed(&names)
-            ));
-        }
-        if self.restored < self.before {
-            let (tasks, command) =
-                (self.before - self.restored, Command::restart_service(swarm, self.service));
-            let verb = if tasks == 1 { "does" } else { "do" };
-            sentences.push(format!(
-                "{} {verb} not return; `{command}` tries again.",
-                count(tasks, "task")
-            ));
-        }
-        sentences
-    }
-
-    /// Whether a task starts with an empty volume. The nodes may share a directory.
-    fn loses_volume(&self) -> bool {
-        self.left_behind.iter().any(|it| !it.starts_with(['/', '$']))
-    }
-
     pub(super) fn sign(&self) -> DeploySign {
-        let is_lost = self.restored < self.before || self.loses_volume();
-        let leaves_something = !self.left_behind.is_empty() || !self.moved_ports.is_empty();
-        DeploySign::of_drain(is_lost, self.at_once == 0 || leaves_something)
+        self.sign
     }
 }

@@ -5,11 +5,11 @@ use std::collections::BTreeSet;
 use swarm_plan_core::plan::{Breach, Failure, Hit, Limit, Lost, Plan};
 use swarm_plan_core::plural::count;
 
-use crate::output::connections::Dependents;
 use crate::output::plan::amount::time;
 use crate::output::plan::words::changed;
 use crate::output::plan::words::loss::{reason, starts_with_empty_volume};
 use crate::output::text::{either, few, listed};
+use crate::rules::advice::dependents::Dependents;
 
 /// Returns a short label for a failure, such as `w1`, `zone a` or `m1 + m2`.
 pub(in crate::output::plan) fn lost_short(plan: &Plan, lost: &Lost) -> String {

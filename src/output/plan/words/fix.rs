@@ -109,7 +109,8 @@ fn of(plan: &Plan, swarm: &SwarmSelection, fix: &Fix) -> Advice {
         Fix::KeepOff { service, node } => {
             let host = &plan.cluster.nodes[*node as usize].hostname.value;
             let name = plan.services[*service].name;
-            format!("add the constraint `node.hostname != {host}` to {name}")
+            Action::Move(Workload::of_spec(plan.services[*service].spec))
+                .advise(format!("add the constraint `node.hostname != {host}` to {name}"))
         }
         Fix::CpusOf { service, now, most } => format!(
             "reserve {} for each task of {} instead of {}",

@@ -11,7 +11,7 @@ use crate::deployers::command::{Command, SwarmSelection};
 use crate::output::plan::amount::{cpus_named, memory};
 use crate::output::plan::words::{Advice, advice, breaches, example, lacks, near, nodes, order};
 use crate::output::text::{few, listed};
-use crate::rules::advice::{Action, Workload};
+use crate::rules::advice::Action;
 
 /// The text of one problem.
 #[derive(Default)]
@@ -126,8 +126,7 @@ fn refused(plan: &Plan, swarm: &SwarmSelection, at: usize) -> ProblemText {
             "Swarm refuses the change of {name}, and the deploy stops there. Docker's error: {message}"
         ),
         fixes: vec![Advice {
-            text: Action::Recreate(Workload::of_spec(service.spec))
-                .advise("remove the service first"),
+            text: Action::Recreate(service.spec).advise("remove the service first"),
             commands: vec![Command::remove_service(swarm, name, None).into()],
         }],
         ..ProblemText::default()

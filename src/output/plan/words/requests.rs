@@ -79,7 +79,9 @@ impl Entrances {
                 )
             }
             Edit::HealthCheck => format!("give {} a health check", few(names)),
-            Edit::StartFirst => format!("use `order: start-first` for {}", few(names)),
+            Edit::StartFirst => {
+                format!("use `order: start-first` for {} (also in `rollback_config`)", few(names))
+            }
         };
         let clauses: Vec<String> = edits.iter().map(clause).collect();
         let goal = if is_partial { "lose fewer requests" } else { "keep answering" };

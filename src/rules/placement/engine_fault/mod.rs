@@ -66,6 +66,7 @@ use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::model::{Text, is_true, text};
 use swarm_plan_core::value::release::Version;
 
+use crate::rules::advice::Action;
 use crate::rules::calls::{Call, Role};
 use crate::rules::engines::{described, running};
 use crate::rules::framework::diagnostic::Severity;
@@ -127,7 +128,12 @@ fn report(fault: &Fault, place: Place, nodes: &Nodes, peer: &str, found: &mut Fi
         let others = together(nodes[1..].iter().map(|it| it.name.value.as_str()));
         finding.note(format!("This is also true for {others}."));
     }
-    finding.note(format!("Source: {}.", fault.source)).help(fault.help);
+    let help = if fault.help.starts_with("update") {
+        Action::UpdateDocker.advise(fault.help)
+    } else {
+        fault.help.to_owned()
+    };
+    finding.note(format!("Source: {}.", fault.source)).help(help);
 }
 
 /// Returns each place where the stack uses a feature, with the nodes that take part.

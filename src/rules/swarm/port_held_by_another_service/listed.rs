@@ -3,7 +3,7 @@
 use swarm_plan_core::source::Named;
 
 use crate::deployers::command::Command;
-use crate::rules::advice::{Action, Workload};
+use crate::rules::advice::Action;
 use crate::rules::framework::rule::{Deployment, Findings};
 use crate::rules::inventory_facts::published_places;
 use crate::rules::words::code;
@@ -50,7 +50,7 @@ pub(super) fn check(deployment: &Deployment, found: &mut Findings) {
             finding.related(other.name.place.span, "the running service");
             let is_orphan = name.starts_with(&format!("{}_", deployment.name));
             finding.help(if is_orphan && deployment.stack.unknown.namesake.is_none() {
-                Action::Remove(Workload::of_spec(&other.spec)).advise(format!(
+                Action::Remove(&other.spec, deployment.all).advise(format!(
                     "run `{}` before the deploy, if that service has left the stack",
                     Command::remove_service(&swarm, name, None)
                 ))

@@ -1,0 +1,84 @@
+//! Who notices that a service is down.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use swarm_plan_core::plural::{few, plural};
+
+/// The calls and routes that lead to each service.
+#[derive(Debug, Default)]
+pub(crate) struct Dependents<'a> {
+    pub callers: BTreeMap<&'a str, Vec<Caller<'a>>>,
+    /// The addresses that end at a service, or that it forwards.
+    pub routes: BTreeMap<&'a str, Vec<Address<'a>>>,
+}
+
+/// A service that calls another.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Caller<'a> {
+    pub name: &'a str,
+    /// Whether it only collects metrics, and so works without an answer.
+    pub is_scrape: bool,
+}
+
+/// A public address, and the service that answers it.
+#[derive(Debug)]
+pub(crate) struct Address<'a> {
+    pub text: String,
+    pub service: &'a str,
+}
+
+/// Who notices that a service is down.
+pub(crate) struct Affected<'a> {
+    /// The services that call it themselves.
+    pub callers: BTreeSet<&'a str>,
+    /// The addresses of the routes that lead to it, also through other services. The nearest come first.
+    pub routes: Vec<String>,
+}
+
+impl<'a> Dependents<'a> {
+    /// Returns who depends on the service with this name in the swarm.
+    pub(crate) fn of(&self, service: &str) -> Affected<'a> {
+        let calls = |name: &str| self.callers.get(name).into_iter().flatten().copied();
+        let (mut reached, mut seen) = (vec![service], BTreeSet::from([service]));
+        let (mut routes, mut addresses) = (Vec::new(), BTreeSet::new());
+        let mut next = 0;
+        while let Some(&name) = reached.get(next).filter(|_| !self.routes.is_empty()) {
+            // A proxy serves its other routes without the services that it calls.
+            let own = self.routes.get(name).into_iter().flatten();
+            let own = own.filter(|it| next == 0 || it.service == name).map(|it| it.text.clone());
+            routes.extend(own.filter(|it| addresses.insert(it.clone())));
+            let callers = calls(name).filter(|it| !it.is_scrape).map(|it| it.name);
+            reached.extend(callers.filter(|it| seen.insert(it)));
+            next += 1;
+        }
+        Affected { callers: calls(service).map(|it| it.name).collect(), routes }
+    }
+}
+
+impl Affected<'_> {
+    /// Returns a line such as `Affects shop_api, which calls it, and the route shop.example.org.`, or
+    /// `None` if nothing is known to depend on the service.
+    pub(crate) fn sentence(&self) -> Option<String> {
+        self.sentence_about(1)
+    }
+
+    /// Like [`Self::sentence`], for this number of services.
+    pub(crate) fn sentence_about(&self, services: usize) -> Option<String> {
+        let text = describe(&Vec::from_iter(&self.callers), &self.routes, services);
+        (!text.is_empty()).then(|| format!("Affects {text}."))
+    }
+}
+
+/// Names the callers and the routes of this number of services. The text is empty if there are none.
+pub(super) fn describe(callers: &[impl AsRef<str>], routes: &[String], services: usize) -> String {
+    let mut parts = Vec::new();
+    if !callers.is_empty() {
+        let verb = if callers.len() == 1 { "calls" } else { "call" };
+        let it = if services == 1 { "it" } else { "them" };
+        parts.push(format!("{}, which {verb} {it}", few(callers)));
+    }
+    if !routes.is_empty() {
+        parts.push(format!("the {} {}", plural(routes.len(), "route"), few(routes)));
+    }
+    parts.join(", and ")
+}

@@ -1,0 +1,42 @@
+//! The routes of Traefik that an action takes down.
+
+use std::collections::BTreeSet;
+
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::model::Port;
+use swarm_plan_core::swarm::spec::{ServiceSpec, Specs};
+
+use crate::rules::advice::Loss;
+use crate::rules::traefik::route::{self, Route};
+use crate::rules::traefik::route_change::public_name;
+
+/// Returns the routes in the labels of a service.
+pub(super) fn of_service(spec: &ServiceSpec) -> Option<Loss> {
+    loss(route::of_spec(spec).iter().map(public_name))
+}
+
+/// Returns the routes of a service that none of the `others` has. They are named by their routers, because reports mask
+/// only the secrets of today's files.
+pub(super) fn of_removed(spec: &ServiceSpec, others: &Specs) -> Option<Loss> {
+    let is_lost = |lost: &Route| {
+        let host = lost.requests.host.as_ref().unwrap_or(&lost.rule);
+        let heirs =
+            others.services.values().filter(|it| it.labels.values().any(|it| it.contains(host)));
+        !heirs.flat_map(route::of_spec).any(|it| it.address == lost.address)
+    };
+    loss(route::of_spec(spec).into_iter().filter(is_lost).map(|it| it.router))
+}
+
+/// Returns the routes that a proxy in `stack` serves on this port alone.
+pub(super) fn of_port(port: &Port, stack: &Stack) -> Option<Loss> {
+    let service =
+        stack.services.iter().find(|it| it.ports.iter().any(|it| std::ptr::eq(it, port)))?;
+    let routes = route::on_port(service, port.target.as_ref()?.value, stack);
+    // The secrets of other stacks are not masked either.
+    loss(routes.into_iter().map(|it| it.router))
+}
+
+fn loss(names: impl Iterator<Item = String>) -> Option<Loss> {
+    let names: BTreeSet<_> = names.collect();
+    (!names.is_empty()).then(|| Loss::Routes(names.into_iter().collect()))
+}
