@@ -161,15 +161,19 @@ fn check_specs(
 
 /// Checks that the findings that the fixes should resolve have disappeared.
 fn check_resolved(before: &Analysis, after: &Analysis, fixes: &[Candidate]) -> Result<(), String> {
-    let mut paths = Paths::without_texts(&before.stack.files);
     let resolved = fixes.iter().flat_map(|it| &it.findings).copied();
-    let resolved = count_by_key(resolved, &mut paths);
+    let rules: BTreeSet<_> = resolved.clone().map(|(rule, _)| rule).collect();
     let count = |analysis: &Analysis, paths: &mut Paths| {
         let listed = analysis.diagnostics.iter().map(|it| (it.rule, it.span));
-        count_by_key(listed.chain(analysis.unlisted.iter().map(|it| (it.rule, it.span))), paths)
+        let all = listed.chain(analysis.unlisted.iter().map(|it| (it.rule, it.span)));
+        count_by_key(all.filter(|(rule, _)| rules.contains(rule)), paths)
     };
-    let (old, new) =
-        (count(before, &mut paths), count(after, &mut Paths::without_texts(&after.stack.files)));
+    let new = count(after, &mut Paths::without_texts(&after.stack.files));
+    if new.is_empty() {
+        return Ok(());
+    }
+    let mut paths = Paths::without_texts(&before.stack.files);
+    let (resolved, old) = (count_by_key(resolved, &mut paths), count(before, &mut paths));
     let stays = |(key, least): (_, &usize)| {
         new.get(key).is_some_and(|left| left + least > old.get(key).copied().unwrap_or_default())
     };

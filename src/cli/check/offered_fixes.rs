@@ -4,8 +4,9 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use swarm_plan_core::parallel::in_parallel;
+use swarm_plan_core::source::Sources;
 
-use crate::analysis::{Analysis, fix};
+use crate::analysis::{Analysis, Context, Depth, findings_of, fix};
 use crate::cli::check::checked_stack::CheckedStack;
 use crate::cli::write;
 use crate::deploy::is_stdin;
@@ -13,6 +14,7 @@ use crate::deploy::report::Stacks;
 use crate::output::{CheckFormat, CheckView, Quoted};
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Safety, Severity};
+use crate::rules::framework::rule::Group;
 
 /// The rule and the bytes of a finding. A trial can number env files differently than the report.
 type Key = (&'static str, usize, usize);
@@ -62,6 +64,14 @@ fn sound(stack: &mut CheckedStack, stacks: &Stacks) -> Option<BTreeSet<Key>> {
         inputs.deploy.levels.choose(Some(&asked), &BTreeSet::new());
     }
     let mut files = inputs.add_misread_files();
+    let mut groups = asked.iter().filter_map(|it| rules::find(it)).map(|it| it.rule.group);
+    let needs_secrets =
+        groups.any(|it| matches!(it, Group::Secrets | Group::Variables | Group::Suppressions));
+    let depth = if needs_secrets { Depth::Secrets } else { Depth::Surroundings };
+    let mut analyze = |sources: &mut Sources| {
+        let context = Context { depth, ..inputs.context() };
+        Analysis::of(findings_of(vec![(sources, context)]).pop().unwrap_or_default())
+    };
     let mut before = match stack.report.analyzed.take().and_then(Arc::into_inner) {
         Some(analyzed) if files.is_empty() => {
             let view = stack.summary_view();
@@ -69,7 +79,7 @@ fn sound(stack: &mut CheckedStack, stacks: &Stacks) -> Option<BTreeSet<Key>> {
                 view.diagnostics.iter().chain(view.unshown).filter(|it| asked.contains(it.rule));
             Analysis { diagnostics: all.cloned().collect(), ..Analysis::of(analyzed) }
         }
-        _ => inputs.analyze(&mut inputs.sources.clone()),
+        _ => analyze(&mut inputs.sources.clone()),
     };
     keep_fixes(&mut before.diagnostics, |it| offered.contains(&key(it)));
     let paths = inputs.files.iter().zip(&inputs.deploy.files);
@@ -78,7 +88,7 @@ fn sound(stack: &mut CheckedStack, stacks: &Stacks) -> Option<BTreeSet<Key>> {
             .filter(|(_, path)| is_stdin(path) || write::check_inside(path).is_ok())
             .map(|(file, _)| *file),
     );
-    let sound = fix::sound(&inputs.sources, before, &files, &mut |sources| inputs.analyze(sources));
+    let sound = fix::sound(&inputs.sources, before, &files, &mut analyze);
     Some(sound.into_iter().map(|(rule, span)| (rule, span.start(), span.end())).collect())
 }
 
