@@ -18,6 +18,8 @@ pub(super) struct Hash {
     pub span: Span,
     /// The prefix of the hash, with its dollar signs doubled.
     scheme: String,
+    /// Whether it is in a label with the users of Traefik.
+    is_of_traefik: bool,
 }
 
 impl Hash {
@@ -35,12 +37,20 @@ impl Hash {
         // `$1` may be an argument of a script.
         let is_short = scheme.as_bytes()[1].is_ascii_digit() && end - span.start() < SHORTEST;
         let is_whole = !is_short && span.start() <= at.start();
-        is_whole.then(|| Self { span, scheme: scheme.replace('$', "$$") })
+        // The key is in the same word, or in the one before it.
+        let mut words = text[..span.start()].split_whitespace().rev().take(2);
+        let is_of_traefik = words.any(|it| it.to_ascii_lowercase().contains(".basicauth.users"));
+        is_whole.then(|| Self { span, is_of_traefik, scheme: scheme.replace('$', "$$") })
     }
 
     /// Returns advice that shows only the prefix, because the rest of the hash is secret.
     pub(super) fn help(&self) -> String {
-        format!("double each dollar sign of the hash: {}", code(&format!("{}…", self.scheme)))
+        let file = if self.is_of_traefik {
+            "use `basicauth.usersfile`, and give Traefik that file as a Docker secret; until then, "
+        } else {
+            ""
+        };
+        format!("{file}double each dollar sign of the hash: {}", code(&format!("{}…", self.scheme)))
     }
 }
 

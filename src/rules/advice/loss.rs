@@ -45,6 +45,8 @@ pub(crate) enum Loss {
     Callers(Vec<String>),
     /// The edit also changes the other users of a YAML anchor.
     SharedAnchor,
+    /// A service is on the default network only as long as it lists none.
+    DefaultNetwork,
     /// These addresses or routers no longer answer.
     Routes(Vec<String>),
     /// These callers and routes get no answer while a service is down.
@@ -156,6 +158,9 @@ impl fmt::Display for Loss {
                  Swarm replaces none and accepts no command",
                 count(*managers, "manager")
             ),
+            Self::DefaultNetwork => {
+                "a service that gets `networks` leaves `default`, unless you list that too"
+            }
             Self::AllTasks => "that replaces all its tasks at once",
             Self::TasksOfNode => {
                 "an update stops the tasks of a node, so see `swarm-plan plan --maintenance` first"

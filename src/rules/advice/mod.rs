@@ -29,6 +29,7 @@ use swarm_plan_core::swarm::spec::{ServiceSpec, Specs};
 use swarm_plan_core::unused::{Unused, Users};
 use swarm_plan_core::watch::{Details, Earlier, Progress};
 
+use crate::rules::calls::Call;
 use crate::rules::calls::published::PublishedPort;
 use crate::rules::framework::rule::Findings;
 use crate::rules::services::may_be_global;
@@ -78,6 +79,8 @@ pub(crate) enum Action<'a> {
     RecreateVolume(&'a Mount, &'a Stack),
     /// Change the options of a network, which Docker does not update.
     EditNetwork,
+    /// Add a network to a service, or to the one that it calls.
+    JoinNetwork { service: &'a Service, call: Option<&'a Call>, stack: &'a Stack },
     /// Change the options of a volume whose files are on a server or in a directory.
     EditVolume,
     /// Change a file that may be a config.
@@ -171,6 +174,13 @@ impl Action<'_> {
             Self::RunOne(service, stack) => {
                 losses.extend(may_be_global(service).then_some(Loss::Mode));
                 losses.extend(Workload::of(service, stack).data_of_replicas());
+            }
+            Self::JoinNetwork { service, call, stack } => {
+                let called = call.and_then(|it| it.target()?.service.find(stack));
+                let has_none =
+                    service.networks.is_empty() || called.is_some_and(|it| it.networks.is_empty());
+                losses
+                    .extend((has_none && stack.services.len() > 1).then_some(Loss::DefaultNetwork));
             }
             Self::EditNetwork => losses.push(Loss::Name(Object::Network)),
             Self::EditVolume => losses.push(Loss::Name(Object::Volume)),

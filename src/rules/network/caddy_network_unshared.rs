@@ -50,6 +50,7 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::advice::Action;
 use crate::rules::caddy::{is_label, proxies};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -109,7 +110,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             &label.value,
             format!("Caddy cannot connect to {name}, because they do not share a network"),
         )
-        .help(help);
+        .help(Action::JoinNetwork { service, call: None, stack }.advise(help));
 }
 
 /// The names in `CADDY_INGRESS_NETWORKS` or `--ingress-networks`. Empty if Caddy uses all its networks.

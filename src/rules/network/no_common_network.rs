@@ -46,6 +46,7 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::advice::Action;
 use crate::rules::calls::NameKind;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
@@ -86,7 +87,10 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         {
             finding.related(other.name.span(), "the other service");
         }
-        finding.help("add both services to the same network");
+        finding.help(
+            Action::JoinNetwork { service, call: Some(call), stack }
+                .advise("add both services to the same network"),
+        );
         if stack.tool.adds_networks {
             finding
                 .note("The deploy tool can add a network, for example to a service with a domain.");

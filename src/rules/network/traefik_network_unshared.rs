@@ -63,6 +63,7 @@ use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::neighbors::is_certain;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::advice::Action;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -157,7 +158,7 @@ fn fault(
         return Some(Fault {
             place: router,
             message,
-            help,
+            help: Action::JoinNetwork { service, call: None, stack }.advise(help),
             is_certain: !may_meet && has_fixed_networks(stack),
         });
     }

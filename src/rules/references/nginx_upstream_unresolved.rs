@@ -63,6 +63,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::{Text, text};
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::advice::Action;
 use crate::rules::calls::{Call, Program, Resolution, Source};
 use crate::rules::files::config_path;
 use crate::rules::framework::diagnostic::Severity;
@@ -112,7 +113,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             }
             Resolution::Service(target) if target.shares_network == Some(false) => (
                 because("is on another network"),
-                "add both services to the same network".to_owned(),
+                Action::JoinNetwork { service, call: Some(call), stack }
+                    .advise("add both services to the same network"),
             ),
             Resolution::Missing if call.setting == "server" || !has_unread_file(service, stack) => {
                 (

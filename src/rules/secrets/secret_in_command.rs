@@ -15,13 +15,14 @@
 //!
 //! ## Fix
 //!
-//! Let the program read a file in `/run/secrets`, or let a shell read it:
+//! Let the program read a file in `/run/secrets`, or let a shell read it. Call the entrypoint of the image, which often
+//! changes from root to another user:
 //!
 //! ```yaml good
 //! services:
 //!   cache:
 //!     image: redis:7
-//!     command: [sh, -c, 'exec redis-server --requirepass "$$(cat /run/secrets/redis)"']
+//!     entrypoint: [sh, -c, 'exec docker-entrypoint.sh redis-server --requirepass "$$(cat /run/secrets/redis)"']
 //!     secrets: [redis]
 //! secrets:
 //!   redis:
@@ -56,7 +57,10 @@ fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
         return;
     }
     if let Some(finding) = report(exposure, stack, found) {
-        finding
-            .help(r#"create a Docker secret, and let a shell read it: `[sh, -c, 'exec PROGRAM "$$(cat /run/secrets/NAME)"']`"#);
+        finding.help(concat!(
+            "create a Docker secret, and replace `command` with ",
+            r#"`entrypoint: [sh, -c, 'exec ENTRYPOINT ARGUMENTS "$$(cat /run/secrets/NAME)"']`; "#,
+            "`docker image inspect` shows the entrypoint"
+        ));
     }
 }

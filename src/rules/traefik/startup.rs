@@ -179,8 +179,9 @@ fn check_providers(proxy: &Proxy, faults: &mut Vec<Fault>) {
         let fault = Fault::new(Topic::IgnoredOptions, Effect::Other(""), &option.value_at, message);
         let fault =
             fault.only_if(wants_containers && name != "exposedByDefault", Certainty::Possible);
-        faults.push(
-            fault.help(format!("set {}", proxy.form.name(&format!("providers.swarm.{name}")))),
-        );
+        faults.push(fault.help(format!(
+            "give {} the same value",
+            proxy.form.name(&format!("providers.swarm.{name}"))
+        )));
     }
 }

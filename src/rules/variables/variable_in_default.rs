@@ -73,7 +73,7 @@ fn look(it: &VariableUse, text: &str, place: Place, found: &mut Findings) {
         finding.note(format!("If {name} is set, Docker adds a stray `}}` to its value."));
     }
     finding.help(format!(
-        "write the full value, or compute it before the deploy and write only {}",
+        "compute the value before the deploy, and write only {}",
         code(&format!("${{{}}}", it.written))
     ));
 }
