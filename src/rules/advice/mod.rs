@@ -85,6 +85,8 @@ pub(crate) enum Action<'a> {
     EditVolume,
     /// Change a file that may be a config.
     EditConfig,
+    /// Change the file with this absolute path, which a stack may have as a config.
+    EditFile(&'a str, &'a Stack),
     /// Change the content of a config or a secret.
     EditContent(Object),
     /// Change `deploy.mode`.
@@ -185,6 +187,8 @@ impl Action<'_> {
             Self::EditNetwork => losses.push(Loss::Name(Object::Network)),
             Self::EditVolume => losses.push(Loss::Name(Object::Volume)),
             Self::EditConfig => losses.push(Loss::Name(Object::Config)),
+            Self::EditFile(path, stack) => losses
+                .extend(rename::is_fixed_config(path, stack).then_some(Loss::Name(Object::Config))),
             Self::EditContent(object) => losses.push(Loss::Name(*object)),
             Self::ChangeMode => losses.push(Loss::Mode),
             Self::RunEverywhere(service) => {
@@ -212,7 +216,9 @@ impl Action<'_> {
 
     /// Returns `advice`, which tells people to take the action, followed by its cost.
     pub(crate) fn advise(&self, advice: impl Into<String>) -> String {
-        self.losses().iter().fold(advice.into(), |text, loss| format!("{text}; {loss}"))
+        self.losses().iter().fold(advice.into(), |text, loss| {
+            if text.ends_with('?') { format!("{text} ({loss})") } else { format!("{text}; {loss}") }
+        })
     }
 
     /// Returns `advice`, unless the action has a cost. For a fix, and for advice that has an alternative.
@@ -232,6 +238,14 @@ fn callers(port: &Port, found: &Findings) -> Vec<String> {
     let names: BTreeSet<_> =
         port.users(stack, found.calls()).iter().map(|it| it.service.full_name()).collect();
     names.into_iter().collect()
+}
+
+/// Returns `help`, which changes the address of a call, with the cost of editing the file that has it.
+pub(crate) fn for_call(call: &Call, stack: &Stack, help: impl Into<String>) -> String {
+    match &call.file {
+        Some(file) => Action::EditFile(&file.path, stack).advise(help),
+        None => help.into(),
+    }
 }
 
 /// Returns the worst cost of a rollback.

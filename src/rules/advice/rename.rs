@@ -1,6 +1,7 @@
 //! The advice for a config or a secret whose content has changed.
 
 use swarm_plan_core::plan::diff::{Change, Diff};
+use swarm_plan_core::stack::Stack;
 
 use crate::rules::words::advice;
 
@@ -19,6 +20,15 @@ pub(crate) fn new_name(change: &Change, diff: &Diff, shares_files: bool) -> Stri
         }
         _ => format!("give the {word} a new name, such as {}", advice(&format!("name: {name}"))),
     }
+}
+
+/// Whether the file with this absolute path is a config whose name no variable changes.
+pub(super) fn is_fixed_config(path: &str, stack: &Stack) -> bool {
+    let fixed = stack
+        .configs
+        .iter()
+        .filter(|it| it.value.name.as_ref().is_none_or(|it| !it.place.is_interpolated()));
+    fixed.filter_map(|it| it.file.as_ref()).any(|it| it.value == path)
 }
 
 /// Returns the next unused versioned name: `site_v2` after `site`, `site_v3` after `site_v2`.

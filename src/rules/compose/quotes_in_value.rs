@@ -36,6 +36,7 @@
 
 use std::ops::Range;
 
+use swarm_plan_core::secret::is_secret_name;
 use swarm_plan_core::source::Place;
 use swarm_plan_core::stack::Stack;
 
@@ -68,6 +69,11 @@ fn check(stack: &Stack, found: &mut Findings) {
         if !is_literal(path, name, stack) {
             return;
         }
+        let cost = if is_secret_name(name) {
+            "; that changes the secret, so its other users need the new one"
+        } else {
+            ""
+        };
         let patch = found.site(node.span()).and_then(|it| it.replace(&plain));
         let place = quoted(text).map_or(node.span(), |it| node.place.part(it.start, it.end));
         found
@@ -75,7 +81,7 @@ fn check(stack: &Stack, found: &mut Findings) {
                 Place { span: place, ..node.place },
                 format!("the quotes are a part of the value of {}", code(name)),
             )
-            .help("remove the quotes, or put the whole item in quotes")
+            .help(format!("remove the quotes, or put the whole item in quotes{cost}"))
             .fix(Patch::risky(patch, "remove the quotes"));
     });
 }

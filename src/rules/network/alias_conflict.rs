@@ -56,6 +56,7 @@ use swarm_plan_core::stack::neighbors::names;
 use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack};
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::advice::for_call;
 use crate::rules::calls::{Call, ServiceId, TASKS, Target, incoming};
 use crate::rules::framework::diagnostic::{ALSO_HERE, Severity, Spot};
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -140,11 +141,15 @@ fn at_calls(stack: &Stack, found: &mut Findings) {
                 code(network)
             ));
         }
-        finding.help(if is_in_one_stack {
-            "use a different name for each service"
-        } else {
-            "call the full name, `STACK_SERVICE`, or keep the other service off this network"
-        });
+        finding.help(for_call(
+            calls[0],
+            stack,
+            if is_in_one_stack {
+                "use a different name for each service"
+            } else {
+                "call the full name, `STACK_SERVICE`, or keep the other service off this network"
+            },
+        ));
         let mut spans = BTreeSet::from([finding.span]);
         let others = calls.iter().map(|it| Spot::from(*it).span).filter(|it| spans.insert(*it));
         for span in others.take(MAX_OTHER_CALLS) {

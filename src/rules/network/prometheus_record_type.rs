@@ -40,7 +40,7 @@ use std::collections::BTreeMap;
 
 use swarm_plan_core::stack::Stack;
 
-use crate::rules::advice::Action;
+use crate::rules::advice::for_call;
 use crate::rules::calls::config::record_types;
 use crate::rules::calls::{Program, Resolution, Source, TASKS};
 use crate::rules::framework::diagnostic::Severity;
@@ -77,10 +77,11 @@ fn check(stack: &Stack, found: &mut Findings) {
             found
                 .report_call(call, format!("{caller} finds no targets under {host}"))
                 .note("It asks for SRV records, and Docker has none.")
-                .help(
-                    Action::EditConfig
-                        .advise("set `type: A` and `port` in this item of `dns_sd_configs`"),
-                );
+                .help(for_call(
+                    call,
+                    stack,
+                    "set `type: A` and `port` in this item of `dns_sd_configs`",
+                ));
         }
     }
 }

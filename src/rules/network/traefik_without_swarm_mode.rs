@@ -123,7 +123,7 @@ fn check_proxy(proxy: &Proxy, stack: &Stack, found: &mut Findings) {
     };
     let place = node.name_at.narrowed(found);
     let finding = found.draft().assuming_if(!is_certain, Assumption::Likely).report(place, message);
-    node.name_at.explain(finding).help(help);
+    node.name_at.explain(finding).help(node.name_at.advise(help, stack));
     if let Some(label) = label {
         finding.related(label.span, "Traefik ignores this label");
     }

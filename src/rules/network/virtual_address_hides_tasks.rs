@@ -56,7 +56,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::nodes::Holds;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::advice::Action;
+use crate::rules::advice::for_call;
 use crate::rules::calls::{Answer, Balancing, Call, Program, Source, TASKS};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -130,8 +130,7 @@ fn check(stack: &Stack, found: &mut Findings) {
             Source::Config(Program::Nginx) => format!("use {tasks} with the option `resolve`"),
             _ => "use labels on the service, so that Traefik finds its tasks".to_owned(),
         };
-        let help = if call.file.is_some() { Action::EditConfig.advise(help) } else { help };
-        found.report_call(call, message).note(why).help(help);
+        found.report_call(call, message).note(why).help(for_call(call, stack, help));
     }
 }
 

@@ -40,6 +40,7 @@ use swarm_plan_core::image::{Kind, Known};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::advice::for_call;
 use crate::rules::calls::{Call, Resolution, Role, Source};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -84,7 +85,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         found
             .report_call(call, format!("{host} is the container of {}, not {name}", named(service)))
             .related(server.name.span(), "the other service")
-            .help(format!("replace {host} with {name}"));
+            .help(for_call(call, stack, format!("replace {host} with {name}")));
     }
 }
 

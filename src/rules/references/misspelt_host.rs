@@ -39,6 +39,7 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::advice::for_call;
 use crate::rules::calls::{Call, Resolution, Role};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
@@ -92,7 +93,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             .draft()
             .assuming_if(may_exist, Assumption::Possible)
             .report_call(call, format!("there is no service {} in this stack", code(host)))
-            .help(guess(&meant.name.value));
+            .help(for_call(call, stack, guess(&meant.name.value)));
     }
 }
 

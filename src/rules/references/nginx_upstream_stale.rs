@@ -56,6 +56,7 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::advice::for_call;
 use crate::rules::calls::Answer;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -75,7 +76,7 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
-fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let mut reported = Vec::new();
     for call in found.calls_of(service).iter().filter(|it| it.stops_nginx()) {
         let Some(target) = call.target().filter(|it| it.service != call.caller) else { continue };
@@ -101,6 +102,6 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             .milder_if(command_line(service).any(|it| it.contains("reload")), Severity::Info)
             .report_call(call, message)
             .note("The name gives the addresses of tasks. After an update, nginx answers 502 until it is reloaded.")
-            .help(format!("use the virtual address of the service, or `resolver 127.0.0.11 valid=5s` with {again}"));
+            .help(for_call(call, stack, format!("use the virtual address of the service, or `resolver 127.0.0.11 valid=5s` with {again}")));
     }
 }

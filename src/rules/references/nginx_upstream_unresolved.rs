@@ -63,7 +63,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::{Text, text};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::advice::Action;
+use crate::rules::advice::{Action, for_call};
 use crate::rules::calls::{Call, Program, Resolution, Source};
 use crate::rules::files::config_path;
 use crate::rules::framework::diagnostic::Severity;
@@ -121,7 +121,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
                     format!(
                         "{name} cannot start unless the node resolves {host}, which is not a service of this stack"
                     ),
-                    "correct the name in the config".to_owned(),
+                    for_call(call, stack, "correct the name in the config"),
                 )
             }
             _ => continue,

@@ -35,6 +35,7 @@
 
 use swarm_plan_core::stack::Stack;
 
+use crate::rules::advice::for_call;
 use crate::rules::calls::{Resolution, Role, TASKS};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -69,9 +70,13 @@ fn check(stack: &Stack, found: &mut Findings) {
             code(&call.host),
             code(name)
         );
-        found.report_call(call, message).help(meant.map_or_else(
-            || "write the name of a service after `tasks.`, or remove the address".into(),
-            |it| guess(&format!("{TASKS}{it}")),
+        found.report_call(call, message).help(for_call(
+            call,
+            stack,
+            meant.map_or_else(
+                || "write the name of a service after `tasks.`, or remove the address".into(),
+                |it| guess(&format!("{TASKS}{it}")),
+            ),
         ));
     }
 }

@@ -39,6 +39,7 @@ use std::collections::BTreeSet;
 
 use swarm_plan_core::stack::Stack;
 
+use crate::rules::advice::for_call;
 use crate::rules::calls::{Call, Resolution};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
@@ -90,7 +91,11 @@ fn check(stack: &Stack, found: &mut Findings) {
                     code(&call.host)
                 ),
             )
-            .help("use the name of a service, or the full name of a machine outside the swarm");
+            .help(for_call(
+                call,
+                stack,
+                "use the name of a service, or the full name of a machine outside the swarm",
+            ));
     }
 }
 

@@ -115,7 +115,13 @@ pub(super) fn undeclared(
         Patch::risky(patch, "declare it at the top level")
     };
     let general = || {
-        format!("add {} under the top-level `{section}`, or correct the name", code(name)).into()
+        let shared = if object == Object::Network {
+            "; one of another stack needs `external: true`"
+        } else {
+            ""
+        };
+        format!("add {} under the top-level `{section}`, or correct the name{shared}", code(name))
+            .into()
     };
     let help = meant.map_or_else(general, guess);
     words(format!("{} {} is not declared in this stack", object.word(), code(name)), help).fix(fix)

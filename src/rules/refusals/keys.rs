@@ -137,6 +137,10 @@ fn help(key: &str, record: &Record, violation: &Violation) -> Sentence {
         return format!("move {} to `{}`", code(key), shown(place)).into();
     }
     let here: Vec<_> = here().collect();
+    if here.contains(&"template_driver") && ["data", "inline", "text", "value"].contains(&key) {
+        return format!("write the content into a file, and replace {} with `file`", code(key))
+            .into();
+    }
     if here.len() > LISTED {
         return format!("remove {}", code(key)).into();
     }

@@ -74,7 +74,7 @@ const OPTIONS: &[(&str, &str, &str)] = &[
     (
         "api.insecure",
         "opens the Traefik dashboard without a password",
-        "give the dashboard a router with `basicauth.usersfile`, whose file is a Docker secret",
+        "replace its port with a router that has `basicauth.usersfile`, whose file is a Docker secret",
     ),
     ("no-auth", "turns off the login", "set a password"),
 ];

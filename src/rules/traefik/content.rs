@@ -8,7 +8,6 @@ use swarm_plan_core::image::traefik::Key;
 use swarm_plan_core::source::{self, Files};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::advice::Action;
 use crate::rules::calls::config::mounts::Mounts;
 use crate::rules::calls::config::read_bytes;
 use crate::rules::calls::config::traefik::file::{self, Parsed, Source, is_action};
@@ -223,9 +222,7 @@ impl Reader<'_> {
         let message = format!("Traefik cannot read {}, which {problem}", code(part.name()));
         let at = Location { place, origin: Origin::File(part) };
         let fault = Fault::new(Topic::File, self.input.effect(), &at, message);
-        Content::Refused(Box::new(
-            fault.help(Action::EditConfig.advise(help)).only_if(!is_final, Certainty::Likely),
-        ))
+        Content::Refused(Box::new(fault.help(help).only_if(!is_final, Certainty::Likely)))
     }
 }
 

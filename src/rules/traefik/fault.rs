@@ -3,6 +3,7 @@
 use swarm_plan_core::source::{Place, Span, Spanned};
 use swarm_plan_core::stack::Stack;
 
+use crate::rules::advice::Action;
 use crate::rules::calls::config::traefik::tree::{Location, Origin};
 use crate::rules::calls::hide::HiddenPlaces;
 use crate::rules::framework::assumption::Assumption;
@@ -167,6 +168,14 @@ impl Location {
         }
     }
 
+    /// Returns `help` with the cost of an edit here.
+    pub(in crate::rules) fn advise(&self, help: impl Into<String>, stack: &Stack) -> String {
+        match self.file() {
+            Some(file) => Action::EditFile(&file.path, stack).advise(help),
+            None => help.into(),
+        }
+    }
+
     /// Adds the line to a finding about one of Traefik's files.
     pub(in crate::rules) fn explain<'d>(&self, finding: &'d mut Diagnostic) -> &'d mut Diagnostic {
         let Some(file) = self.file() else { return finding };
@@ -210,7 +219,7 @@ pub(super) fn report_among(faults: &[Fault], topic: Topic, stack: &Stack, found:
             draft.report(place, message)
         };
         finding.service = Some(fault.service.clone());
-        fault.at.explain(finding).help(help).fix(fix);
+        fault.at.explain(finding).help(fault.at.advise(help, stack)).fix(fix);
         if let Some((span, text)) = &fault.related {
             finding.related(*span, text.as_str());
         }

@@ -83,7 +83,7 @@ fn check(stack: &Stack, found: &mut Findings) {
                 .note(
                     "If the variable is missing, Docker uses an empty string and prints no error.",
                 )
-                .help("write the required variable last, or make the last one required as well");
+                .help("write the required variable last, or set the last one in the deploy and require it too");
         }
     });
 }

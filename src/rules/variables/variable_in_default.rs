@@ -17,7 +17,7 @@
 //!
 //! ## Fix
 //!
-//! Write the full value, or compute it in the deploy script and use only that variable:
+//! Compute the value in the deploy script, or write it in full unless it is a secret:
 //!
 //! ```yaml good
 //! services:

@@ -7,6 +7,7 @@ use swarm_plan_core::stack::field::known_items;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::advice::for_call;
 use crate::rules::built::is_built;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::Findings;
@@ -81,7 +82,7 @@ pub(super) fn check_calls(service: &Named<Service>, stack: &Stack, found: &mut F
             _ => continue,
         };
         let finding = found.report_call(call, message);
-        finding.related(server.name.span(), "the other service").help(help);
+        finding.related(server.name.span(), "the other service").help(for_call(call, stack, help));
         // The deploy can replace the default of a variable.
         if !call.place.is_interpolated() {
             finding.at_least(Severity::Warning);

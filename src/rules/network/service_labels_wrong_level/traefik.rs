@@ -26,6 +26,18 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
     if table.proxies().any(may_read) || stack.services.iter().any(|it| is_unnamed_reader(it)) {
         return;
     }
+    // Traefik finds the port of a container by itself, but not that of a service.
+    let mut names = service
+        .labels
+        .iter()
+        .chain(service.deploy.iter().flat_map(|it| &it.labels))
+        .map(|it| it.name.to_ascii_lowercase());
+    let has_port = names.any(|it| matches!(it.rsplit('.').next(), Some("port" | "url")));
+    let port = if has_port || labels.router().is_none() {
+        ""
+    } else {
+        ", and add `traefik.http.services.NAME.loadbalancer.server.port=PORT`"
+    };
     // Moving the labels would take every route from a proxy that reads containers.
     let is_sure =
         table.proxies().any(|it| it.provider().is_some()) && table.proxies().all(|it| !it.is_open);
@@ -44,7 +56,7 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
                 "Traefik ignores labels under `labels`; it reads `deploy.labels`",
             )
             .note("Requests to this service get `404 page not found`.")
-            .help("move the Traefik labels to `deploy.labels`")
+            .help(format!("move the Traefik labels to `deploy.labels`{port}"))
             .fix(Patch::risky(patch, "move the labels to `deploy.labels`"));
         if is_outage {
             finding.at_least(Severity::Error);
@@ -58,7 +70,7 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
                 "if Traefik reads the swarm, it ignores `labels` and needs `deploy.labels`",
             )
             .help(
-                "move the Traefik labels to `deploy.labels` if Traefik uses its provider for Swarm",
+                format!("move the Traefik labels to `deploy.labels` if Traefik uses its provider for Swarm{port}"),
             );
     }
 }
