@@ -20,8 +20,8 @@ use crate::output::plan::problems;
 use crate::output::signs::Sign;
 use crate::output::views::concerns;
 use crate::output::{About, PlanFormat, ShownConcern};
-use crate::secrecy::mask::Mask;
 use crate::rules::advice::Action;
+use crate::secrecy::mask::Mask;
 
 /// The result of comparing one stack.
 pub struct StackChange {
