@@ -42,7 +42,9 @@ pub(super) fn keep_sound(
             _ => false,
         })
     };
-    checked.iter_mut().for_each(|it| keep_fixes(&mut it.diagnostics, is_offered));
+    for stack in &mut *checked {
+        keep_fixes(&mut stack.diagnostics, is_offered);
+    }
     let fixable = checked.iter_mut().filter(|it| it.diagnostics.iter().any(|it| it.fix.is_some()));
     in_parallel(fixable.collect(), |stack: &mut CheckedStack| {
         let sound = sound(stack, stacks).unwrap_or_default();

@@ -126,7 +126,7 @@ impl Action<'_> {
                 losses.extend(service.data_in_task().or_else(|| service.data_of_unpinned()));
             }
             Self::RemoveObject(object, users) => {
-                losses.extend(users.need(object).then_some(Loss::Object))
+                losses.extend(users.need(object).then_some(Loss::Object));
             }
             Self::Prune(stack) => {
                 losses.extend(stack.unknown.namesake.clone().map(Loss::ServicesOf));
@@ -138,7 +138,7 @@ impl Action<'_> {
                     service.spec.update_config.as_ref().filter(|it| it.order != "start-first");
                 let at_once = update.map_or(1, |it| it.parallelism);
                 losses.extend(
-                    (at_once == 0 || service.wanted() as u64 <= at_once).then_some(Loss::AllTasks),
+                    (at_once == 0 || service.wanted() <= at_once).then_some(Loss::AllTasks),
                 );
                 losses.extend(
                     moves

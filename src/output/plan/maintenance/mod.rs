@@ -118,8 +118,8 @@ impl<'a> MaintenanceReport<'a> {
         );
         let spread = |index: &usize| {
             let service = &plan.services[*index];
-            let moves = maintenance.steps.iter().flat_map(|it| it.drain.moves_of(*index));
-            Action::Spread(service, &moves.cloned().collect::<Vec<_>>())
+            let tasks = maintenance.steps.iter().flat_map(|it| it.drain.moves_of(*index));
+            Action::Spread(service, &tasks.cloned().collect::<Vec<_>>())
                 .offer(Command::restart_service(swarm, service.name).into())
         };
         Self {
