@@ -173,7 +173,7 @@ impl fmt::Display for Loss {
                 if self.outlasts_drain() { "" } else { ", unless the nodes share it" }
             ),
             Self::DataOfVersion(major) => {
-                &format!("it may not read the files of version {major}, so dump the data first")
+                &format!("it might not read the files of version {major}, so dump the data first")
             }
             Self::ConvertedData { service, old, new } => &format!(
                 "{service} went from version {old} to {new}, which may have converted its data. \

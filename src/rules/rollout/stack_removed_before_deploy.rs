@@ -29,7 +29,7 @@
 //! docker stack deploy --prune -c stack.yml shop
 //! ```
 //!
-//! If the stack has to go first, and may be down during each deploy, wait for its networks:
+//! If the stack has to go first, and can be down during each deploy, wait for its networks:
 //!
 //! ```sh deploy.sh good
 //! docker stack rm shop

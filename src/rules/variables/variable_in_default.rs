@@ -73,7 +73,7 @@ fn look(it: &VariableUse, text: &str, place: Place, found: &mut Findings) {
         finding.note(format!("If {name} is set, Docker adds a stray `}}` to its value."));
     }
     finding.help(format!(
-        "compute the value before the deploy, and write only {}",
+        "set the whole value before the deploy, and write only {}",
         code(&format!("${{{}}}", it.written))
     ));
 }

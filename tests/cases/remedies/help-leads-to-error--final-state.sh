@@ -18,7 +18,7 @@ services:
 networks: {inner: {}}
 END
 run check --show all
-says 'leaves .default'; says 'exposedByDefault. the same value'; says 'help: compute the value'
+says 'leaves .default'; says 'exposedByDefault. the same value'; says 'help: set the whole value'
 says 'usersfile.{60,70}double each'; says 'exec ENTRYPOINT'
 sed -i 's/^  web:/&\n    networks: [default]/' stack.yml
 run check --show all; says 'same network'; lacks 'leaves .default'
