@@ -3,25 +3,26 @@
 //! One does if a command on the way names it, before or after the change, or if a changed line sets an unknown variable
 //! of the stack. Nothing here knows a tool, and the deploy command need not be recognized.
 
-mod commands;
+mod names;
+mod outline;
 mod purpose;
-mod settings;
 mod trace;
+mod versions;
 mod way;
 
 use std::collections::BTreeSet;
-use std::path::{Path, PathBuf};
+use std::hash::{BuildHasher, Hash};
+use std::path::PathBuf;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
-use rustc_hash::FxHashMap;
+use rustc_hash::{FxBuildHasher, FxHashMap};
 use swarm_plan_core::source::{Files, decode};
 
 use crate::deploy::StackDeploy;
-use crate::deploy::reach::commands::Commands;
-use crate::deploy::reach::purpose::{is_content, is_illustration, is_script};
-use crate::deploy::reach::settings::references;
-use crate::deploy::reach::trace::Trace;
-use crate::deploy::reach::way::{Part, Way, Ways, paths, split};
+use crate::deploy::reach::names::references;
+use crate::deploy::reach::purpose::{is_content, is_illustration};
+use crate::deploy::reach::versions::Versions;
+use crate::deploy::reach::way::{Call, Way};
 use crate::repository::disk::Disk;
 use crate::repository::disk::revision::Revision;
 use crate::repository::project::kind::{Kind, kind};
@@ -33,7 +34,7 @@ use crate::repository::project::{
 const MAX_BYTES: u64 = 256 << 10;
 
 /// What is unknown about one deploy. Paths are relative to the root.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Unknowns {
     /// The script and the one-based line of the deploy command, if it was recognized.
     pub place: Option<(String, usize)>,
@@ -54,28 +55,6 @@ pub(super) struct Unknowns {
     pub lacks_source: bool,
 }
 
-/// A file before and after the change. A version that is absent or too large is empty.
-#[derive(Debug)]
-struct Versions {
-    parts: [Vec<Part>; 2],
-    is_script: bool,
-    /// Whether more than its comments has changed.
-    differs: bool,
-}
-
-impl Versions {
-    /// Returns the text of both versions, with those jobs and targets that `is_wanted` accepts.
-    fn texts(&self, is_wanted: impl Fn(&String) -> bool) -> [String; 2] {
-        let [old, new] = &self.parts;
-        let lacks = |parts: &[Part], part: &Part| parts.iter().all(|it| it.name != part.name);
-        let is_renamed =
-            new.iter().any(|it| it.name.as_ref().is_some_and(&is_wanted) && lacks(old, it));
-        let counts =
-            |it: &&Part| it.name.as_ref().is_none_or(&is_wanted) || is_renamed && lacks(new, it);
-        [old, new].map(|parts| parts.iter().filter(counts).map(|it| it.text.as_str()).collect())
-    }
-}
-
 /// The changed files of a repository, other than those of its stacks. Paths are relative to the root.
 #[derive(Debug)]
 pub(crate) struct Reach {
@@ -91,9 +70,15 @@ pub(crate) struct Reach {
     env_files: BTreeSet<String>,
     deploying: BTreeSet<String>,
     runs: BTreeSet<String>,
-    ways: OnceLock<Ways>,
-    /// By the path of a script and a text of it.
-    commands: Mutex<FxHashMap<(String, String), Arc<Commands>>>,
+    /// The names of the stack files, without their directories.
+    stack_names: BTreeSet<String>,
+    /// The changed files that no longer exist.
+    removed: Vec<String>,
+    /// The hash of each file's name with its index in [`Self::files`], sorted.
+    by_name: OnceLock<Vec<(u64, usize)>>,
+    settings: OnceLock<Vec<Arc<Versions>>>,
+    ways: Mutex<FxHashMap<BTreeSet<Call>, Arc<Way>>>,
+    answers: Mutex<FxHashMap<Unknowns, Vec<PathBuf>>>,
     versions: Mutex<FxHashMap<String, Arc<Versions>>>,
 }
 
@@ -120,7 +105,13 @@ impl Reach {
         (!changed.is_empty()).then(|| Self {
             root: project.root.clone(),
             base: Arc::clone(base),
+            removed: changed
+                .iter()
+                .filter(|it| overview.files.binary_search(it).is_err())
+                .cloned()
+                .collect(),
             overview,
+            stack_names: stack_files.iter().map(|it| path::name(it).to_owned()).collect(),
             changed_scripts: changed.iter().filter(|it| kind(it).is_some()).cloned().collect(),
             changed,
             stack_folders: stack_files.iter().map(|it| format!("{}/", path::folder(it))).collect(),
@@ -128,16 +119,19 @@ impl Reach {
             env_files: stacks().flat_map(|it| it.env_files.clone()).collect(),
             deploying: stacks().filter_map(|it| deployed_by(&it.from)).map(str::to_owned).collect(),
             runs: deploys.iter().flat_map(|it| &it.routes).map(|it| it.run.clone()).collect(),
-            ways: OnceLock::new(),
-            commands: Mutex::default(),
+            by_name: OnceLock::new(),
+            settings: OnceLock::new(),
+            ways: Mutex::default(),
+            answers: Mutex::default(),
             versions: Mutex::default(),
         })
     }
 
     /// Returns the absolute paths of the changed files that may alter what is unknown about a deploy.
     pub(super) fn of_deploy(&self, unknowns: &Unknowns) -> Vec<PathBuf> {
-        let trace = Trace::new(self, unknowns, &self.way(unknowns));
-        trace.reaching_files().into_iter().map(|it| self.root.join(it)).collect()
+        remembered(&self.answers, unknowns, || {
+            trace::reaching_files(self, unknowns).iter().map(|it| self.root.join(it)).collect()
+        })
     }
 
     /// Returns the absolute paths of the changed files that a deploy without a stack reads, and of the changed
@@ -161,7 +155,7 @@ impl Reach {
             gaps.iter().any(|it| it.reads.contains(*file))
                 || !is_illustration(file) && is_template(file)
         };
-        let read = self.changed.iter().filter(is_read).filter(|it| self.versions(it).differs);
+        let read = self.changed.iter().filter(is_read).filter(|it| self.versions(it).differ());
         let mut found: BTreeSet<_> = read.map(|it| self.root.join(it)).collect();
         found.extend(gaps.iter().flat_map(|it| self.of_deploy(&self.unknowns_of(it))));
         found.retain(|it| reason(&project.relative(it)) != Some(&Reason::Excluded));
@@ -179,122 +173,55 @@ impl Reach {
             place: Some((gap.script.clone(), gap.line)),
             runs: [gap.run.clone()].into(),
             stack_files: gap.reads.iter().cloned().collect(),
-            variables: texts.iter().flat_map(|it| references(it)).map(str::to_owned).collect(),
+            variables: texts.iter().flat_map(|it| references(it)).collect(),
             products: gap.products.clone(),
             lacks_source: gap.reads.is_empty(),
             ..Unknowns::default()
         }
     }
 
-    /// Returns the way to a deploy. Without a recognized command, it starts wherever a script names the stack file.
-    fn way(&self, unknowns: &Unknowns) -> Way {
-        let script = unknowns.place.as_ref().map(|(script, _)| script);
-        let runs = unknowns.runs.iter().map(|it| it.split_once(' ').unwrap_or((it, "")));
-        let mut starts: Vec<_> =
-            runs.map(|(file, job)| (file.to_owned(), job.to_owned())).collect();
-        let read = |file: &str| {
-            let text = if kind(file).is_some() || is_content(file) {
-                self.text(&Disk, file)
-            } else {
-                String::new()
+    /// Returns the changed files that may set a variable although no command names them.
+    fn settings(&self) -> &[Arc<Versions>] {
+        self.settings.get_or_init(|| {
+            let files = self.changed.iter().filter(|it| {
+                !(self.env_files.contains(*it)
+                    || self.deploying.contains(*it)
+                    || is_content(it)
+                    || is_illustration(it))
+            });
+            // A script keeps its variables to itself, unless it is the deploy that was not recognized.
+            let may_set = |it: &Arc<Versions>| {
+                !it.is_script || it.text().contains("deploy") || it.text().contains("stack")
             };
-            if is_script(file, &text) || self.overview.scripts.contains_key(file) {
-                text
-            } else {
-                String::new()
-            }
-        };
-        if let Some((script, line)) = &unknowns.place {
-            starts.push((script.clone(), self.ways().part_at(script, *line, &read)));
-            // A job can be in a file that its pipeline includes.
-            starts.extend(
-                unknowns
-                    .runs
-                    .iter()
-                    .filter(|it| it.contains("gitlab"))
-                    .map(|it| (script.clone(), it.clone())),
-            );
-        }
-        if let Some(callee) = script.or(unknowns.stack_files.last()) {
-            let scripts = self
-                .overview
-                .scripts
-                .iter()
-                .filter(|(_, text)| script.is_none() && text.contains(path::name(callee)));
-            let callers = self.changed_scripts.iter().chain(scripts.map(|(file, _)| file));
-            for file in callers.filter(|it| !self.runs.contains(*it)) {
-                starts.extend(
-                    self.parts_that_name(file, callee).into_iter().map(|it| (file.clone(), it)),
-                );
-            }
-        }
-        let own: BTreeSet<_> = starts.iter().map(|(file, _)| file.clone()).collect();
-        // A loop names the file of each stack, of which only its own matters.
-        let folder = unknowns.stack_files.first().map_or("", |it| path::folder(it));
-        let is_of_other = |file: &str| {
-            self.is_beside_other_stack(file, unknowns)
-                && self
-                    .overview
-                    .files
-                    .binary_search(&format!("{folder}/{}", path::name(file)))
-                    .is_ok()
-        };
-        let mut way = self.ways().through(starts, &read, &is_of_other);
-        // A script that deploys another stack keeps its variables to itself.
-        way.retain(|file, _| {
-            let is_foreign = self.env_files.contains(file)
-                || kind(file) == Some(Kind::Shell) && self.deploying.contains(file);
-            own.contains(file)
-                || !is_foreign
-                    && !["example", "sample"].iter().any(|it| path::name(file).contains(it))
-        });
-        way.extend(unknowns.env_files.iter().map(|it| (it.clone(), BTreeSet::new())));
-        way
-    }
-
-    /// Returns the names of the parts of a script that name `callee`, except the runs of known deploys.
-    fn parts_that_name(&self, script: &str, callee: &str) -> Vec<String> {
-        let (versions, name) = (self.versions(script), path::name(callee));
-        let is_callee = |word: &String| {
-            Path::new(word).ends_with(callee) && name != path::name(script)
-                || Path::new(path::folder(script)).join(word) == Path::new(callee)
-        };
-        let names = |line: &str| {
-            line.contains(name) && !line.contains("compose ") && paths(line).iter().any(is_callee)
-        };
-        let parts = versions.parts[1].iter().filter(|it| {
-            versions.is_script && it.text.contains(name) && it.text.lines().any(names)
-        });
-        let found = parts.map(|it| it.name.clone().unwrap_or_default());
-        found
-            .filter(|it| {
-                !self.runs.contains(format!("{script} {it}").trim_end()) && !is_illustration(script)
-            })
-            .collect()
-    }
-
-    /// Whether the nearest directory of a stack above a file is not one of this deploy.
-    fn is_beside_other_stack(&self, file: &str, unknowns: &Unknowns) -> bool {
-        let mut own =
-            unknowns.stack_files.iter().chain(unknowns.place.iter().map(|(script, _)| script));
-        let mut folders = file.rmatch_indices('/').map(|(at, _)| &file[..=at]);
-        folders
-            .find(|it| self.stack_folders.contains(*it))
-            .is_some_and(|folder| !own.any(|it| it.starts_with(folder)))
-    }
-
-    fn commands(&self, script: &str, text: &str) -> Arc<Commands> {
-        let mut known = self.commands.lock().unwrap_or_else(PoisonError::into_inner);
-        let read = || Arc::new(Commands::of(script, text, self.ways()));
-        Arc::clone(known.entry((script.to_owned(), text.to_owned())).or_insert_with(read))
-    }
-
-    fn ways(&self) -> &Ways {
-        self.ways.get_or_init(|| {
-            let files = &self.overview.files;
-            let removed = self.changed.iter().filter(|it| files.binary_search(it).is_err());
-            Ways::among(files.iter().chain(removed).filter(|it| !self.stack_files.contains(*it)))
+            let files = files.map(|it| self.versions(it)).filter(may_set);
+            files.filter(|it| it.differ() && !it.has_own_variables).collect()
         })
+    }
+
+    /// Returns the nearest directory of a stack above a file, with a slash at its end.
+    fn stack_folder<'f>(&self, file: &'f str) -> Option<&'f str> {
+        file.rmatch_indices('/')
+            .map(|(at, _)| &file[..=at])
+            .find(|it| self.stack_folders.contains(*it))
+    }
+
+    /// Returns the files of both trees.
+    fn files(&self) -> impl Iterator<Item = &String> {
+        self.overview.files.iter().chain(&self.removed)
+    }
+
+    /// Returns those of them that have a name.
+    fn files_named<'a>(&'a self, name: &str) -> impl Iterator<Item = &'a String> {
+        let by_name = self.by_name.get_or_init(|| {
+            let mut all: Vec<_> =
+                self.files().map(|it| FxBuildHasher.hash_one(path::name(it))).zip(0..).collect();
+            all.sort_unstable();
+            all
+        });
+        let wanted = FxBuildHasher.hash_one(name);
+        let later = by_name[by_name.partition_point(|(hash, _)| *hash < wanted)..].iter();
+        let found = later.take_while(move |(hash, _)| *hash == wanted);
+        found.filter_map(|(_, at)| self.files().nth(*at)).filter(move |it| path::name(it) == name)
     }
 
     fn text(&self, files: &dyn Files, file: &str) -> String {
@@ -307,21 +234,34 @@ impl Reach {
             .ok()
             .filter(|it| it.len() as u64 <= MAX_BYTES)
             .unwrap_or_default();
-        decode(bytes.clone()).unwrap_or_else(|_| String::from_utf8_lossy(&bytes).into_owned())
+        let text =
+            decode(bytes.clone()).unwrap_or_else(|_| String::from_utf8_lossy(&bytes).into_owned());
+        text.trim_start_matches('\u{feff}').replace('\r', "")
     }
 
     fn versions(&self, file: &str) -> Arc<Versions> {
-        let read = || {
-            let (new, is_changed) = (self.text(&Disk, file), self.changed.contains(file));
-            let old = if is_changed { self.text(&*self.base, file) } else { new.clone() };
-            let is_script = is_script(file, &new) || is_script(file, &old);
-            let parts = [&old, &new].map(|it| split(file, it));
-            let [before, after] = parts.each_ref().map(|it| it.iter().map(|it| &it.text));
-            let differs = !before.eq(after)
-                || is_changed && old == new && self.base.differs(&self.root.join(file));
-            Arc::new(Versions { parts, is_script, differs })
-        };
-        let mut known = self.versions.lock().unwrap_or_else(PoisonError::into_inner);
-        Arc::clone(known.entry(file.to_owned()).or_insert_with(read))
+        remembered(&self.versions, file, || {
+            let is_changed =
+                self.changed.contains(file) && self.base.differs(&self.root.join(file));
+            let old = is_changed.then(|| self.text(&*self.base, file));
+            Arc::new(Versions::new(file, old, self.text(&Disk, file)))
+        })
     }
+}
+
+/// Returns the value for a key, and computes it the first time. Other threads do not wait for that.
+fn remembered<K, V: Clone>(
+    known: &Mutex<FxHashMap<K::Owned, V>>,
+    key: &K,
+    compute: impl FnOnce() -> V,
+) -> V
+where
+    K: ToOwned<Owned: Eq + Hash> + Eq + Hash + ?Sized,
+{
+    let lock = || known.lock().unwrap_or_else(PoisonError::into_inner);
+    if let Some(value) = lock().get(key) {
+        return value.clone();
+    }
+    let value = compute();
+    lock().entry(key.to_owned()).or_insert(value).clone()
 }

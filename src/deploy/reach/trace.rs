@@ -1,380 +1,319 @@
-//! Traces what is unknown about one deploy back to the lines that decide it.
+//! Traces what is unknown about one deploy back to the statements that decide it.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
+use std::path::Path;
+use std::sync::Arc;
 
-use crate::deploy::reach::commands::is_unknown;
+use indexmap::IndexSet;
+use rustc_hash::FxBuildHasher;
+
+use crate::deploy::reach::names::{paths, references, words};
+use crate::deploy::reach::outline::{Effect, Outline, Statement};
 use crate::deploy::reach::purpose::{is_content, is_illustration};
-use crate::deploy::reach::settings::{is_condition, references, settings, words};
-use crate::deploy::reach::way::{Way, is_message, paths};
+use crate::deploy::reach::versions::Versions;
+use crate::deploy::reach::way::Station;
 use crate::deploy::reach::{Reach, Unknowns};
 use crate::repository::project::kind::{Kind, kind};
-use crate::repository::project::{EnvironmentSet, calls, mentions_deploy, path};
+use crate::repository::project::{EnvironmentSet, mentions_deploy, path};
 
-/// The most variables and generated files that are built from each other in a chain.
-const MAX_CHAIN: usize = 8;
-
-/// A file on the way. Each array has the version before the change, and the one after it.
-struct Station {
-    texts: [String; 2],
-    is_script: bool,
-    /// The places that set an unknown variable or placeholder.
-    values: [Vec<String>; 2],
-    /// The commands that change a stack file, or create a file that the deploy needs.
-    steps: [Vec<String>; 2],
+/// Something that a deploy depends on, and that statements on its way may decide.
+#[derive(Clone, PartialEq, Eq, Hash)]
+enum Need {
+    Variable(String),
+    /// A placeholder, as it is written.
+    Mark(String),
+    /// The name of a program that may change the stack files.
+    Step(String),
+    /// The name of a file that any unknown program may create.
+    Product(String),
+    /// The path of a file, if output is redirected to it.
+    Output(String),
+    /// The name of a script or a function whose arguments become values.
+    Arguments(String),
+    /// The variables that no statement sets by name.
+    Environment,
+    /// What is piped into the deploy command.
+    Input,
 }
 
-/// All that decides the unknown parts of a deploy.
-pub(super) struct Trace<'a> {
+/// The search for the changed files that reach one deploy.
+struct Trace<'a> {
     reach: &'a Reach,
     unknowns: &'a Unknowns,
-    stations: BTreeMap<String, Station>,
-    has_changed_station: bool,
-    /// The unknown variables, and those from which they are built.
-    names: BTreeSet<String>,
-    /// Those of them that may come from outside the way.
+    needs: IndexSet<Need, FxBuildHasher>,
+    /// The needed variables that may come from outside the way.
     inherited: BTreeSet<String>,
-    /// The names of the files that commands on the way may create.
-    products: BTreeSet<String>,
-    /// The scripts and functions whose arguments become values.
-    callees: BTreeSet<String>,
+    /// The files of settings that give a value to a needed variable.
+    setters: BTreeSet<&'a str>,
+    found: BTreeSet<String>,
+}
+
+/// Returns the changed files that may alter what is unknown about a deploy.
+pub(super) fn reaching_files(reach: &Reach, unknowns: &Unknowns) -> BTreeSet<String> {
+    let env_files = unknowns.env_files.iter().map(|it| (it.clone(), String::new())).collect();
+    let ways = [reach.way(&reach.starts(unknowns)), reach.way(&env_files)];
+    let (needs, inherited, setters, found) = Default::default();
+    let mut trace = Trace { reach, unknowns, needs, inherited, setters, found };
+    let others: Vec<_> = reach.settings().iter().filter(|it| trace.may_set_variables(it)).collect();
+    if others.is_empty() && !ways.iter().any(|it| it.has_change) {
+        return trace.found;
+    }
+    let stations = ways.iter().flat_map(|it| &it.stations);
+    let stations = stations.filter(|(file, it)| it.is_start || !trace.is_foreign(file, it));
+    let stations: Vec<_> = stations.map(|(file, it)| (reach.versions(file), it)).collect();
+    trace.follow_all(&stations);
+    for (file, station) in stations.iter().filter(|(file, _)| file.differ()) {
+        if trace.names_other_setters(file, station) || trace.may_be_loaded(file, station) {
+            trace.found.insert(file.path.clone());
+        }
+    }
+    let others = others.into_iter().filter(|file| {
+        !file.changed_names().is_disjoint(&trace.inherited)
+            && stations.iter().all(|(it, _)| it.path != file.path)
+    });
+    trace.found.extend(others.map(|it| it.path.clone()));
+    trace.found
 }
 
 impl<'a> Trace<'a> {
-    pub(super) fn new(reach: &'a Reach, unknowns: &'a Unknowns, way: &Way) -> Self {
-        let readable = way.iter().filter(|(file, _)| kind(file) != Some(Kind::Document));
-        let stations = readable.map(|(file, parts)| {
-            let versions = reach.versions(file);
-            let mut texts = versions.texts(|it| parts.contains(it));
-            if is_content(file)
-                || !unknowns.env_files.contains(file) && has_own_variables(&texts[1])
-            {
-                texts = Default::default();
-            } else if versions.is_script && versions.parts[0].is_empty() {
-                // A new script is another way to deploy, and alters no value of the old one.
-                let [old, new] = &mut texts;
-                old.clone_from(new);
-            }
-            let (values, steps) = Default::default();
-            (file.clone(), Station { texts, is_script: versions.is_script, values, steps })
-        });
-        let mut names = unknowns.variables.clone();
-        names.extend(unknowns.placeholders.iter().flat_map(|it| references(it)).map(str::to_owned));
-        let (own, products) = (names.clone(), unknowns.products.clone());
-        let (inherited, callees) = Default::default();
-        let mut trace = Self {
-            reach,
-            unknowns,
-            stations: stations.collect(),
-            has_changed_station: way.keys().any(|it| reach.changed.contains(it)),
-            names,
-            inherited,
-            products,
-            callees,
+    /// Whether a file on the way serves other stacks, or none.
+    fn is_foreign(&self, file: &str, station: &Station) -> bool {
+        let (reach, name) = (self.reach, path::name(file));
+        // A loop names the file of each stack, of which only its own matters.
+        let has_own = || {
+            let folder = self.unknowns.stack_files.first().map_or("", |it| path::folder(it));
+            reach.overview.files.binary_search(&[folder, "/", name].concat()).is_ok()
         };
-        for _ in 0..MAX_CHAIN {
-            if !trace.extend() {
-                break;
-            }
-        }
-        let values = || trace.stations.values().flat_map(|it| &it.values[1]);
-        let is_set = |name: &str| {
-            values().any(|it| {
-                it.starts_with(name)
-                    && words(it).next() == Some((0, name))
-                    && !it.contains("?=")
-                    && !references(it).contains(&name)
-            })
-        };
-        // A plain word such as `version` is a key of many files.
-        let is_telling = |name: &String| {
-            own.contains(name) || name.contains('_') || !name.contains(char::is_lowercase)
-        };
-        trace.inherited =
-            trace.names.iter().filter(|it| is_telling(it) && !is_set(it)).cloned().collect();
-        trace
+        reach.env_files.contains(file)
+            || self.is_beside_other_stack(file) && (!station.is_shared || has_own())
+            // A script that deploys another stack keeps its variables to itself.
+            || reach.deploying.contains(file) && kind(file) == Some(Kind::Shell)
+            || ["example", "sample"].iter().any(|it| name.contains(it))
+            || (is_content(file) || kind(file) == Some(Kind::Document)) && !reach.changed.contains(file)
     }
 
-    /// Finds the lines for the names so far, and adds what those refer to. Returns whether that is anything new.
-    fn extend(&mut self) -> bool {
-        let size = |it: &Self| it.names.len() + it.products.len() + it.callees.len();
-        let (before, mut stations) = (size(self), std::mem::take(&mut self.stations));
-        for (file, station) in &mut stations {
-            station.values = of_both(&station.texts, |it| self.values(it));
-            if station.is_script {
-                station.steps = of_both(&station.texts, |it| self.steps(file, it));
-            }
-            // Following the variables of conditions would soon reach all of a script.
-            let lines =
-                station.values.iter().chain(&station.steps).flatten().flat_map(|it| it.lines());
-            for line in lines.filter(|it| !is_condition(it)).collect::<BTreeSet<_>>() {
-                for name in references(line) {
-                    if name == "OPTARG" || name.parse::<u8>().is_ok() {
-                        self.callees.insert(
-                            function_with(&station.texts[1], line)
-                                .unwrap_or(path::name(file))
-                                .to_owned(),
-                        );
-                    } else if !name.starts_with("GITHUB_") {
-                        self.names.insert(name.to_owned());
-                    }
-                }
-                let is_written =
-                    |it: &String| it.contains('.') && station.texts[1].contains(&format!("> {it}"));
-                self.products.extend(paths(line).into_iter().filter(is_written));
-            }
-        }
-        self.stations = stations;
-        size(self) > before
+    /// Whether the nearest directory of a stack above a file is not one of this deploy.
+    fn is_beside_other_stack(&self, file: &str) -> bool {
+        let Unknowns { stack_files, place, .. } = self.unknowns;
+        let mut own = stack_files.iter().chain(place.iter().map(|(script, _)| script));
+        self.reach.stack_folder(file).is_some_and(|folder| !own.any(|it| it.starts_with(folder)))
     }
 
-    fn values(&self, text: &str) -> Vec<String> {
-        let mut found = settings(text, &self.names);
-        for mark in self.unknowns.placeholders.iter().filter(|it| text.contains(*it)) {
-            let replaces = |line: &&str| {
-                line.contains(mark) && (!mark.starts_with("{{") || line.contains("sed "))
-            };
-            found.extend(text.lines().filter(replaces).map(|it| it.trim().to_owned()));
-        }
-        for callee in self.callees.iter().filter(|it| text.contains(*it)) {
-            let lines = text.lines().filter(|it| {
-                calls(it, callee)
-                    && !is_message(it)
-                    && !it.contains("docker ")
-                    && !it.contains("name:")
-            });
-            let arguments = lines
-                .filter_map(|it| Some(it.split_once(callee)?.1.trim_matches([' ', '"', '\''])));
-            found.extend(arguments.filter(|it| !it.is_empty()).map(str::to_owned));
-        }
-        found.dedup();
-        found
-    }
-
-    fn steps(&self, script: &str, text: &str) -> Vec<String> {
-        let Unknowns { steps, stack_files, lacks_source, .. } = self.unknowns;
-        if steps.is_empty() && self.products.is_empty() && !lacks_source {
-            return Vec::new();
-        }
-        // Many stack files have the same name, so a directory in front of it must be theirs.
-        let ends: Vec<_> =
-            stack_files.iter().map(|it| (path::name(path::folder(it)), path::name(it))).collect();
-        let has_file = |command: &str, (folder, name): (&str, &str)| {
-            command.split_once(name).is_some_and(|(before, _)| {
-                before.strip_suffix('/').is_none_or(|it| it.ends_with(folder) || it.ends_with('.'))
-            })
-        };
-        let is_step = |command: &&String| {
-            let has_stack = || {
-                command.contains(['$', '*'])
-                    || !command.contains(".y")
-                    || ends.iter().any(|it| has_file(command, *it))
-            };
-            let writes = |name: &String| {
-                calls(command, name)
-                    && (is_unknown(command)
-                        || command.starts_with(&format!("{name}:"))
-                        || command
-                            .split_once(['>', '|'])
-                            .is_some_and(|(_, after)| after.contains(name)))
-            };
-            !steps.is_empty()
-                && has_stack()
-                && steps.iter().any(|it| !it.starts_with(['>', '*']) && calls(command, it))
-                || self.products.iter().any(writes)
-                || *lacks_source
-                    && command.split_once('|').is_some_and(|(_, after)| mentions_deploy(after))
-        };
-        self.reach.commands(script, text).all.iter().filter(is_step).cloned().collect()
-    }
-
-    /// Returns the changed files that may alter the deploy.
-    pub(super) fn reaching_files(&self) -> Vec<&'a String> {
-        let mut inputs = BTreeSet::new();
-        for (script, station) in &self.stations {
-            inputs.extend(
-                self.inputs(script, station)
-                    .into_iter()
-                    .filter(|it| *it != script && !self.unknowns.env_files.contains(*it)),
-            );
-        }
-        let reaches = |file: &&String| {
-            inputs.contains(file)
-                || match self.stations.get(*file) {
-                    Some(station) => {
-                        self.has_other_lines(station) || self.may_be_loaded(file, station)
-                    }
-                    None => self.sets_inherited_variable(file),
-                }
-        };
-        self.reach
-            .changed
-            .iter()
-            .filter(reaches)
-            .filter(|it| self.reach.versions(it).differs)
-            .collect()
-    }
-
-    /// Whether the deciding lines of a file have changed, or it names other files that set a variable.
-    fn has_other_lines(&self, Station { texts, values, steps, is_script }: &Station) -> bool {
-        let loaded = self.stations.iter().filter(|(file, it)| {
-            !it.is_script && !it.values[1].is_empty() && !self.unknowns.env_files.contains(*file)
-        });
-        let mut loaded = loaded.map(|(file, _)| path::name(file));
-        values[0] != values[1]
-            || steps[0] != steps[1]
-            || *is_script && loaded.any(|it| texts[0].contains(it) != texts[1].contains(it))
-    }
-
-    /// Returns the changed files that the steps of a script get, or from whose changed part it reads a value.
-    fn inputs(&self, script: &str, station: &Station) -> Vec<&'a String> {
-        let mut found = Vec::new();
-        for step in station.steps.iter().flatten().collect::<BTreeSet<_>>() {
-            found.extend(self.changed_files_in(script, step));
-            // Only the program before a pipe gets a directory. The words of the deploy are no paths.
-            let program = step.split(['|', ';']).next().filter(|it| is_unknown(it));
-            for word in paths(program.unwrap_or_default()).iter().skip(1) {
-                for folder in ["", path::folder(script)].map(|it| path::join(it, word) + "/") {
-                    found.extend(
-                        self.reach
-                            .changed
-                            .range(folder.clone()..)
-                            .take_while(|it| it.starts_with(&folder)),
-                    );
-                }
-            }
-        }
-        let is_path =
-            |value: &str| station.is_script && !value.contains("dirname") && self.is_derived(value);
-        let runs = |it: &&String| {
-            it.contains(['(', '`', '<']) || it.contains("sh:") || it.contains("!=") || is_path(it)
-        };
-        for value in station.values.iter().flatten().filter(runs).collect::<BTreeSet<_>>() {
-            // A command such as `jq .version` reads only the key that it names.
-            found.extend(self.changed_files_in(script, value).into_iter().filter(|file| {
-                let versions = self.reach.versions(file);
-                let keys = words(value).skip(1).map(|(_, key)| key.to_owned()).collect();
-                let [old, new] = versions.texts(|_| true).map(|it| settings(&it, &keys));
-                old != new || new.is_empty() || versions.is_script
-            }));
-        }
-        found
-    }
-
-    /// Returns the changed files on the way that a text of `script` names, also through a script that it runs.
-    fn changed_files_in(&self, script: &str, text: &str) -> Vec<&'a String> {
-        let reach = self.reach;
-        let is_wanted =
-            |file: &String| reach.changed.contains(file) && self.stations.contains_key(file);
-        if !self.has_changed_station {
-            return Vec::new();
-        }
-        let mut found: Vec<_> =
-            text.lines().flat_map(|it| reach.ways().named(script, it)).collect();
-        for file in found.clone().into_iter().filter(|it| *it != script) {
-            let helper = self.stations.get(file).filter(|it| it.is_script);
-            found.extend(
-                helper
-                    .iter()
-                    .flat_map(|it| it.texts[1].lines())
-                    .flat_map(|it| reach.ways().named(file, it)),
-            );
-        }
-        found.retain(|it| is_wanted(it));
-        found
-    }
-
-    /// Whether a setting is one of a variable that the stack does not use itself, as `FILE` in `TAG=$(cat $FILE)`.
-    fn is_derived(&self, setting: &str) -> bool {
-        words(setting).next().is_some_and(|(_, name)| {
-            self.names.contains(name) && !self.unknowns.variables.contains(name)
-        })
-    }
-
-    /// Whether an unknown program gets a file, and may turn it into something whose source is not known.
-    fn may_be_loaded(&self, file: &str, station: &Station) -> bool {
-        let Unknowns { variables, lacks_source, products, env_files, service_files, .. } =
-            self.unknowns;
-        // A template has the name of its result, and one more ending.
-        if path::name(file).rsplit_once('.').is_some_and(|(name, _)| products.contains(name))
-            && !is_illustration(file)
-        {
-            return true;
-        }
-        if station.is_script || is_content(file) {
-            // Only the commands of shells and pipelines can be told apart.
-            let [_, text] = self.reach.versions(file).texts(|_| true);
-            return matches!(kind(file), None | Some(Kind::Code))
-                && *lacks_source
-                && products.iter().any(|it| text.contains(it));
-        }
-        let [old, new] = station.texts.each_ref().map(|it| it.lines().collect::<BTreeSet<_>>());
-        let sets_others = !station.values[1].is_empty()
-            || old != new && old.symmetric_difference(&new).all(|it| is_assignment(it));
-        let may_set = !sets_others && !self.inherited.is_disjoint(variables);
-
-        (*lacks_source || may_set)
-            && !env_files.contains(file)
-            && !service_files.contains(file)
-            && !is_illustration(file)
-            && self.stations.iter().filter(|(_, it)| it.is_script).any(|(script, station)| {
-                station.texts.iter().any(|it| self.reach.commands(script, it).loaded.contains(file))
-            })
-    }
-
-    /// Whether a changed line of a file that no command on the way names sets a variable that comes from outside.
-    fn sets_inherited_variable(&self, file: &str) -> bool {
-        let (reach, Unknowns { place, stack_files, env_files, service_files, .. }) =
-            (self.reach, self.unknowns);
-        if self.inherited.is_empty()
-            || reach.env_files.contains(file)
-            || service_files.contains(file)
-        {
-            return false;
-        }
-        if reach.is_beside_other_stack(file, self.unknowns) || is_content(file) {
-            return false;
-        }
-        let versions = reach.versions(file);
-        // A script keeps its variables to itself. Without a recognized command, any that uses Swarm may be the deploy.
-        let texts = versions.texts(|_| true);
-        let may_deploy = || {
-            place.is_none()
-                && !reach.deploying.contains(file)
-                && ["deploy", "stack"].iter().any(|it| texts[1].contains(it))
-        };
-        (!versions.is_script || may_deploy())
-            && settings(&texts[0], &self.inherited) != settings(&texts[1], &self.inherited)
-            && !texts.iter().any(|it| has_own_variables(it))
-            && !is_illustration(file)
-            && !EnvironmentSet::named_in([file])
+    /// Whether a file that no command on the way names can still give variables to the deploy.
+    fn may_set_variables(&self, file: &Versions) -> bool {
+        let Unknowns { place, stack_files, env_files, service_files, .. } = self.unknowns;
+        (!file.is_script || place.is_none())
+            && !service_files.contains(&file.path)
+            && !self.is_beside_other_stack(&file.path)
+            && !EnvironmentSet::named_in([&file.path])
                 .differs_from(EnvironmentSet::named_in(stack_files.iter().chain(env_files)))
     }
+
+    /// Looks for each need in all files, and then for what the statements that were found need in turn.
+    fn follow_all(&mut self, stations: &'a [(Arc<Versions>, &Station)]) {
+        let Unknowns { variables, placeholders, steps, products, lacks_source, .. } = self.unknowns;
+        let own = placeholders.iter().flat_map(|it| references(it)).chain(variables.clone());
+        self.needs.extend(own.map(Need::Variable));
+        let own = self.needs.len();
+        self.needs.extend(placeholders.iter().cloned().map(Need::Mark));
+        self.needs.extend(steps.iter().map(|it| Need::Step(path::name(it).to_owned())));
+        self.needs.extend(products.iter().flat_map(|it| paths(it)).map(Need::Product));
+        self.needs.extend(lacks_source.then_some(Need::Input));
+        let readable: Vec<_> = stations
+            .iter()
+            .filter(|(it, _)| !it.has_own_variables && !is_content(&it.path))
+            .collect();
+        let mut next = 0;
+        while let Some(need) = self.needs.get_index(next).cloned() {
+            let mut is_set = false;
+            for (file, station) in &readable {
+                is_set |= self.follow(&need, file, station, stations);
+            }
+            // A plain word such as `version` is a key of many files.
+            if let (Need::Variable(name), false) = (need, is_set)
+                && (next < own || name.contains('_') || !name.contains(char::is_lowercase))
+            {
+                self.needs.extend(variables.contains(&name).then_some(Need::Environment));
+                self.inherited.insert(name);
+            }
+            next += 1;
+        }
+    }
+
+    /// Compares the statements for a need in both versions of a file. Returns whether the new one sets that variable.
+    fn follow(
+        &mut self,
+        need: &Need,
+        file: &'a Versions,
+        station: &Station,
+        stations: &[(Arc<Versions>, &Station)],
+    ) -> bool {
+        let (mut is_set, mut versions) = (false, [Vec::new(), Vec::new()]);
+        for (outline, deciding) in file.outlines().iter().zip(&mut versions) {
+            is_set = false;
+            for statement in candidates(need, outline).into_iter().filter(|it| station.has(it)) {
+                let Some(text) = self.deciding(need, &file.path, statement) else { continue };
+                deciding.push((text, statement.scope.conditions));
+                let names = references(text);
+                if let Need::Variable(name) = need {
+                    is_set |= !text.contains("?=") && !names.contains(name);
+                    self.setters.extend((!file.is_script).then_some(file.path.as_str()));
+                }
+                let callee = statement.scope.function.as_deref().unwrap_or(path::name(&file.path));
+                self.needs.extend(names.into_iter().map(|name| {
+                    let is_argument = name == "OPTARG" || name.parse::<u8>().is_ok();
+                    if is_argument {
+                        Need::Arguments(callee.to_owned())
+                    } else {
+                        Need::Variable(name)
+                    }
+                }));
+                let paths = statement.paths.iter().filter(|it| it.contains('.'));
+                self.needs.extend(paths.cloned().map(Need::Output));
+                self.add_inputs(need, &file.path, statement, stations);
+            }
+            deciding.dedup();
+        }
+        // A new script is another way to deploy, and alters no value of the old one.
+        if file.differ() && versions[0] != versions[1] && !(file.is_script && file.is_new()) {
+            self.found.insert(file.path.clone());
+        }
+        is_set
+    }
+
+    /// Returns the text with which a statement of `script` decides a need, if it does.
+    fn deciding<'s>(&self, need: &Need, script: &str, statement: &'s Statement) -> Option<&'s str> {
+        let text = statement.text.as_str();
+        let after = |signs: &[char]| text.split_once(signs).map_or("", |(_, after)| after);
+        let is_own = || {
+            let named = &self.reach.named(script, statement).stacks;
+            let is_named = |own: &String| {
+                named.iter().any(|it| {
+                    own.ends_with(it) && Path::new(own).ends_with(it) || it.ends_with(own)
+                })
+            };
+            named.is_empty()
+                || self.unknowns.lacks_source
+                || self.unknowns.stack_files.iter().any(is_named)
+        };
+        let decides = match need {
+            Need::Variable(_) => true,
+            Need::Mark(mark) => !mark.starts_with("{{") || text.contains("sed "),
+            Need::Step(_) => is_own(),
+            Need::Product(name) => {
+                is_own()
+                    && (statement.effect >= Effect::Unknown || after(&['>', '|']).contains(name))
+            }
+            Need::Output(path) => is_own() && paths(after(&['>'])).first() == Some(path),
+            Need::Input => mentions_deploy(after(&['|'])),
+            Need::Environment => return text.split(" docker stack").next().filter(|_| is_own()),
+            Need::Arguments(callee) => {
+                let arguments = text.split_once(callee)?.1.trim_matches([' ', '"', '\'']);
+                return (!arguments.is_empty() && !text.contains("docker ") && is_own())
+                    .then_some(arguments);
+            }
+        };
+        decides.then_some(text)
+    }
+
+    /// Adds the changed files that a deciding statement of `script` reads, also through a script that it runs.
+    fn add_inputs(
+        &mut self,
+        need: &Need,
+        script: &str,
+        statement: &Statement,
+        stations: &[(Arc<Versions>, &Station)],
+    ) {
+        let (reach, text) = (self.reach, &statement.text);
+        let runs = ["(", "`", "sh:", "!="].iter().any(|it| text.contains(it));
+        let is_value = match need {
+            // A variable that the stack does not use itself can be a path, as `FILE` in `TAG=$(cat $FILE)`.
+            Need::Variable(name) if runs || !self.unknowns.variables.contains(name) => true,
+            Need::Arguments(_) | Need::Mark(_) if runs => true,
+            Need::Variable(_) | Need::Arguments(_) | Need::Mark(_) => return,
+            _ => false,
+        };
+        let named = reach.named(script, statement);
+        let station = |file: &String| stations.iter().find(|(it, _)| it.path == *file);
+        let mut files: Vec<_> = named.files.iter().filter_map(station).collect();
+        files.retain(
+            |(it, _)| !matches!(need, Need::Arguments(callee) if it.path.ends_with(callee)),
+        );
+        for (helper, own) in files.clone().into_iter().filter(|(it, _)| it.is_script) {
+            let statements = helper.outline().statements.iter().filter(|it| own.has(it));
+            let named = statements.flat_map(|it| &reach.named(&helper.path, it).files);
+            files.extend(named.filter(|it| reach.changed.contains(*it)).filter_map(station));
+        }
+        let is_read = |file: &&Arc<Versions>| {
+            // A command such as `jq .version` reads only the key that it names.
+            let keys = words(text).map(|(_, key)| key);
+            let mut keys =
+                keys.filter(|it| is_value && file.outline().values.contains_key(*it)).peekable();
+            file.is_script
+                || is_content(&file.path) && !is_value
+                || *need != Need::Environment
+                    && (keys.peek().is_none() || keys.any(|it| file.changed_names().contains(it)))
+        };
+        let files = files.into_iter().map(|(it, _)| it).filter(|it| it.differ()).filter(is_read);
+        let below = named.below.iter().filter(|it| reach.versions(it).differ());
+        let is_input = |it: &&String| *it != script && !self.unknowns.env_files.contains(*it);
+        self.found.extend(files.map(|it| &it.path).chain(below).filter(is_input).cloned());
+    }
+
+    /// Whether a script now names other files that set a needed variable.
+    fn names_other_setters(&self, file: &Versions, station: &Station) -> bool {
+        let [old, new] = [&file.outlines()[0], file.outline()].map(|outline| {
+            let statements = outline.statements.iter().filter(|it| station.has(it));
+            statements
+                .flat_map(|it| &self.reach.named(&file.path, it).files)
+                .collect::<BTreeSet<_>>()
+        });
+        let is_setter = |it: &&String| {
+            self.setters.contains(it.as_str()) && !self.unknowns.env_files.contains(*it)
+        };
+        !file.is_new() && new.difference(&old).any(is_setter)
+    }
+
+    /// Whether an unknown program may turn a file into something whose source is not known.
+    fn may_be_loaded(&self, file: &Versions, station: &Station) -> bool {
+        let Unknowns { lacks_source, products, env_files, service_files, .. } = self.unknowns;
+        let path = file.path.as_str();
+        // A template has the name of its result, and one more ending.
+        if path::name(path).rsplit_once('.').is_some_and(|(name, _)| products.contains(name)) {
+            return !is_illustration(path);
+        }
+        if file.is_script || is_content(path) {
+            // Only the commands of shells and pipelines can be told apart.
+            return matches!(kind(path), None | Some(Kind::Code))
+                && *lacks_source
+                && products.iter().any(|it| file.text().contains(it));
+        }
+        let may_set = || {
+            self.needs.contains(&Need::Environment)
+                && !self.setters.contains(path)
+                && !file.only_sets_variables()
+        };
+        station.is_loaded
+            && !env_files.contains(path)
+            && !service_files.contains(path)
+            && !is_illustration(path)
+            && (*lacks_source || may_set())
+    }
 }
 
-/// Maps the versions before and after a change, and calls `map` only once if they are equal.
-fn of_both([old, new]: &[String; 2], map: impl Fn(&str) -> Vec<String>) -> [Vec<String>; 2] {
-    let first = map(old);
-    let second = if old == new { first.clone() } else { map(new) };
-    [first, second]
-}
-
-/// Whether a text is a file of Compose or Kubernetes, whose variables are those of containers.
-fn has_own_variables(text: &str) -> bool {
-    ["services:", "apiVersion:"]
-        .iter()
-        .any(|key| text.starts_with(key) || text.contains(&format!("\n{key}")))
-        && !text.contains("script:")
-}
-
-/// Whether a line sets a variable whose name is in upper case.
-fn is_assignment(line: &str) -> bool {
-    line.trim_start_matches("export ")
-        .split_once(['=', ':'])
-        .is_some_and(|(name, _)| !name.contains(char::is_lowercase))
-}
-
-/// Returns the name of the shell function that has a line.
-fn function_with<'t>(text: &'t str, line: &str) -> Option<&'t str> {
-    let (before, body) = text[..text.find(line)?].rsplit_once("()")?;
-    if body.contains("\n}") { None } else { before.split_whitespace().last() }
+/// Returns the statements that may decide a need.
+fn candidates<'o>(need: &Need, outline: &'o Outline) -> Vec<&'o Statement> {
+    let all = outline.statements.iter();
+    match need {
+        Need::Variable(name) => outline.at(outline.values.get(name)).collect(),
+        Need::Step(name) | Need::Product(name) | Need::Output(name) | Need::Arguments(name) => {
+            outline.at(outline.commands.get(path::name(name))).collect()
+        }
+        Need::Mark(mark) => outline
+            .at(outline.values.get(mark))
+            .chain(all.filter(|it| it.text.contains(mark)))
+            .collect(),
+        Need::Environment => all.filter(|it| it.effect == Effect::Provides).collect(),
+        Need::Input => outline.at(outline.commands.get("stack")).collect(),
+    }
 }

@@ -6,6 +6,7 @@ use crate::deployers::loaded::Syntax;
 use crate::repository::project::path;
 use crate::repository::project::placeholder;
 use crate::repository::project::script::budget::Budget;
+use crate::repository::project::script::make::Rule;
 use crate::repository::project::script::{Script, start};
 use crate::repository::project::script_facts::{Place, ScriptFacts};
 use crate::repository::project::shell::{Runner, State};
@@ -104,6 +105,16 @@ impl<'t> Justfile<'t> {
         }
         order.push(recipe);
     }
+}
+
+/// Returns the recipes of a justfile.
+pub(super) fn rules(text: &str) -> Vec<Rule> {
+    let rules = parse(text).recipes.into_iter().map(|it| Rule {
+        targets: it.name.to_owned(),
+        needs: it.dependencies.join(" "),
+        commands: it.body.into_iter().map(|(line, text)| (line, text.to_owned())).collect(),
+    });
+    rules.collect()
 }
 
 fn parse(text: &str) -> Justfile<'_> {

@@ -56,11 +56,12 @@ struct Included {
     is_exported: bool,
 }
 
-struct Rule {
-    targets: String,
-    needs: String,
+/// A rule as it is written.
+pub(crate) struct Rule {
+    pub targets: String,
+    pub needs: String,
     /// The commands of the recipe, each with its 1-based line number.
-    commands: Vec<(usize, String)>,
+    pub commands: Vec<(usize, String)>,
 }
 
 /// The arguments of a `make` command in another script.
@@ -600,6 +601,13 @@ fn closing(text: &str, open: char, close: char) -> usize {
         }
     }
     text.len()
+}
+
+/// Returns the rules of a Makefile, without those that it includes.
+pub(super) fn rules(text: &str) -> Vec<Rule> {
+    let mut make = Makefile::default();
+    read_into(&mut make, text, 0, &|_| None, &Budget::default());
+    make.rules
 }
 
 fn read(world: &World, path: &str, text: &str, budget: &Budget) -> Makefile {

@@ -74,6 +74,11 @@ pub(super) fn mentions_removal(text: &str) -> bool {
     ["stack rm", "stack remove", "stack down"].iter().any(|it| text.contains(it))
 }
 
+/// Returns the targets of a Makefile or a justfile, with their commands.
+pub(crate) fn recipes(kind: Kind, text: &str) -> Vec<make::Rule> {
+    if kind == Kind::Just { just::rules(text) } else { make::rules(text) }
+}
+
 /// Returns the word with which a shell script or a Makefile is called.
 pub(super) fn command_name(path: &str) -> &str {
     if kind(path) == Some(Kind::Make) { "make" } else { path::name(path) }

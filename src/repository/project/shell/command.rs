@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 /// A simple or compound command.
 #[derive(Clone, Debug)]
-pub(super) enum Command {
+pub(crate) enum Command {
     Simple(Simple),
     /// A pipeline, such as `a | b | c`.
     Pipe(Vec<Command>),
@@ -40,15 +40,15 @@ pub(super) enum Command {
 }
 
 #[derive(Clone, Debug, Default)]
-pub(super) struct Simple {
-    pub(super) at: usize,
+pub(crate) struct Simple {
+    pub(crate) at: usize,
     /// The unexpanded words, starting with any assignments.
-    pub(super) words: Vec<String>,
-    pub(super) redirects: Vec<Redirect>,
+    pub(crate) words: Vec<String>,
+    pub(crate) redirects: Vec<Redirect>,
 }
 
 #[derive(Clone, Debug)]
-pub(super) enum Redirect {
+pub(crate) enum Redirect {
     From(String),
     To(String),
     Append(String),

@@ -39,3 +39,10 @@ pub(super) use relevant::used;
 pub(super) use run::Runner;
 pub(super) use state::{Output, Source, State};
 pub(super) use trail::Trail;
+
+/// The parser, for those who only read a script.
+pub(crate) mod syntax {
+    pub(crate) use super::command::{Command, Redirect, Simple};
+    pub(crate) use super::parse::parse;
+    pub(crate) use super::program::is_assignment;
+}

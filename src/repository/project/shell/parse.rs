@@ -7,7 +7,7 @@ use crate::repository::project::shell::command::{Command, Redirect, Simple, fill
 pub(super) const DEPTH: usize = 60;
 
 /// Parses a script. Also returns the offset of the first word that had to be skipped.
-pub(super) fn parse(text: &str) -> (Vec<Command>, Option<usize>) {
+pub(crate) fn parse(text: &str) -> (Vec<Command>, Option<usize>) {
     let mut skipped = None;
     let mut parser = Parser { text, at: 0, depth: 0, pending_here: Vec::new(), here: Vec::new() };
     let mut commands = Vec::new();

@@ -310,7 +310,8 @@ fn is_script(word: &str) -> bool {
     word.contains(' ') && (word.contains("docker") || word.contains("envsubst"))
 }
 
-fn is_assignment(word: &str) -> bool {
+/// Whether an unexpanded word assigns a variable.
+pub(crate) fn is_assignment(word: &str) -> bool {
     let Some((name, _)) = word.split_once('=') else { return false };
     let name = name.trim_end_matches('+').split('[').next().unwrap_or_default();
     is_name(name)

@@ -1,0 +1,66 @@
+//! The variables and the paths in the text of a statement.
+
+use std::sync::LazyLock;
+
+use regex::Regex;
+
+fn is_in_name(character: char) -> bool {
+    character.is_ascii_alphanumeric() || character == '_'
+}
+
+/// Returns the names in a text, each with its offset.
+pub(super) fn words(text: &str) -> impl Iterator<Item = (usize, &str)> {
+    let all = text.split(|it| !is_in_name(it) && it != '-');
+    let all = all.map(|it| it.trim_matches('-')).filter(|it| !it.is_empty());
+    all.map(move |it| (it.as_ptr().addr() - text.as_ptr().addr(), it))
+}
+
+/// Returns the names that a value is built from: `A` for `$A`, `$(A)` and `${{ matrix.A }}`, `1` for `$1`,
+/// `f()` for `$(f x)`, and `steps.a` for an output of that step.
+pub(super) fn references(text: &str) -> Vec<String> {
+    let mut found = Vec::new();
+    for after in text.split('$').skip(1) {
+        let inner = after.strip_prefix(['{', '(']).unwrap_or(after);
+        let (name, rest) =
+            inner.split_at(inner.find(|it| !is_in_name(it) && it != '.').unwrap_or(inner.len()));
+        found.extend(after.starts_with('(').then(|| format!("{name}()")));
+        if !after.starts_with('(') || rest.starts_with(')') {
+            let keys = name.split('.').take(if after.starts_with('{') { 3 } else { 1 });
+            found.extend(keys.last().map(str::to_owned));
+        }
+    }
+    let expressions = text.split("{{").skip(1).filter_map(|it| it.split_once("}}"));
+    let paths = expressions
+        .flat_map(|(inner, _)| inner.split(|it| !is_in_name(it) && !"-.'(".contains(it)));
+    for path in paths.filter_map(|it| it.rsplit('(').next()) {
+        match path.split('.').collect::<Vec<_>>()[..] {
+            _ if path.starts_with('\'') || !path.contains(char::is_alphabetic) => {}
+            // These contexts of GitHub are not in the repository.
+            ["secrets" | "vars" | "github", ..] if !path.contains("inputs.") => {}
+            ["steps", id, .., name] => found.extend([format!("steps.{id}"), name.to_owned()]),
+            [name, "stdout"] | [.., name] => found.push(name.to_owned()),
+            [] => {}
+        }
+    }
+    // An alias of YAML.
+    found.extend(text.split(": *").skip(1).filter_map(|it| Some(words(it).next()?.1.to_owned())));
+    found.retain(|it| !it.is_empty() && it != "0" && !it.starts_with("GITHUB_"));
+    found
+}
+
+/// Returns the words of a text that can be paths, with `*` for each variable. A default that can be a path stays.
+pub(super) fn paths(text: &str) -> Vec<String> {
+    static VARIABLE: LazyLock<Option<Regex>> = LazyLock::new(|| {
+        Regex::new(r"\$?\{\{[^{}(]*\}\}|\$\{[^{}.]*\}|(?-u:\{\w+\}|\$\(\w+\)|\$\w+)").ok()
+    });
+    let plain =
+        VARIABLE.as_ref().map_or(text.into(), |it| it.replace_all(text, "*")).replace('"', "");
+    let words =
+        plain.split(|it: char| !it.is_alphanumeric() && !"_./*-".contains(it)).map(|word| {
+            ["-", "*/", "./", "../"].iter().fold(word, |rest, it| rest.trim_start_matches(it))
+        });
+    words
+        .filter(|it| (2..200).contains(&it.len()) && !it.contains("**"))
+        .map(str::to_owned)
+        .collect()
+}

@@ -1,0 +1,109 @@
+//! Finds the lines that give a value to a name, in a file of any language.
+
+use crate::deploy::reach::names::words;
+use crate::deploy::reach::outline::{Outline, Scope};
+use crate::deployers::shell_file::quote;
+
+/// The most lines of one value.
+const MAX_LINES: usize = 200;
+
+/// The number of values in one line that extend to its end. Later ones are cut short.
+const MAX_WHOLE: usize = 32;
+
+impl Outline {
+    /// Adds a text for which there is no parser. In a script, each line may also be a command.
+    pub(super) fn lines(&mut self, text: &str, scope: &Scope) {
+        self.settings(text, scope);
+        if self.is_script {
+            text.replace("\\\n", " ").lines().for_each(|it| self.script(it, scope));
+        }
+    }
+
+    /// Adds each value with the lines that continue it, under the conditions that its indentation shows.
+    pub(super) fn settings(&mut self, text: &str, scope: &Scope) {
+        let lines: Vec<_> = text.lines().map(without_comment).filter(|it| !it.is_empty()).collect();
+        let mut conditions: Vec<(usize, Scope)> = Vec::new();
+        for (index, line) in lines.iter().enumerate() {
+            let depth = indentation(line);
+            conditions.retain(|(outer, _)| *outer < depth);
+            let scope = conditions.last().map_or(scope, |(_, scope)| scope);
+            for (count, (name, value)) in assignments(line).enumerate() {
+                let following = if count < 2 { &lines[index + 1..] } else { &[] };
+                self.value(name, continued(value, depth, following), scope);
+            }
+            if ["if ", "ifeq", "ifneq", "elif", "else", "case "]
+                .iter()
+                .any(|it| line[depth..].starts_with(it))
+            {
+                conditions.push((depth, scope.under(&line[depth..])));
+            }
+        }
+    }
+
+    /// Adds the values in one word of a command.
+    pub(super) fn assignments(&mut self, word: &str, scope: &Scope) {
+        if word.contains(['=', ':']) {
+            assignments(word).for_each(|(name, value)| self.value(name, value.to_owned(), scope));
+        }
+    }
+}
+
+/// Returns each name that a line sets, as in `NAME=1`, `NAME ?= 1`, `"NAME": 1` or `name: NAME`, with the text after it.
+fn assignments(line: &str) -> impl Iterator<Item = (&str, &str)> {
+    let found = words(line).filter_map(|(at, name)| {
+        let (before, after) = (&line[..at], &line[at + name.len()..]);
+        let lead = before.trim_end_matches([' ', '\t', '-', '"', '\'']);
+        let sign = after.trim_start_matches(['"', '\'', ']', ' ']);
+        let is_named =
+            ["name:", "key:", "name =", "variable", ": &"].iter().any(|it| lead.ends_with(it));
+        let is_reference =
+            before.ends_with(['$', '^']) || before.ends_with("${") && !sign.starts_with(":=");
+        let is_set = sign.trim_start_matches(['?', '+', '!', ':']).starts_with('=')
+            && !sign.starts_with("==")
+            || sign.starts_with(':') && (lead.is_empty() || lead.ends_with(['{', ',', '[']))
+            || before.ends_with(['"', '\'']) && sign.starts_with(',');
+        ((is_set || is_named) && !is_reference).then_some((name, after))
+    });
+    found.enumerate().map(|(count, (name, value))| {
+        let end = value.char_indices().nth(64).filter(|_| count >= MAX_WHOLE);
+        (name, end.map_or(value, |(at, _)| &value[..at]))
+    })
+}
+
+/// Returns a value with those of the `following` lines that belong to it. `depth` is the indentation of its line.
+fn continued(value: &str, depth: usize, following: &[&str]) -> String {
+    let mut text = value.to_owned();
+    let mut is_open = ["=\"", "='", "=$("].iter().any(|it| value.starts_with(it));
+    for line in following.iter().take(MAX_LINES) {
+        is_open = is_open && text.len() < 8192 && quote::word(&format!("{text} ")) > text.len();
+        let (own, line) = (indentation(line), line.trim_start());
+        let is_item =
+            own == depth && (line.starts_with("- ") && value == ":" || line.starts_with("value"));
+        if !(is_open || is_item || own > depth || text.ends_with('\\')) {
+            break;
+        }
+        if !line.starts_with("description") {
+            text.extend(["\n", line]);
+        }
+    }
+    text
+}
+
+fn indentation(line: &str) -> usize {
+    line.len() - line.trim_ascii_start().len()
+}
+
+/// Returns a line without its comment and the white space at its end.
+pub(in crate::deploy::reach) fn without_comment(line: &str) -> &str {
+    let (mut quote, mut previous) = (None, b' ');
+    for (at, byte) in line.bytes().enumerate() {
+        match (quote, byte) {
+            (None, b'#') if previous.is_ascii_whitespace() => return line[..at].trim_end(),
+            (None, b'"' | b'\'') => quote = Some(byte),
+            (Some(open), _) if open == byte => quote = None,
+            _ => {}
+        }
+        previous = byte;
+    }
+    line.trim_end()
+}

@@ -1,0 +1,208 @@
+//! What a file sets and runs, as one flat list. Scripts are read with the parsers of discovery.
+
+mod lines;
+mod shell;
+mod yaml;
+
+use std::hash::{BuildHasher, Hash};
+use std::sync::{Arc, OnceLock};
+
+use rustc_hash::{FxBuildHasher, FxHashMap};
+
+pub(super) use lines::without_comment;
+
+use crate::deploy::reach::names::paths;
+use crate::repository::project::kind::{Kind, kind};
+use crate::repository::project::{path, recipes};
+
+/// The most bytes in the statements of a script. One that grows beyond them is read line by line.
+const MAX_SIZE: usize = 8 << 20;
+
+/// Where a statement stands.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Scope {
+    /// The name of its job or target, or `None` if it applies to all.
+    pub part: Option<Arc<str>>,
+    pub function: Option<Arc<str>>,
+    /// A hash of the conditions around it.
+    pub conditions: u64,
+    /// The pipes and redirections of the block around it.
+    redirections: String,
+    /// Whether its output becomes variables.
+    is_exported: bool,
+    /// The number of strings around it, such as the argument of `ssh`.
+    depth: usize,
+}
+
+impl Scope {
+    fn under(&self, condition: impl Hash) -> Self {
+        Self { conditions: FxBuildHasher.hash_one((self.conditions, condition)), ..self.clone() }
+    }
+}
+
+/// What a statement does with the files that it names.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Effect {
+    /// It is the value of a variable.
+    Value,
+    Reads,
+    /// Their content becomes variables.
+    Loads,
+    /// A program gets them that is not known only to read.
+    Unknown,
+    /// Such a program also provides variables: its output is exported, or it starts Docker.
+    Provides,
+}
+
+/// A pipeline of commands, or a value.
+#[derive(Debug)]
+pub(super) struct Statement {
+    pub scope: Scope,
+    pub effect: Effect,
+    pub text: String,
+    /// Its words that can be paths.
+    pub paths: Vec<String>,
+    pub named: OnceLock<Named>,
+}
+
+/// What the paths of a statement refer to.
+#[derive(Debug, Default)]
+pub(super) struct Named {
+    /// The files of the repository, other than those of stacks.
+    pub files: Vec<String>,
+    /// The paths, as they are written, that end in the name of a stack file.
+    pub stacks: Vec<String>,
+    /// The changed files in the directories that an unknown program gets.
+    pub below: Vec<String>,
+}
+
+/// A job or a target.
+#[derive(Debug)]
+pub(super) struct Part {
+    pub name: Arc<str>,
+    /// Starts at 1.
+    pub line: usize,
+    /// A text that names the other parts that it uses.
+    pub needs: String,
+}
+
+/// The statements of one version of a file.
+#[derive(Debug, Default)]
+pub(super) struct Outline {
+    pub statements: Vec<Statement>,
+    pub parts: Vec<Part>,
+    /// The indexes of the statements that set each variable. Those of a function are under `NAME()`.
+    pub values: FxHashMap<String, Vec<usize>>,
+    /// The indexes of the commands that have each name of a file or a program.
+    pub commands: FxHashMap<String, Vec<usize>>,
+    is_script: bool,
+    size: usize,
+}
+
+impl Outline {
+    pub(super) fn of(file: &str, text: &str, is_script: bool) -> Self {
+        let mut outline = Self { is_script, ..Self::default() };
+        let is_posix = !matches!(file.rsplit('.').next(), Some("ps1" | "bat" | "cmd"));
+        match kind(file) {
+            Some(Kind::Shell) if is_script && is_posix => outline.script(text, &Scope::default()),
+            Some(Kind::Yaml) if is_script => outline.pipeline(file, text),
+            Some(kind @ (Kind::Make | Kind::Just)) => outline.targets(kind, text),
+            _ => outline.lines(text, &Scope::default()),
+        }
+        if outline.is_full() {
+            outline = Self::default();
+            outline.lines(text, &Scope::default());
+        }
+        outline
+    }
+
+    /// Returns the statements with these indexes.
+    pub(super) fn at<'a>(
+        &'a self,
+        indexes: Option<&'a Vec<usize>>,
+    ) -> impl Iterator<Item = &'a Statement> {
+        indexes.into_iter().flatten().map(|it| &self.statements[*it])
+    }
+
+    fn is_full(&self) -> bool {
+        self.is_script && self.size > MAX_SIZE
+    }
+
+    /// Adds a Makefile or a justfile.
+    fn targets(&mut self, kind: Kind, text: &str) {
+        let mut others: Vec<_> = text.lines().collect();
+        let mut scopes = FxHashMap::default();
+        for recipe in recipes(kind, text) {
+            let (mut script, mut needs) = (String::new(), recipe.needs.clone());
+            for (line, command) in &recipe.commands {
+                others
+                    .iter_mut()
+                    .skip(line - 1)
+                    .take(command.lines().count())
+                    .for_each(|it| *it = "");
+                script.extend([command.trim_start().trim_start_matches(['@', '-', '+']), "\n"]);
+                if command.contains("MAKE") {
+                    needs.extend([" ", command]);
+                }
+            }
+            let mut scope = Scope::default();
+            // A pattern can stand for any target.
+            if !recipe.targets.contains(['%', '$']) {
+                let line = recipe.commands.first().map_or(usize::MAX, |(line, _)| *line);
+                scope = self.part(&recipe.targets, line, needs);
+            }
+            let target = recipe.targets.split(' ').next().unwrap_or_default();
+            self.command(format!("{} > {}", recipe.needs, recipe.targets), Effect::Reads, &scope);
+            if kind == Kind::Make && target.len() < 256 {
+                script = script.replace("$@", target).replace("$$", "$");
+            }
+            self.script(&yaml::with_uniform_expressions(&script), &scope);
+            scopes.insert(target.to_owned(), scope);
+        }
+        // The line of a target can set variables for it alone.
+        for line in others.iter_mut().filter(|it| it.contains(':')) {
+            if let Some((name, rest)) = line.split_once([':', ' '])
+                && let Some(scope) = scopes.get(name)
+                && !rest.trim_start_matches([' ', ':', '?']).starts_with('=')
+            {
+                self.assignments(&rest.replace(" $", " "), scope);
+                *line = "";
+            }
+        }
+        self.lines(&others.join("\n"), &Scope::default());
+    }
+
+    /// Adds a job or a target, and returns its scope.
+    fn part(&mut self, name: &str, line: usize, needs: String) -> Scope {
+        let name: Arc<str> = name.trim().into();
+        self.parts.push(Part { name: Arc::clone(&name), line, needs });
+        Scope { part: Some(name), ..Scope::default() }
+    }
+
+    fn value(&mut self, name: &str, text: String, scope: &Scope) {
+        let runs = text.starts_with('=') && (text.contains("$(") || text.contains('`'));
+        let paths = if self.is_script || runs { paths(&text) } else { Vec::new() };
+        self.values.entry(name.to_owned()).or_default().push(self.statements.len());
+        self.push(text, paths, Effect::Value, scope);
+    }
+
+    fn command(&mut self, text: String, effect: Effect, scope: &Scope) {
+        let is_message = text.starts_with("echo ") && !text.contains(['>', '|', '=', '(']);
+        let paths = if is_message { Vec::new() } else { paths(&text) };
+        let index = self.statements.len();
+        for word in &paths {
+            self.commands.entry(path::name(word).to_owned()).or_default().push(index);
+        }
+        if let Some(function) = &scope.function {
+            self.values.entry(format!("{function}()")).or_default().push(index);
+        }
+        // Only values depend on their conditions. A step can be moved into one without changing its result.
+        self.push(text, paths, effect, &Scope { conditions: 0, ..scope.clone() });
+    }
+
+    fn push(&mut self, text: String, paths: Vec<String>, effect: Effect, scope: &Scope) {
+        self.size += text.len() + size_of::<Statement>();
+        let (scope, named) = (scope.clone(), OnceLock::new());
+        self.statements.push(Statement { scope, effect, text, paths, named });
+    }
+}

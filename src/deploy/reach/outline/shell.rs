@@ -1,0 +1,184 @@
+//! Flattens the syntax tree of a shell script.
+
+use std::slice::from_ref;
+
+use crate::deploy::reach::outline::{Effect, Outline, Scope};
+use crate::repository::project::syntax::{Command, Redirect, Simple, is_assignment, parse};
+use crate::repository::project::{only_reads, path};
+
+/// The most scripts within the strings of each other.
+const MAX_DEPTH: usize = 4;
+
+/// The most characters of a block's redirections that each of its commands repeats.
+const MAX_REDIRECTIONS: usize = 256;
+
+/// Commands that turn their arguments into variables.
+const EXPORTING: [&str; 8] =
+    [".", "declare", "env", "eval", "export", "include", "local", "source"];
+
+impl Outline {
+    pub(super) fn script(&mut self, text: &str, scope: &Scope) {
+        if scope.depth < MAX_DEPTH && !self.is_full() {
+            let (commands, _) = parse(text);
+            self.block(&commands, &Scope { depth: scope.depth + 1, ..scope.clone() });
+        }
+    }
+
+    fn block(&mut self, commands: &[Command], scope: &Scope) {
+        let redirected = |text: String| Scope {
+            redirections: text.chars().take(MAX_REDIRECTIONS).collect(),
+            ..scope.clone()
+        };
+        for command in commands {
+            match command {
+                Command::Simple(it) => self.stages(&[it], scope),
+                Command::Pipe(stages) => {
+                    let simple: Vec<_> = stages.iter().filter_map(simple).collect();
+                    self.stages(&simple, scope);
+                    let scope = redirected(format!(" | {}", written(&simple)));
+                    for block in stages.iter().filter(|it| !matches!(it, Command::Simple(_))) {
+                        self.block(from_ref(block), &scope);
+                    }
+                }
+                Command::If { arms, otherwise } => {
+                    let mut scope = scope.clone();
+                    for (head, body) in arms {
+                        let start = self.statements.len();
+                        self.block(head, &scope);
+                        scope = self.statements[start..]
+                            .iter()
+                            .fold(scope, |all, it| all.under(&it.text));
+                        self.block(body, &scope);
+                    }
+                    self.block(otherwise, &scope.under("else"));
+                }
+                Command::Case { word, arms } => {
+                    let scope = scope.under(word);
+                    for (patterns, body) in arms {
+                        self.block(body, &scope.under(patterns));
+                    }
+                }
+                Command::For { name, words, body } => {
+                    self.value(name, words.join(" "), scope);
+                    self.block(body, scope);
+                }
+                Command::While { head, body } => {
+                    self.block(head, scope);
+                    self.block(body, scope);
+                }
+                Command::Group { body, .. } => self.block(body, scope),
+                Command::Function { name, body } => {
+                    self.block(
+                        body,
+                        &Scope { function: Some(name.as_str().into()), ..scope.clone() },
+                    );
+                }
+                Command::Redirected(inner, redirects) => {
+                    self.block(from_ref(inner), &redirected(redirections(redirects)));
+                }
+            }
+        }
+    }
+
+    /// Adds a pipeline, and the values and scripts among its words.
+    fn stages(&mut self, stages: &[&Simple], scope: &Scope) {
+        let (mut effect, mut own) = (Effect::Reads, Vec::new());
+        let text = written(stages) + &scope.redirections;
+        let is_exported = scope.is_exported || text.contains("GITHUB_ENV") && !text.contains('=');
+        for stage in stages {
+            let is_prefix = |it: &&String| {
+                is_assignment(it)
+                    || it.starts_with('-')
+                    || ["sudo", "exec", "time"].contains(&it.as_str())
+            };
+            let words = &stage.words[stage.words.iter().take_while(is_prefix).count()..];
+            let program = words.first().map_or("", |it| path::name(unquoted(it)));
+            effect =
+                effect.max(effect_of(program, words.get(1..).unwrap_or_default(), is_exported));
+            if program == "read" {
+                for name in words.iter().skip(1).take(16) {
+                    self.value(name, format!("({text:.1024})"), scope);
+                }
+            }
+            own.push(self.without_scripts(stage, program, scope));
+        }
+        self.command(written(&own.iter().collect::<Vec<_>>()) + &scope.redirections, effect, scope);
+    }
+
+    /// Adds the values and the scripts in a command. Returns the command without those scripts.
+    fn without_scripts(&mut self, command: &Simple, program: &str, scope: &Scope) -> Simple {
+        let is_shell = |it: &String| ["ssh", "bash", "sh", "eval", "su"].contains(&path::name(it));
+        let has_shell = command.words.iter().any(is_shell);
+        let prints = only_reads(program, &[""]);
+        let is_script =
+            |it: &str| it.contains(' ') && (has_shell || !prints && it.contains("docker "));
+        let (mut rest, mut previous) = (Simple::default(), "");
+        for word in &command.words {
+            let text = unquoted(word);
+            let output = text
+                .strip_prefix(['$', '<'])
+                .and_then(|it| it.strip_prefix('(')?.strip_suffix(')'));
+            if let Some(script) = output.filter(|_| EXPORTING.contains(&program)) {
+                self.script(script, &Scope { is_exported: true, ..scope.clone() });
+            } else if text != word && is_script(text) {
+                self.script(&text.replace("\\$", "$").replace("\\\"", "\""), scope);
+            } else {
+                if previous != "--build-arg" && !word.starts_with("--build-arg") {
+                    self.assignments(text, scope);
+                }
+                rest.words.push(word.clone());
+            }
+            previous = word;
+        }
+        for redirect in &command.redirects {
+            if let Redirect::Here { text, .. } = redirect {
+                if has_shell && is_script(text) || text.contains("docker stack") {
+                    self.script(&text.replace("\\$", "$"), scope);
+                    continue;
+                }
+                self.settings(text, scope);
+            }
+            rest.redirects.push(redirect.clone());
+        }
+        rest
+    }
+}
+
+fn effect_of(program: &str, arguments: &[String], is_exported: bool) -> Effect {
+    let is_unknown = arguments.first().is_some_and(|it| it != "install" && !it.ends_with('='))
+        && !EXPORTING.contains(&program)
+        && !only_reads(program, arguments);
+    let before_docker = arguments.windows(2).position(|it| it == ["docker", "stack"]);
+    let is_wrapper =
+        before_docker.is_some_and(|at| arguments[..at].concat().contains(char::is_alphabetic));
+    let is_filter = matches!(program, "awk" | "envsubst" | "sed" | "xargs");
+    match (is_unknown, is_exported) {
+        (true, _) if !is_filter && (is_exported || is_wrapper) => Effect::Provides,
+        (true, _) => Effect::Unknown,
+        (false, true) => Effect::Loads,
+        (false, false) => Effect::Reads,
+    }
+}
+
+fn simple(command: &Command) -> Option<&Simple> {
+    if let Command::Simple(it) = command { Some(it) } else { None }
+}
+
+fn unquoted(word: &str) -> &str {
+    ['"', '\''].into_iter().find_map(|it| word.strip_prefix(it)?.strip_suffix(it)).unwrap_or(word)
+}
+
+/// Returns a pipeline as text, without its comments and line breaks.
+fn written(stages: &[&Simple]) -> String {
+    let stages = stages.iter().map(|it| it.words.join(" ") + &redirections(&it.redirects));
+    stages.collect::<Vec<_>>().join(" | ")
+}
+
+fn redirections(redirects: &[Redirect]) -> String {
+    let pieces = redirects.iter().flat_map(|it| match it {
+        Redirect::From(text) | Redirect::Here { text, .. } => [" < ", text],
+        Redirect::To(file) | Redirect::Append(file) => [" > ", file],
+        Redirect::Other => ["", ""],
+    });
+    pieces.collect()
+}

@@ -1,0 +1,229 @@
+//! The way to a deploy: the scripts, jobs and targets of its runs, and the files that their commands name.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
+use std::sync::Arc;
+
+use crate::deploy::reach::outline::{Effect, Named, Statement};
+use crate::deploy::reach::purpose::{is_content, is_illustration};
+use crate::deploy::reach::versions::Versions;
+use crate::deploy::reach::{Reach, Unknowns, remembered};
+use crate::repository::project::kind::{Kind, kind};
+use crate::repository::project::{calls, is_match, is_specific, path};
+
+/// The most files that one computed name stands for, besides the changed ones.
+const MAX_MATCHES: usize = 256;
+
+/// A file, and a text that has the names of some of its jobs or targets.
+pub(super) type Call = (String, String);
+
+/// The files on a way, by their paths. Many deploys can share it.
+#[derive(Debug, Default)]
+pub(super) struct Way {
+    pub stations: BTreeMap<String, Station>,
+    /// Whether one of them has changed, or a file in a directory that is named.
+    pub has_change: bool,
+}
+
+/// A file on a way.
+#[derive(Debug, Default)]
+pub(super) struct Station {
+    /// The names of its jobs or targets that are on the way.
+    parts: BTreeSet<Arc<str>>,
+    pub is_start: bool,
+    /// Whether an unknown program gets it, or its content becomes variables.
+    pub is_loaded: bool,
+    /// Whether a script from outside the directory of its stack names it.
+    pub is_shared: bool,
+    is_read: bool,
+}
+
+impl Station {
+    pub(super) fn has(&self, statement: &Statement) -> bool {
+        statement.scope.part.as_ref().is_none_or(|it| self.parts.contains(it))
+    }
+
+    /// Adds the parts that `call` names, and those that they need. Returns the new ones.
+    fn enter(&mut self, versions: &Versions, call: &str) -> BTreeSet<Arc<str>> {
+        let (old, new) = (&versions.outlines()[0].parts, &versions.outline().parts);
+        let (mut added, mut pending) = (BTreeSet::new(), vec![call]);
+        while let Some(call) = pending.pop() {
+            let is_called =
+                |name: &str| name.split(' ').any(|it| call.contains(it) && calls(call, it));
+            let all = versions.outlines().iter().flat_map(|it| &it.parts);
+            let parts: Vec<_> =
+                all.filter(|it| is_called(&it.name) && !self.parts.contains(&it.name)).collect();
+            // A new job may be an old one under another name.
+            if parts.iter().any(|part| old.iter().all(|it| it.name != part.name)) {
+                let removed = old.iter().filter(|part| new.iter().all(|it| it.name != part.name));
+                pending.extend(removed.map(|it| &*it.name));
+            }
+            for part in parts {
+                self.parts.insert(Arc::clone(&part.name));
+                added.insert(Arc::clone(&part.name));
+                pending.push(&part.needs);
+            }
+        }
+        added
+    }
+}
+
+impl Reach {
+    /// Returns where the way to a deploy starts. Without a recognized command, it is wherever a script names the stack file.
+    pub(super) fn starts(&self, unknowns: &Unknowns) -> BTreeSet<Call> {
+        let runs = unknowns.runs.iter().map(|it| it.split_once(' ').unwrap_or((it, "")));
+        let mut starts: BTreeSet<_> =
+            runs.map(|(file, job)| (file.to_owned(), job.to_owned())).collect();
+        if let Some((script, line)) = &unknowns.place {
+            let versions = self.versions(script);
+            let part = versions.outline().parts.iter().rfind(|it| it.line <= *line);
+            starts.insert((script.clone(), part.map(|it| it.name.to_string()).unwrap_or_default()));
+            // A job can be in a file that its pipeline includes.
+            let jobs = unknowns.runs.iter().filter(|it| it.contains("gitlab"));
+            starts.extend(jobs.map(|it| (script.clone(), it.clone())));
+            starts.extend(self.changed_scripts.iter().flat_map(|it| self.calls_of(it, script)));
+        } else if let Some(file) = unknowns.stack_files.last() {
+            let scripts =
+                self.overview.scripts.iter().filter(|(_, it)| it.contains(path::name(file)));
+            let callers = self.changed_scripts.iter().chain(scripts.map(|(script, _)| script));
+            starts.extend(callers.flat_map(|it| self.calls_of(it, file)));
+        }
+        starts
+    }
+
+    /// Returns the parts of a script that name `callee`, except the runs of known deploys.
+    fn calls_of(&self, script: &str, callee: &str) -> Vec<Call> {
+        let (versions, name) = (self.versions(script), path::name(callee));
+        if !versions.is_script
+            || self.runs.contains(script)
+            || !versions.text().contains(name)
+            || is_illustration(script)
+        {
+            return Vec::new();
+        }
+        let is_callee = |word: &String| {
+            Path::new(word).ends_with(callee) && name != path::name(script)
+                || Path::new(path::folder(script)).join(word) == Path::new(callee)
+        };
+        let commands = versions.outline().at(versions.outline().commands.get(name));
+        let calls =
+            commands.filter(|it| !it.text.contains("compose ") && it.paths.iter().any(is_callee));
+        let parts = calls.map(|it| it.scope.part.as_deref().unwrap_or_default());
+        let parts = parts.filter(|it| !self.runs.contains(&format!("{script} {it}")));
+        parts.map(|it| (script.to_owned(), it.to_owned())).collect()
+    }
+
+    /// Follows the names in both versions of the scripts.
+    pub(super) fn way(&self, starts: &BTreeSet<Call>) -> Arc<Way> {
+        remembered(&self.ways, starts, || {
+            let (mut way, mut pending) = (Way::default(), Vec::from_iter(starts.clone()));
+            for (file, _) in starts {
+                way.stations.entry(file.clone()).or_default().is_start = true;
+            }
+            while let Some((file, call)) = pending.pop() {
+                let station = way.stations.entry(file.clone()).or_default();
+                let versions = self.versions(&file);
+                let may_run = |text: &str| text.contains("$(") || text.contains('`');
+                if !versions.is_script
+                    && (kind(&file) == Some(Kind::Yaml) || !may_run(versions.text()))
+                {
+                    continue;
+                }
+                let is_first = !std::mem::replace(&mut station.is_read, true);
+                let parts = station.enter(&versions, &call);
+                let outlines =
+                    if is_first || !parts.is_empty() { versions.outlines() } else { &[] };
+                let is_new = |it: &&Statement| {
+                    it.scope.part.as_ref().map_or(is_first, |it| parts.contains(it))
+                };
+                for statement in outlines.iter().flat_map(|it| &it.statements).filter(is_new) {
+                    let Named { files, below, .. } = self.named(&file, statement);
+                    way.has_change |= !below.is_empty();
+                    for other in files {
+                        let station = way.stations.entry(other.clone()).or_default();
+                        station.is_loaded |= statement.effect >= Effect::Loads;
+                        station.is_shared |= self.stack_folder(other) != self.stack_folder(&file);
+                        if !is_content(other) && kind(other) != Some(Kind::Document) {
+                            pending.push((other.clone(), format!("{:.512}", statement.text)));
+                        }
+                    }
+                }
+            }
+            way.has_change |= way.stations.keys().any(|it| self.changed.contains(it));
+            Arc::new(way)
+        })
+    }
+
+    /// Resolves the paths in a statement of `script`.
+    pub(super) fn named<'s>(&self, script: &str, statement: &'s Statement) -> &'s Named {
+        statement.named.get_or_init(|| {
+            let mut named = Named::default();
+            for word in &statement.paths {
+                if self.stack_names.contains(path::name(word)) && !word.contains('*') {
+                    named.stacks.push(word.clone());
+                }
+                let files = self.files_at(script, word).into_iter();
+                named.files.extend(
+                    files.filter(|it| *it != script && !self.stack_files.contains(*it)).cloned(),
+                );
+            }
+            if statement.effect >= Effect::Unknown {
+                // The words of the deploy command are no directories.
+                for word in statement.paths.iter().skip(1).take_while(|it| *it != "docker") {
+                    for folder in ["", path::folder(script)].map(|it| path::join(it, word) + "/") {
+                        let later = self.changed.range(folder.clone()..);
+                        named.below.extend(later.take_while(|it| it.starts_with(&folder)).cloned());
+                    }
+                }
+            }
+            named
+        })
+    }
+
+    /// Returns the files of either tree that a word of `script` can mean.
+    fn files_at(&self, script: &str, word: &str) -> Vec<&String> {
+        let tail = match word {
+            "make" => "Makefile",
+            "just" => "justfile",
+            "task" => "Taskfile.yml",
+            _ => word,
+        };
+        let name = path::name(tail);
+        let namesakes: Vec<&String> = if !name.contains('*') {
+            self.files_named(name).collect()
+        } else if tail.contains(['.', '/'])
+            && is_specific(tail.trim_end_matches(".json").trim_end_matches(".sh"))
+        {
+            let known = tail.trim_start_matches('/').split('*').max_by_key(|it| it.len());
+            let known = memchr::memmem::Finder::new(known.unwrap_or_default());
+            self.files().filter(|it| known.find(it.as_bytes()).is_some()).collect()
+        } else {
+            Vec::new()
+        };
+        if namesakes.is_empty() {
+            return namesakes;
+        }
+        let mut near =
+            path::ancestors(path::folder(script)).into_iter().map(|it| path::join(&it, tail));
+        if let Some(file) = near.find_map(|near| namesakes.iter().find(|it| ***it == near)) {
+            return vec![file];
+        }
+        let is_unique =
+            namesakes.len() == 1 && (word.contains('.') || !word.contains(char::is_lowercase));
+        if !is_unique && !tail.contains(['/', '*']) {
+            return Vec::new();
+        }
+        // The script may run in any directory, or in a checkout on a server.
+        let pattern = format!("**/{}", tail.trim_start_matches('/'));
+        let fits = |it: &&String| {
+            Path::new(tail).ends_with(it)
+                || Path::new(it).ends_with(tail)
+                || tail.contains('*') && is_match(&pattern, it)
+        };
+        let found = namesakes.into_iter().filter(fits).enumerate();
+        found
+            .filter(|(count, it)| *count < MAX_MATCHES || self.changed.contains(*it))
+            .map(|(_, it)| it)
+            .collect()
+    }
+}
