@@ -64,6 +64,7 @@ pub(crate) struct Reach {
     changed: BTreeSet<String>,
     /// Those of them whose names are those of scripts or pipelines.
     changed_scripts: Vec<String>,
+    changed_with_spaces: Vec<String>,
     /// The files of all stacks, their directories, and the env files, scripts and runs of their deploys.
     stack_files: BTreeSet<String>,
     stack_folders: BTreeSet<String>,
@@ -113,6 +114,7 @@ impl Reach {
             overview,
             stack_names: stack_files.iter().map(|it| path::name(it).to_owned()).collect(),
             changed_scripts: changed.iter().filter(|it| kind(it).is_some()).cloned().collect(),
+            changed_with_spaces: changed.iter().filter(|it| it.contains(' ')).cloned().collect(),
             changed,
             stack_folders: stack_files.iter().map(|it| format!("{}/", path::folder(it))).collect(),
             stack_files,

@@ -26,13 +26,13 @@ enum Need {
     Step(String),
     /// The name of a file that any unknown program may create.
     Product(String),
-    /// The path of a file, if output is redirected to it.
+    /// The path of a file, if a command is seen to write it.
     Output(String),
     /// The name of a script or a function whose arguments become values.
     Arguments(String),
     /// The variables that no statement sets by name.
     Environment,
-    /// What is piped into the deploy command.
+    /// What the deploy command gets in the place of a file.
     Input,
 }
 
@@ -204,8 +204,19 @@ impl<'a> Trace<'a> {
                 is_own()
                     && (statement.effect >= Effect::Unknown || after(&['>', '|']).contains(name))
             }
-            Need::Output(path) => is_own() && paths(after(&['>'])).first() == Some(path),
-            Need::Input => mentions_deploy(after(&['|'])),
+            Need::Output(path) => {
+                let targets = [" > ", " -o ", " --output", " tee "]
+                    .iter()
+                    .filter_map(|it| text.rsplit_once(it));
+                let mut targets = targets.map(|(_, target)| paths(target));
+                let is_copy = ["cp ", "mv ", "ln "].iter().any(|it| text.starts_with(it));
+                is_own()
+                    && (targets.any(|it| it.first() == Some(path))
+                        || is_copy && statement.paths.last() == Some(path))
+            }
+            Need::Input => {
+                mentions_deploy(after(&['|'])) || mentions_deploy(text) && text.contains(" <")
+            }
             Need::Environment => return text.split(" docker stack").next().filter(|_| is_own()),
             Need::Arguments(callee) => {
                 let arguments = text.split_once(callee)?.1.trim_matches([' ', '"', '\'']);
@@ -225,7 +236,8 @@ impl<'a> Trace<'a> {
         stations: &[(Arc<Versions>, &Station)],
     ) {
         let (reach, text) = (self.reach, &statement.text);
-        let runs = ["(", "`", "sh:", "!="].iter().any(|it| text.contains(it));
+        let runs = ["(", "`", "sh:", "!="].iter().any(|it| text.contains(it))
+            || text.strip_prefix(" = ").is_some_and(|it| it.contains(' '));
         let is_value = match need {
             // A variable that the stack does not use itself can be a path, as `FILE` in `TAG=$(cat $FILE)`.
             Need::Variable(name) if runs || !self.unknowns.variables.contains(name) => true,

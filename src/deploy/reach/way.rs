@@ -167,9 +167,16 @@ impl Reach {
                     files.filter(|it| *it != script && !self.stack_files.contains(*it)).cloned(),
                 );
             }
-            if statement.effect >= Effect::Unknown {
+            // The paths of a statement end at spaces.
+            let is_named = |it: &&String| statement.text.contains(path::name(it));
+            named.files.extend(self.changed_with_spaces.iter().filter(is_named).cloned());
+            let is_output = statement.effect == Effect::Value && statement.text.contains("$(");
+            if statement.effect >= Effect::Unknown || is_output {
                 // The words of the deploy command are no directories.
-                for word in statement.paths.iter().skip(1).take_while(|it| *it != "docker") {
+                let words = statement.paths.iter().skip(1).take_while(|it| *it != "docker");
+                for word in words
+                    .filter(|it| !is_output || it.contains('/') && !statement.text.contains("cd "))
+                {
                     for folder in ["", path::folder(script)].map(|it| path::join(it, word) + "/") {
                         let later = self.changed.range(folder.clone()..);
                         named.below.extend(later.take_while(|it| it.starts_with(&folder)).cloned());
@@ -211,7 +218,19 @@ impl Reach {
         let is_unique =
             namesakes.len() == 1 && (word.contains('.') || !word.contains(char::is_lowercase));
         if !is_unique && !tail.contains(['/', '*']) {
-            return Vec::new();
+            // The script can change to the directory first.
+            let versions = self.versions(script);
+            let is_entered = |it: &&String| {
+                let outline = versions.outline();
+                let mut commands = outline.at(outline.commands.get(path::name(path::folder(it))));
+                commands
+                    .any(|it| matches!(it.paths[0].as_str(), "cd" | "pushd") || it.paths.len() == 1)
+            };
+            return namesakes
+                .into_iter()
+                .filter(|it| it.contains('.'))
+                .filter(is_entered)
+                .collect();
         }
         // The script may run in any directory, or in a checkout on a server.
         let pattern = format!("**/{}", tail.trim_start_matches('/'));

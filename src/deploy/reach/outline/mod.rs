@@ -165,7 +165,11 @@ impl Outline {
                 && let Some(scope) = scopes.get(name)
                 && !rest.trim_start_matches([' ', ':', '?']).starts_with('=')
             {
-                self.assignments(&rest.replace(" $", " "), scope);
+                // A dollar sign exports a parameter of just.
+                self.assignments(
+                    &rest.replace('$', if kind == Kind::Just { "" } else { "$" }),
+                    scope,
+                );
                 *line = "";
             }
         }
