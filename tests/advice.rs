@@ -112,24 +112,6 @@ const ANNOUNCEMENTS: &[(&str, &[&str])] = &[
     ("traefik-name-unconfirmed", &["check its name"]),
 ];
 
-/// The warnings that `diff` has for a repair although no help announces them, each with the repaired rules.
-const UNANNOUNCED: &[(&str, &[&str])] = &[
-    // The repository does not show which value the variable had in the last deploy.
-    (
-        "change-effect-unknown",
-        &[
-            "change-effect-unknown",
-            "dotenv-not-loaded",
-            "env-line-misread",
-            "required-variable-missing",
-            "unescaped-dollar",
-            "unset-variable",
-            "variable-not-passed",
-            "variable-type",
-        ],
-    ),
-];
-
 /// Returns the files of a repository that deploys an example, by their names.
 fn tree(case: &Case) -> Vec<(String, String)> {
     let options: String = case.files.iter().map(|(name, _)| format!("-c {name} ")).collect();
@@ -242,10 +224,7 @@ fn a_repair_adds_only_what_its_help_announces() {
                     .flat_map(|(_, words)| *words);
                 if words.any(|it| help.contains(it)) {
                     announced += 1;
-                } else if !UNANNOUNCED
-                    .iter()
-                    .any(|(rule, repaired)| added["rule"] == *rule && repaired.contains(&id))
-                {
+                } else {
                     wrong.push(format!(
                         "{id} ({help}) adds {}: {}",
                         added["rule"],

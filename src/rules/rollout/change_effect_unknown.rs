@@ -48,8 +48,9 @@
 
 use std::collections::BTreeSet;
 
-use swarm_plan_core::plan::diff::{Change, Diff, Outcome, Remark};
+use swarm_plan_core::plan::diff::{Change, Diff, Field, Outcome, Remark};
 use swarm_plan_core::source::Span;
+use swarm_plan_core::stack::Stack;
 
 use crate::rules::files::mention;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
@@ -106,6 +107,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     let open: Vec<_> = diff
         .changes()
         .filter(|it| !it.depends_on.is_empty() && it.outcome == Outcome::Unknown)
+        .filter(|it| !only_settles_values(it, stack))
         .collect();
     if let [first, ..] = open[..]
         && change.lost.is_empty()
@@ -127,6 +129,22 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             .report(first.span.unwrap_or(top), message)
             .help("compare with a manager that shows all objects and tasks");
     }
+}
+
+/// Whether a change only replaces unknown values with known ones, where no old value could make that a harm. The
+/// result is then checked, and the service restarts at worst.
+fn only_settles_values(change: &Change, stack: &Stack) -> bool {
+    let service = stack.services.iter().find(|it| Some(&it.name.value) == change.key.as_ref());
+    let is_harmless = |field: &Field| match field.path.split(['.', '[']).collect::<Vec<_>>()[..] {
+        [_, "ContainerSpec", "Args" | "Command" | "Env" | "Healthcheck", ..] => true,
+        // Another version may not read the data.
+        [_, "ContainerSpec", "Image"] => service.is_some_and(|it| it.volumes.is_empty()),
+        ["Mode", "Replicated", "Replicas"] => field.new.as_ref().is_some_and(|it| it != 0),
+        _ => false,
+    };
+    change.depends_on.is_disjoint(&stack.unknown_variables)
+        && change.fields.iter().filter(|it| it.outcome == Outcome::Unknown).all(is_harmless)
+        && stack.unknown.marks.is_empty()
 }
 
 /// Returns what the swarm has not shown about an object.
