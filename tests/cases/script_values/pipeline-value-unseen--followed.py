@@ -13,6 +13,9 @@ def matrix(rows: str, name: str) -> dict[str, str]:
 
 for files in (
     matrix("{count: [COUNT]}", "count"),
+    matrix("{Count: [COUNT]}", "couNT"),
+    workflow("    uses: ./.github/workflows/called.yml\n    with: {count: 2}\n")
+    | {".github/workflows/called.yml": (CALLED % 2).replace("on:", "on:\n  workflow_dispatch: {inputs: {count: {default: COUNT}}}", 1)},
     matrix("{site: [{name: live, count: COUNT}]}", "site.count"),
     matrix("{site: [live, old], exclude: [{site: old}], include: [{site: live, count: COUNT}]}", "count"),
     workflow("    strategy: {matrix: {n: [COUNT]}}\n    steps:\n      - run: REPLICAS=${{ matrix.n }} " + DEPLOY),

@@ -29,11 +29,17 @@ pub(super) fn flatten(name: &str, node: &Node) -> Values {
             .flat_map(|it| flatten(&format!("{name}.{}", it.key.text), &it.node))
             .collect(),
         None => [(
-            name.to_owned(),
+            spelling(name),
             scalar(node).map_or_else(placeholder::unknown, |it| expressions(&it)),
         )]
         .into(),
     }
+}
+
+/// Returns the name under which a value is kept. The keys of a matrix have any letter case.
+pub(super) fn spelling(name: &str) -> String {
+    let is_of_matrix = name.get(..7).is_some_and(|it| it.eq_ignore_ascii_case("matrix."));
+    if is_of_matrix { name.to_lowercase() } else { name.to_owned() }
 }
 
 /// Returns the first scalar of a node, by which people know a row.

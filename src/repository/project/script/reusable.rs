@@ -99,7 +99,26 @@ pub(super) fn with_inputs(
             }
         }
     }
-    if states.is_empty() { vec![defaults] } else { states }
+    if states.is_empty() {
+        return vec![defaults];
+    }
+    states.extend(by_hand(root, &states[0]));
+    states
+}
+
+/// Returns the state of a manual run, if its defaults differ from the inputs of a `call`.
+fn by_hand(workflow: &Node, call: &State) -> Option<State> {
+    let mut state = None;
+    for input in entries(workflow.get("on")?.get("workflow_dispatch")?.get("inputs")) {
+        let name = format!("inputs.{}", input.key.text);
+        let default = input.node.get("default").and_then(exact).filter(|it| !it.is_empty());
+        if let Some(value) = default.filter(|it| call.literal(&name) != Some(it)) {
+            let state = state.get_or_insert_with(|| call.clone());
+            state.variables.insert(&name, &value);
+            state.set_literal(&name, Some(&value));
+        }
+    }
+    state
 }
 
 /// Returns each job or step of a workflow that uses the path `used`, preceded by the mappings that enclose it.

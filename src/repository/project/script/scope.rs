@@ -324,7 +324,7 @@ pub(super) fn expressions(text: &str) -> String {
         let name = name.trim_start_matches("env.").trim_start_matches('.');
         done.push_str(&match name {
             "github.workspace" | "playbook_dir" | "ROOT_DIR" => path::rooted(""),
-            _ => placeholder::variable(name, None),
+            _ => placeholder::variable(&matrix::spelling(name), None),
         });
         rest = &rest[end + 2..];
     }
