@@ -45,13 +45,18 @@ pub(super) fn find(
     }
     let is_local = !deploy.is_document && deploy.trail.host.is_none();
     let script = world.tree.text(&deploy.path).unwrap_or_default();
-    // With a bare name, a script may be meant to run next to a copy of the file.
-    let is_at_root = source.folders.iter().all(String::is_empty)
-        && matches!(kind(&deploy.path), Some(Kind::Shell | Kind::Make))
+    // Other scripts may be meant to run in any directory.
+    let has_own_directory = match kind(&deploy.path) {
+        Some(Kind::Shell) => !deploy.path.contains('/') || script.contains("dirname"),
+        Some(Kind::Make | Kind::Just) => true,
+        Some(Kind::Yaml) => deploy.path.starts_with(".git") && !script.contains("ssh"),
+        _ => false,
+    };
+    let is_fixed = has_own_directory
         && placeholder::is_known(wanted)
-        && (literal.contains('/') || script.contains("dirname"));
+        && source.folders.iter().all(|it| world.has_folder(it));
     let is_absent =
-        is_local && (is_at_root || world.tree.texts.is_ignored(&world.tree.path(&literal)));
+        is_local && (is_fixed || world.tree.texts.is_ignored(&world.tree.path(&literal)));
     if !is_absent && !world.has_folder(path::folder(&literal)) {
         return found;
     }
@@ -69,7 +74,12 @@ pub(super) fn find(
         let is_near = directory.is_empty() || file.path.starts_with(&format!("{directory}/"));
         let has_whole_path = file.path.ends_with(&format!("/{relative}"));
         let is_literal = literal_paths(source, wanted).contains(&file.path);
-        is_copied || !is_made_here && (is_literal || has_whole_path && (is_near || is_tooling))
+        // An installer can download the file from this repository.
+        let is_downloaded = !own.is_empty()
+            && script.lines().any(|it| downloads(it) && it.contains(&format!("/{}", file.path)));
+        is_copied
+            || is_downloaded
+            || !is_made_here && (is_literal || has_whole_path && (is_near || is_tooling))
     });
     found
 }

@@ -89,6 +89,7 @@ use rustc_hash::FxHashSet;
 
 use crate::analysis::not_checked::GivenUp;
 use crate::deployers::{SourceCode, Tool};
+use crate::repository::disk::walk::link_target;
 use crate::repository::project::facts::Discovered;
 use crate::repository::project::heuristics::RepositoryContext;
 use crate::repository::project::kind::Kind;
@@ -321,7 +322,10 @@ fn guess_stacks(
     missing_bases: &MissingBases,
     without_services: Vec<LeftOut>,
 ) -> (Vec<Deployment>, Vec<LeftOut>) {
-    let deployed: FxHashSet<&String> = deployed.iter().flat_map(|it| &it.stack.files).collect();
+    let mut deployed: FxHashSet<&String> = deployed.iter().flat_map(|it| &it.stack.files).collect();
+    let links = deployed.iter().filter(|it| !world.tree.has(it));
+    let targets: Vec<_> = links.filter_map(|it| link_target(&world.tree.root, it)).collect();
+    deployed.extend(&targets);
     let undeployed = || world.stack_files.iter().filter(|(path, _)| !deployed.contains(path));
 
     let candidates = undeployed()

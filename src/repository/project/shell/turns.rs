@@ -43,10 +43,7 @@ impl Runner<'_, '_> {
             for it in &mut states {
                 it.set(name, value);
             }
-            // The arguments of a script are no list: its user can pass any name.
-            let is_unread = placeholder::settled(path::name(value)).is_none()
-                && !has_glob(value)
-                && *value != placeholder::variable("@", None);
+            let is_unread = placeholder::settled(path::name(value)).is_none() && !has_glob(value);
             self.facts.unread_loops += usize::from(is_unread);
             states = self.list(states, body);
             self.facts.unread_loops -= usize::from(is_unread);
