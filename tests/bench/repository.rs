@@ -42,6 +42,8 @@ enum Shape {
     Conflicts,
     /// The stacks are deployed by hand, and a script raises the versions in all files.
     Updater,
+    /// An unknown program gets each stack with its settings, and those of the first have changed too.
+    Rendered,
 }
 
 const STACK: &str = "services:
@@ -72,6 +74,11 @@ secrets: {db: {external: true, name: NAME_db}}
 const DEPLOY: &str =
     "for name in app*; do docker stack deploy -c \"$name/stack.yml\" \"$name\"; done\n";
 const UPDATER: &str = "for file in */stack.yml; do sed -i \"s|:$1|:$2|\" \"$file\"; done\n";
+const RENDERER: &str = "for name in app*; do
+    mold $name/sizes.txt $name/stack.yml
+    docker stack deploy -c $name/stack.yml $name
+done
+";
 
 /// Commits stacks of 3 services, and then edits the first.
 fn repository_with_one_edit(shape: Shape, stacks: usize) -> TempDir {
@@ -86,9 +93,19 @@ fn repository_with_one_edit(shape: Shape, stacks: usize) -> TempDir {
             .replace("NODE", &format!("n{}", stack % nodes))
             .replace("PORTS", if shape == Shape::Conflicts { "'8080:8000'" } else { "" });
         put(&format!("app{stack}/stack.yml"), &text);
+        if shape == Shape::Rendered {
+            put(&format!("app{stack}/sizes.txt"), tag);
+        }
     };
     (0..stacks).for_each(|it| write(it, "1.0"));
-    put("run.sh", if shape == Shape::Updater { UPDATER } else { DEPLOY });
+    put(
+        "run.sh",
+        match shape {
+            Shape::Updater => UPDATER,
+            Shape::Rendered => RENDERER,
+            Shape::Swarm | Shape::Conflicts => DEPLOY,
+        },
+    );
     if shape == Shape::Swarm {
         let mut text = "networks: {proxy: {subnet: 10.200.0.0/16}}\nnodes:\n".to_owned();
         for node in 0..nodes {
@@ -118,13 +135,15 @@ fn bench_command(bencher: Bencher, Repository(shape, stacks): Repository, words:
 #[derive(Clone, Copy, Debug)]
 struct Repository(Shape, usize);
 
-const REPOSITORIES: [Repository; 6] = [
+const REPOSITORIES: [Repository; 8] = [
     Repository(Shape::Swarm, 200),
     Repository(Shape::Swarm, 1000),
     Repository(Shape::Conflicts, 200),
     Repository(Shape::Conflicts, 1000),
     Repository(Shape::Updater, 200),
     Repository(Shape::Updater, 1000),
+    Repository(Shape::Rendered, 200),
+    Repository(Shape::Rendered, 1000),
 ];
 
 #[divan::bench(args = REPOSITORIES, sample_count = 5, sample_size = 1)]

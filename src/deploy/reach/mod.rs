@@ -173,7 +173,7 @@ impl Reach {
             .collect();
         Unknowns {
             place: Some((gap.script.clone(), gap.line)),
-            runs: [gap.run.clone()].into(),
+            runs: gap.runs.clone(),
             stack_files: gap.reads.iter().cloned().collect(),
             variables: texts.iter().flat_map(|it| references(it)).collect(),
             products: gap.products.clone(),

@@ -64,3 +64,8 @@ pub(super) fn paths(text: &str) -> Vec<String> {
         .map(str::to_owned)
         .collect()
 }
+
+/// Whether the name of a variable identifies it in any file. A plain word such as `version` is a key of many.
+pub(super) fn is_telling(name: &str) -> bool {
+    name.contains('_') || !name.contains(char::is_lowercase)
+}

@@ -44,6 +44,7 @@ pub(super) fn is_script(file: &str, text: &str) -> bool {
         Some(Kind::Yaml) => {
             !text.contains("services:\n") && KEYS.iter().any(|it| text.contains(it))
                 || file.starts_with(".git")
+                || file.contains("roles/") && file.contains("/tasks/")
         }
         Some(Kind::Code) => !matches!(file.rsplit('.').next(), Some("toml" | "json" | "xml")),
         Some(Kind::Terraform | Kind::Document | Kind::Data) | None => false,

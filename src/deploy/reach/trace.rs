@@ -7,11 +7,11 @@ use std::sync::Arc;
 use indexmap::IndexSet;
 use rustc_hash::FxBuildHasher;
 
-use crate::deploy::reach::names::{paths, references, words};
+use crate::deploy::reach::names::{is_telling, paths, references, words};
 use crate::deploy::reach::outline::{Effect, Outline, Statement};
 use crate::deploy::reach::purpose::{is_content, is_illustration};
 use crate::deploy::reach::versions::Versions;
-use crate::deploy::reach::way::Station;
+use crate::deploy::reach::way::{Station, Way};
 use crate::deploy::reach::{Reach, Unknowns};
 use crate::repository::project::kind::{Kind, kind};
 use crate::repository::project::{EnvironmentSet, mentions_deploy, path};
@@ -55,12 +55,22 @@ pub(super) fn reaching_files(reach: &Reach, unknowns: &Unknowns) -> BTreeSet<Str
     let (needs, inherited, setters, found) = Default::default();
     let mut trace = Trace { reach, unknowns, needs, inherited, setters, found };
     let others: Vec<_> = reach.settings().iter().filter(|it| trace.may_set_variables(it)).collect();
-    if others.is_empty() && !ways.iter().any(|it| it.has_change) {
+    let own = unknowns.placeholders.iter().flat_map(|it| references(it));
+    let own: BTreeSet<_> = own.chain(unknowns.variables.clone()).collect();
+    let has_change = |way: &Arc<Way>| {
+        way.has_changed_directory
+            || way.changed.iter().any(|it| !trace.is_foreign(it, &way.stations[it]))
+            || !others.is_empty() && way.uses_changed_name(reach)
+    };
+    // Most changes come nowhere near most deploys.
+    if !ways.iter().any(has_change) && others.iter().all(|it| it.changed_names().is_disjoint(&own))
+    {
         return trace.found;
     }
     let stations = ways.iter().flat_map(|it| &it.stations);
-    let stations = stations.filter(|(file, it)| it.is_start || !trace.is_foreign(file, it));
+    let stations = stations.filter(|(file, it)| !trace.is_foreign(file, it));
     let stations: Vec<_> = stations.map(|(file, it)| (reach.versions(file), it)).collect();
+    trace.needs.extend(own.into_iter().map(Need::Variable));
     trace.follow_all(&stations);
     for (file, station) in stations.iter().filter(|(file, _)| file.differ()) {
         if trace.names_other_setters(file, station) || trace.may_be_loaded(file, station) {
@@ -78,6 +88,9 @@ pub(super) fn reaching_files(reach: &Reach, unknowns: &Unknowns) -> BTreeSet<Str
 impl<'a> Trace<'a> {
     /// Whether a file on the way serves other stacks, or none.
     fn is_foreign(&self, file: &str, station: &Station) -> bool {
+        if station.is_start {
+            return false;
+        }
         let (reach, name) = (self.reach, path::name(file));
         // A loop names the file of each stack, of which only its own matters.
         let has_own = || {
@@ -112,8 +125,6 @@ impl<'a> Trace<'a> {
     /// Looks for each need in all files, and then for what the statements that were found need in turn.
     fn follow_all(&mut self, stations: &'a [(Arc<Versions>, &Station)]) {
         let Unknowns { variables, placeholders, steps, products, lacks_source, .. } = self.unknowns;
-        let own = placeholders.iter().flat_map(|it| references(it)).chain(variables.clone());
-        self.needs.extend(own.map(Need::Variable));
         let own = self.needs.len();
         self.needs.extend(placeholders.iter().cloned().map(Need::Mark));
         self.needs.extend(steps.iter().map(|it| Need::Step(path::name(it).to_owned())));
@@ -129,9 +140,8 @@ impl<'a> Trace<'a> {
             for (file, station) in &readable {
                 is_set |= self.follow(&need, file, station, stations);
             }
-            // A plain word such as `version` is a key of many files.
             if let (Need::Variable(name), false) = (need, is_set)
-                && (next < own || name.contains('_') || !name.contains(char::is_lowercase))
+                && (next < own || is_telling(&name))
             {
                 self.needs.extend(variables.contains(&name).then_some(Need::Environment));
                 self.inherited.insert(name);

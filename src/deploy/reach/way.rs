@@ -2,14 +2,17 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
+use rustc_hash::FxHashSet;
+
+use crate::deploy::reach::names::{is_telling, references};
 use crate::deploy::reach::outline::{Effect, Named, Statement};
 use crate::deploy::reach::purpose::{is_content, is_illustration};
 use crate::deploy::reach::versions::Versions;
 use crate::deploy::reach::{Reach, Unknowns, remembered};
 use crate::repository::project::kind::{Kind, kind};
-use crate::repository::project::{calls, is_match, is_specific, path};
+use crate::repository::project::{is_match, is_specific, path};
 
 /// The most files that one computed name stands for, besides the changed ones.
 const MAX_MATCHES: usize = 256;
@@ -21,8 +24,24 @@ pub(super) type Call = (String, String);
 #[derive(Debug, Default)]
 pub(super) struct Way {
     pub stations: BTreeMap<String, Station>,
-    /// Whether one of them has changed, or a file in a directory that is named.
-    pub has_change: bool,
+    /// Those of them that have changed.
+    pub changed: Vec<String>,
+    /// Whether a file has changed in a directory that is named.
+    pub has_changed_directory: bool,
+    uses_changed_name: OnceLock<bool>,
+}
+
+impl Way {
+    /// Whether one of its files refers to a variable that a changed line of the [`Reach::settings`] sets.
+    pub(super) fn uses_changed_name(&self, reach: &Reach) -> bool {
+        *self.uses_changed_name.get_or_init(|| {
+            let files = self.stations.keys().filter(|it| !is_content(it));
+            let mut names = files
+                .flat_map(|it| references(reach.versions(it).text()))
+                .filter(|it| is_telling(it));
+            names.any(|name| reach.settings().iter().any(|it| it.changed_names().contains(&name)))
+        })
+    }
 }
 
 /// A file on a way.
@@ -47,9 +66,16 @@ impl Station {
     fn enter(&mut self, versions: &Versions, call: &str) -> BTreeSet<Arc<str>> {
         let (old, new) = (&versions.outlines()[0].parts, &versions.outline().parts);
         let (mut added, mut pending) = (BTreeSet::new(), vec![call]);
-        while let Some(call) = pending.pop() {
-            let is_called =
-                |name: &str| name.split(' ').any(|it| call.contains(it) && calls(call, it));
+        while let Some(call) = pending.pop()
+            && !new.is_empty()
+        {
+            let mut words: FxHashSet<_> = call.split([' ', '\t', '\n', '"', '\'']).collect();
+            words.extend(call.split(|it: char| !it.is_alphanumeric() && it != '_' && it != '-'));
+            words.remove("");
+            let is_called = |name: &str| {
+                words.contains(name)
+                    || name.contains(' ') && name.split(' ').any(|it| words.contains(it))
+            };
             let all = versions.outlines().iter().flat_map(|it| &it.parts);
             let parts: Vec<_> =
                 all.filter(|it| is_called(&it.name) && !self.parts.contains(&it.name)).collect();
@@ -138,7 +164,7 @@ impl Reach {
                 };
                 for statement in outlines.iter().flat_map(|it| &it.statements).filter(is_new) {
                     let Named { files, below, .. } = self.named(&file, statement);
-                    way.has_change |= !below.is_empty();
+                    way.has_changed_directory |= !below.is_empty();
                     for other in files {
                         let station = way.stations.entry(other.clone()).or_default();
                         station.is_loaded |= statement.effect >= Effect::Loads;
@@ -149,7 +175,8 @@ impl Reach {
                     }
                 }
             }
-            way.has_change |= way.stations.keys().any(|it| self.changed.contains(it));
+            way.changed =
+                way.stations.keys().filter(|it| self.changed.contains(*it)).cloned().collect();
             Arc::new(way)
         })
     }

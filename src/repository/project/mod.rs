@@ -131,7 +131,8 @@ fn discover(tree: &Tree) -> Discovery {
 
     let facts = interpret_scripts(&world, &scripts, &possible_callers);
 
-    let (commands, missing_bases, mut given_up, gaps) = resolve_deploys(&world, &facts);
+    let steps = steps::UnreadSteps::of(&world, &facts);
+    let (commands, missing_bases, mut given_up, gaps) = resolve_deploys(&world, &facts, &steps);
     given_up.extend(facts.given_up.iter().cloned());
 
     let all_scripts: Vec<&Script> = scripts.iter().chain(&possible_callers).collect();
@@ -147,7 +148,7 @@ fn discover(tree: &Tree) -> Discovery {
         guessed.into_iter().map(|it| with_comment(world, it)).collect()
     });
 
-    steps::add_to_guesses(&world, &facts, &gaps, &mut stacks);
+    steps.add_to_guesses(&gaps, &mut stacks);
     left_out.extend(heuristics::take_refuted(&world, &context, &mut stacks));
     left_out.sort_by(|a, b| a.path.cmp(&b.path));
     complete_stacks(&world, &facts, &tools, &context, &mut stacks);
@@ -162,7 +163,7 @@ fn discover(tree: &Tree) -> Discovery {
     let scripts =
         scripts.into_iter().chain(possible_callers).filter(|it| it.kind != Kind::Document);
     let scripts = scripts.map(|it| (it.path, it.text)).collect();
-    let gaps = gaps.iter().map(|it| DeployGap::of(&world, &facts, it)).collect();
+    let gaps = DeployGap::of_all(&world, &facts, &gaps);
     let overview = Overview { files: tree.files.clone(), scripts, gaps };
     let absent = absent::find(&world, &facts, &stacks);
     Discovery { stacks, left_out, nodes, given_up, absent, overview }
@@ -235,13 +236,14 @@ type MissingBases = BTreeMap<String, String>;
 fn resolve_deploys<'f>(
     world: &World,
     facts: &'f ScriptFacts,
+    steps: &steps::UnreadSteps,
 ) -> (Vec<Discovered>, MissingBases, Vec<GivenUp>, Vec<&'f DeployCommand>) {
     let mut gaps = Vec::new();
     let (mut stacks, mut missing_bases) = (Vec::new(), MissingBases::new());
     // A command can be reached in several ways.
     let mut is_lost = BTreeMap::new();
     for deploy in &facts.deploys {
-        let resolved = resolve::resolve(world, facts, deploy);
+        let resolved = resolve::resolve(world, facts, steps, deploy);
         let has_files = !resolved.deployments.is_empty()
             || resolved.incomplete.iter().any(|it| !it.0.is_empty());
         *is_lost.entry((&deploy.path, deploy.line)).or_insert(true) &=

@@ -2,7 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::repository::project::script_facts::{DeployCommand, ScriptFacts, Wanted};
+use indexmap::IndexMap;
+use rustc_hash::FxHashSet;
+
+use crate::repository::project::script_facts::{DeployCommand, Made, ScriptFacts, Wanted};
 use crate::repository::project::world::{Among, World, is_specific};
 use crate::repository::project::{path, placeholder};
 
@@ -22,16 +25,35 @@ pub(crate) struct DeployGap {
     pub script: String,
     /// Starts at 1.
     pub line: usize,
-    pub run: String,
+    pub runs: BTreeSet<String>,
     /// The files that it deploys, or from which those are made.
     pub reads: BTreeSet<String>,
     /// The names of those that the repository lacks.
     pub products: BTreeSet<String>,
 }
 
+type MadeByName<'f> = BTreeMap<&'f str, Vec<&'f Made>>;
+
 impl DeployGap {
+    /// Returns one gap for each command and its files, however many runs reach it.
+    pub(super) fn of_all(
+        world: &World,
+        facts: &ScriptFacts,
+        deploys: &[&DeployCommand],
+    ) -> Vec<Self> {
+        let (mut gaps, mut made) = (IndexMap::new(), MadeByName::new());
+        for it in &facts.made {
+            made.entry(path::name(&it.file.path)).or_default().push(it);
+        }
+        for deploy in deploys {
+            let gap = gaps.entry((&deploy.path, deploy.line, &deploy.files));
+            gap.or_insert_with(|| Self::of(world, &made, deploy)).runs.insert(deploy.run.clone());
+        }
+        gaps.into_values().collect()
+    }
+
     /// Follows the files of a command back through the commands that write them.
-    pub(super) fn of(world: &World, facts: &ScriptFacts, deploy: &DeployCommand) -> Self {
+    fn of(world: &World, made: &MadeByName, deploy: &DeployCommand) -> Self {
         let (mut reads, mut products, mut pending) = (BTreeSet::new(), BTreeSet::new(), Vec::new());
         for wanted in &deploy.files {
             match wanted {
@@ -40,10 +62,12 @@ impl DeployGap {
                 Wanted::Exact(file) => reads.extend([file.clone()]),
             }
         }
+        let mut seen = FxHashSet::default();
         while let Some(source) = pending.pop() {
             let written = placeholder::settled(&source.path).unwrap_or(source.path.as_str().into());
             let name = path::name(&written);
-            if is_specific(name) {
+            let is_specific = is_specific(name);
+            if is_specific {
                 reads.extend(
                     world
                         .find(&source.folders, &source.path, Among::Files)
@@ -52,21 +76,16 @@ impl DeployGap {
                 );
             }
             if products.insert(name.to_owned()) {
-                let made = facts
-                    .made
-                    .iter()
-                    .filter(|it| path::name(&it.file.path) == path::name(&source.path));
-                pending.extend(
-                    made.filter(|it| it.by == deploy.path || is_specific(name))
-                        .flat_map(|it| &it.from.sources),
-                );
+                let made = made.get(path::name(&source.path)).into_iter().flatten();
+                let made = made.filter(|it| is_specific || it.by == deploy.path);
+                pending.extend(made.flat_map(|it| &it.from.sources).filter(|it| seen.insert(*it)));
             }
         }
         products.retain(|name| is_specific(name) && reads.iter().all(|it| path::name(it) != name));
         Self {
             script: deploy.path.clone(),
             line: deploy.line,
-            run: deploy.run.clone(),
+            runs: BTreeSet::new(),
             reads,
             products,
         }

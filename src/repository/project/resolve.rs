@@ -28,7 +28,7 @@ use crate::repository::project::shell::{
     Exported, Output, Processing, Rendering, Source, bind_selection, is_name,
 };
 use crate::repository::project::stack_file::StackFile;
-use crate::repository::project::steps;
+use crate::repository::project::steps::UnreadSteps;
 use crate::repository::project::world::{Among, Match, World, has_glob, is_specific};
 
 /// The maximum number of file combinations for one command.
@@ -68,7 +68,12 @@ struct Reading {
     is_elsewhere: bool,
 }
 
-pub(super) fn resolve(world: &World, facts: &ScriptFacts, deploy: &DeployCommand) -> Resolved {
+pub(super) fn resolve(
+    world: &World,
+    facts: &ScriptFacts,
+    steps: &UnreadSteps,
+    deploy: &DeployCommand,
+) -> Resolved {
     let reader = Resolver { world, facts, deploy };
     let mut readings = vec![Reading { others: deploy.others, ..Reading::default() }];
     for wanted in &deploy.files {
@@ -81,7 +86,7 @@ pub(super) fn resolve(world: &World, facts: &ScriptFacts, deploy: &DeployCommand
         if let Some(missing) = it.missing.clone().filter(|_| lacks_base) {
             resolved.incomplete.push((it.files, missing));
         } else if let Some(evidence) = reader.evidence(&it) {
-            resolved.deployments.push(reader.deployment(it, evidence));
+            resolved.deployments.push(reader.deployment(it, evidence, steps));
         }
     }
     resolved
@@ -425,7 +430,7 @@ impl Resolver<'_, '_> {
         }
     }
 
-    fn deployment(&self, reading: Reading, evidence: Evidence) -> Discovered {
+    fn deployment(&self, reading: Reading, evidence: Evidence, steps: &UnreadSteps) -> Discovered {
         let deploy = self.deploy;
         let mut facts = DeployFacts { evidence, ..DeployFacts::default() };
         facts.unknown.partial = self.partial(&reading);
@@ -433,8 +438,7 @@ impl Resolver<'_, '_> {
         let none = Processing::default();
         let processing =
             if reading.processing.compose.is_some() { &none } else { &reading.processing };
-        facts.unknown.steps =
-            steps::before(self.world, self.facts, deploy, &reading.files, processing);
+        facts.unknown.steps = steps.before(deploy, &reading.files, processing);
         facts.saved_as.clone_from(&reading.processing.saved_as);
         let mut trail = deploy.trail.clone();
         for (name, value) in &reading.values {

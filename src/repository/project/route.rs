@@ -59,7 +59,7 @@ impl Target {
 }
 
 /// One alternative of a condition that cannot be decided, or one value of a matrix or of an unknown variable.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Branch {
     /// Identifies the condition within its run.
     pub(super) condition: String,

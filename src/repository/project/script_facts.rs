@@ -13,6 +13,7 @@ use crate::repository::project::Evidence;
 use crate::repository::project::builds::BuildFacts;
 use crate::repository::project::path;
 use crate::repository::project::placeholder;
+use crate::repository::project::route::Branch;
 use crate::repository::project::script::budget::{Budget, SEARCH};
 use crate::repository::project::shell::{
     Exported, FileEdit, Output, ParsedScripts, Source, State, Trail,
@@ -112,7 +113,7 @@ pub(super) enum Reached {
 }
 
 /// One of the files that are deployed together.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Wanted {
     File(Source),
     /// The output of a program.
@@ -134,18 +135,22 @@ pub(super) struct Made {
 /// A point in a run.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Moment {
-    run: String,
+    pub(super) run: String,
     /// The number of deploys of the run before it.
     position: usize,
     /// The conditions on the way, each with the alternative that is taken.
-    branches: Vec<(String, String)>,
+    branches: Vec<Rc<Branch>>,
 }
 
 impl Moment {
     /// Returns the number of earlier deploys, if a run can pass this point and then reach `deploy`.
     pub(super) fn before(&self, deploy: &DeployCommand) -> Option<usize> {
-        let differs = |(condition, arm): &(String, String)| {
-            deploy.trail.branches.iter().any(|it| it.condition == *condition && it.arm != *arm)
+        let differs = |own: &Rc<Branch>| {
+            deploy
+                .trail
+                .branches
+                .iter()
+                .any(|it| it.condition == own.condition && it.arm != own.arm)
         };
         (self.run == deploy.run
             && self.position <= deploy.position
@@ -319,9 +324,8 @@ impl ScriptFacts {
     }
 
     fn moment(&self, state: &State) -> Moment {
-        let branches = state.trail.branches.iter().map(|it| (it.condition.clone(), it.arm.clone()));
         let position = self.deploys.len() - self.first_of_run;
-        Moment { run: self.run.clone(), position, branches: branches.collect() }
+        Moment { run: self.run.clone(), position, branches: state.trail.branches.clone() }
     }
 
     /// Records that a program that is not understood gets a word, if that can be the path of a stack file.
@@ -329,8 +333,9 @@ impl ScriptFacts {
         let path = word.rsplit('=').next().unwrap_or(word).trim_end_matches('/');
         self.builds.rewrite(path);
         let is_path = word.contains(".y") || word.contains('/') || !placeholder::is_known(word);
-        if is_path && !self.is_example && !path.contains(' ') && self.budget.spend(256 + path.len())
-        {
+        // A script that leads to no deploy has no step before one.
+        let counts = !self.is_example && !self.is_auxiliary;
+        if is_path && counts && !path.contains(' ') && self.budget.spend(256 + path.len()) {
             let (file, moment) = (state.source(path), self.moment(state));
             self.steps.push(UnreadStep { program: program.to_owned(), file, moment });
         }

@@ -2,12 +2,16 @@
 //!
 //! Only the harmless programs are listed. Any other may change each file that it gets.
 
+use std::sync::LazyLock;
+
+use rustc_hash::{FxHashMap, FxHashSet};
+
 use crate::repository::project::facts::Discovered;
 use crate::repository::project::script_facts::{DeployCommand, Moment, ScriptFacts};
 use crate::repository::project::shell::{Processing, Source, substitutions};
-use crate::repository::project::words::words;
 use crate::repository::project::world::{World, is_specific};
-use crate::repository::project::{path, placeholder, writes};
+use crate::repository::project::writes::ByFile;
+use crate::repository::project::{path, placeholder};
 
 /// Programs and modules of Ansible that leave the content of their files as it is.
 const READERS: &str = ": [ [[ base64 cat cd chgrp chmod chown cmp cp curl cut diff dos2unix du echo \
@@ -31,13 +35,16 @@ pub(super) struct UnreadStep {
 
 /// Whether a program is known only to read, copy or check the files among its arguments.
 pub(crate) fn only_reads(program: &str, arguments: &[impl AsRef<str>]) -> bool {
+    static LISTS: LazyLock<[FxHashSet<&str>; 2]> =
+        LazyLock::new(|| [READERS, READING].map(|it| it.split(' ').collect()));
     let first = arguments.first().map_or("", AsRef::as_ref);
+    let [readers, reading] = &*LISTS;
     let says_so = |name: &str| {
-        let is_reading =
-            |word: &String| word.ends_with("lint") || READING.split(' ').any(|it| it == word);
-        name.contains("swarm-plan") || words(name).iter().any(is_reading)
+        let name = name.to_ascii_lowercase();
+        let mut words = name.split(|it: char| !it.is_alphanumeric());
+        words.any(|it| it.ends_with("lint") || reading.contains(it)) || name.contains("swarm-plan")
     };
-    READERS.split(' ').any(|it| it == program)
+    readers.contains(program)
         || matches!(program, "docker" | "docker-compose") && first != "run"
         || says_so(program)
         || !first.contains(".y") && says_so(path::name(first))
@@ -78,54 +85,61 @@ fn replaces_marks(script: &str) -> bool {
     })
 }
 
-/// Returns the programs that may change the `files` of a deploy, or their copies, earlier in its run.
-pub(super) fn before(
-    world: &World,
-    facts: &ScriptFacts,
-    deploy: &DeployCommand,
-    files: &[String],
-    processing: &Processing,
-) -> Vec<String> {
-    let gets_file = |source: &Source| {
-        // One run can have a step for each of a thousand stacks.
-        if world.stack_files.contains_key(&source.path)
-            && source.folders == [""]
-            && processing.saved_as.is_empty()
-        {
-            return files.contains(&source.path);
-        }
-        let is_above = |file: &str| {
-            path::folder(file).ends_with(path::name(&source.path))
-                && source
-                    .folders
-                    .iter()
-                    .any(|it| path::join(it, &source.path) == path::folder(file))
-        };
-        files.iter().any(|it| writes::refers_to(world, source, it) || is_above(it))
-            || processing.saved_as.iter().any(|it| it == path::name(&source.path))
-            || !is_specific(&source.path) && deploy.paths().any(|it| *it == source.path)
-    };
-    let steps =
-        facts.steps.iter().filter(|it| it.moment.before(deploy).is_some() && gets_file(&it.file));
-    let filters = processing.filters.iter().filter(|it| !is_understood(it));
-    let programs = filters.filter_map(|it| it.first()).chain(steps.map(|it| &it.program));
-    let mut programs: Vec<_> = programs.map(|it| placeholder::shown(it)).collect();
-    programs.dedup();
-    programs
+/// The steps of the runs that deploy. One run can have a step for each of a thousand stacks.
+pub(super) struct UnreadSteps<'f> {
+    by_file: ByFile<'f, UnreadStep>,
+    /// By the last part of their paths, as it is written.
+    by_name: FxHashMap<&'f str, Vec<&'f UnreadStep>>,
 }
 
-/// Gives the stacks without a command the steps of the deploys that have no stack, which may be made from them.
-pub(super) fn add_to_guesses(
-    world: &World,
-    facts: &ScriptFacts,
-    gaps: &[&DeployCommand],
-    stacks: &mut [Discovered],
-) {
-    for found in stacks.iter_mut().filter(|it| it.facts.routes.is_empty()) {
-        let mut all = gaps
-            .iter()
-            .take(MAX_GAPS)
-            .map(|it| before(world, facts, it, &found.stack.files, &found.processing));
-        found.facts.unknown.steps = all.find(|it| !it.is_empty()).unwrap_or_default();
+impl<'f> UnreadSteps<'f> {
+    pub(super) fn of(world: &World, facts: &'f ScriptFacts) -> Self {
+        let runs: FxHashSet<_> = facts.deploys.iter().map(|it| &it.run).collect();
+        let steps = facts.steps.iter().filter(|it| runs.contains(&it.moment.run));
+        let mut by_name: FxHashMap<_, Vec<_>> = FxHashMap::default();
+        for step in steps.clone() {
+            by_name.entry(path::name(&step.file.path)).or_default().push(step);
+        }
+        Self { by_file: ByFile::new(world, steps, |it| std::slice::from_ref(&it.file)), by_name }
+    }
+
+    /// Returns the programs that may change the `files` of a deploy, or their copies, earlier in its run.
+    pub(super) fn before(
+        &self,
+        deploy: &DeployCommand,
+        files: &[String],
+        processing: &Processing,
+    ) -> Vec<String> {
+        let named = |path: &str| self.by_name.get(path::name(path)).into_iter().flatten().copied();
+        let mut steps: Vec<_> = processing.saved_as.iter().flat_map(|it| named(it)).collect();
+        for file in files {
+            let is_above = |UnreadStep { file: own, .. }: &&UnreadStep| {
+                own.folders.iter().any(|it| path::join(it, &own.path) == path::folder(file))
+            };
+            steps.extend(self.by_file.of(file).chain(named(path::folder(file)).filter(is_above)));
+        }
+        for path in deploy.paths().filter(|it| !is_specific(it)) {
+            steps.extend(named(path).filter(|it| it.file.path == *path));
+        }
+        steps.retain(|it| it.moment.before(deploy).is_some());
+        // They are all in one list, in the order in which they run.
+        steps.sort_by_key(|it| std::ptr::from_ref(*it));
+        let filters = processing.filters.iter().filter(|it| !is_understood(it));
+        let programs =
+            filters.filter_map(|it| it.first()).chain(steps.iter().map(|it| &it.program));
+        let mut programs: Vec<_> = programs.map(|it| placeholder::shown(it)).collect();
+        programs.dedup();
+        programs
+    }
+
+    /// Gives the stacks without a command the steps of the deploys that have no stack, which may be made from them.
+    pub(super) fn add_to_guesses(&self, gaps: &[&DeployCommand], stacks: &mut [Discovered]) {
+        for found in stacks.iter_mut().filter(|it| it.facts.routes.is_empty()) {
+            let mut all = gaps
+                .iter()
+                .take(MAX_GAPS)
+                .map(|it| self.before(it, &found.stack.files, &found.processing));
+            found.facts.unknown.steps = all.find(|it| !it.is_empty()).unwrap_or_default();
+        }
     }
 }

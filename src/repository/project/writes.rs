@@ -59,8 +59,8 @@ impl Referent {
 }
 
 /// The commands that name each file, so that a stack need not ask all commands of a loop.
-struct ByFile<'f, T> {
-    /// By the name of the file, for the paths that spell it out.
+pub(super) struct ByFile<'f, T> {
+    /// By the path of an existing file, or else by the name for the paths that spell it out.
     named: FxHashMap<String, Vec<Naming<'f, T>>>,
     others: Vec<Naming<'f, T>>,
 }
@@ -69,7 +69,11 @@ struct ByFile<'f, T> {
 type Naming<'f, T> = (Referent, Vec<&'f T>);
 
 impl<'f, T> ByFile<'f, T> {
-    fn new(world: &World, all: impl Iterator<Item = &'f T>, sources: fn(&T) -> &[Source]) -> Self {
+    pub(super) fn new(
+        world: &World,
+        all: impl Iterator<Item = &'f T>,
+        sources: fn(&T) -> &[Source],
+    ) -> Self {
         let mut by_path: IndexMap<&Source, Vec<&T>> = IndexMap::new();
         for command in all {
             for source in sources(command) {
@@ -80,7 +84,7 @@ impl<'f, T> ByFile<'f, T> {
         for (source, commands) in by_path {
             let referent = Referent::of(world, source);
             let name = match &referent {
-                Referent::Existing(file) => Some(path::name(file).to_owned()),
+                Referent::Existing(file) => Some(file.clone()),
                 Referent::Like { .. } => literal_name(source),
             };
             let list = name.map_or(&mut index.others, |it| index.named.entry(it).or_default());
@@ -90,8 +94,9 @@ impl<'f, T> ByFile<'f, T> {
     }
 
     /// Returns the commands that refer to a file. One can occur several times.
-    fn of(&self, file: &str) -> impl Iterator<Item = &'f T> {
-        let all = self.named.get(path::name(file)).into_iter().flatten().chain(&self.others);
+    pub(super) fn of(&self, file: &str) -> impl Iterator<Item = &'f T> {
+        let keys = [file].into_iter().chain(file.rsplit_once('/').map(|(_, name)| name));
+        let all = keys.filter_map(|it| self.named.get(it)).flatten().chain(&self.others);
         all.filter(move |it| it.0.includes(file)).flat_map(|it| &it.1).copied()
     }
 }
