@@ -4,10 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::sync::{Arc, OnceLock};
 
-use rustc_hash::FxHashSet;
-
 use crate::deploy::reach::names::{is_telling, references};
-use crate::deploy::reach::outline::{Effect, Named, Statement};
+use crate::deploy::reach::outline::{Effect, Named, Outline, Statement};
 use crate::deploy::reach::purpose::{is_content, is_illustration};
 use crate::deploy::reach::versions::Versions;
 use crate::deploy::reach::{Reach, Unknowns, remembered};
@@ -64,30 +62,21 @@ impl Station {
 
     /// Adds the parts that `call` names, and those that they need. Returns the new ones.
     fn enter(&mut self, versions: &Versions, call: &str) -> BTreeSet<Arc<str>> {
-        let (old, new) = (&versions.outlines()[0].parts, &versions.outline().parts);
+        let (old, new) = (&versions.outlines()[0], versions.outline());
+        let lacks =
+            |outline: &Outline, name: &str| outline.parts_in(name).all(|it| *it.name != *name);
         let (mut added, mut pending) = (BTreeSet::new(), vec![call]);
-        while let Some(call) = pending.pop()
-            && !new.is_empty()
-        {
-            let mut words: FxHashSet<_> = call.split([' ', '\t', '\n', '"', '\'']).collect();
-            words.extend(call.split(|it: char| !it.is_alphanumeric() && it != '_' && it != '-'));
-            words.remove("");
-            let is_called = |name: &str| {
-                words.contains(name)
-                    || name.contains(' ') && name.split(' ').any(|it| words.contains(it))
-            };
-            let all = versions.outlines().iter().flat_map(|it| &it.parts);
-            let parts: Vec<_> =
-                all.filter(|it| is_called(&it.name) && !self.parts.contains(&it.name)).collect();
-            // A new job may be an old one under another name.
-            if parts.iter().any(|part| old.iter().all(|it| it.name != part.name)) {
-                let removed = old.iter().filter(|part| new.iter().all(|it| it.name != part.name));
-                pending.extend(removed.map(|it| &*it.name));
-            }
-            for part in parts {
+        let mut removed = old.parts.iter().filter(|it| lacks(new, &it.name));
+        while let Some(call) = pending.pop() {
+            let parts = versions.outlines().iter().flat_map(|it| it.parts_in(call));
+            for part in parts.filter(|it| !self.parts.contains(&it.name)).collect::<Vec<_>>() {
                 self.parts.insert(Arc::clone(&part.name));
                 added.insert(Arc::clone(&part.name));
                 pending.push(&part.needs);
+                // A new job may be an old one under another name.
+                if lacks(old, &part.name) {
+                    pending.extend(removed.by_ref().map(|it| &*it.name));
+                }
             }
         }
         added

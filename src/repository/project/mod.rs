@@ -72,7 +72,7 @@ pub(crate) use overview::{DeployGap, Overview};
 pub(crate) use resolve::is_template;
 pub(crate) use role::is_retired;
 pub(crate) use route::{Route, Site};
-pub(crate) use script::{calls, mentions_deploy, recipes};
+pub(crate) use script::{mentions_deploy, recipes};
 pub(crate) use settings::Configuration;
 pub use settings::{NAME, SettingsCache, SettingsFile, Unreadable, is_repository};
 pub(crate) use shell::syntax;

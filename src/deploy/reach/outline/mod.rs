@@ -11,7 +11,7 @@ use rustc_hash::{FxBuildHasher, FxHashMap};
 
 pub(super) use lines::without_comment;
 
-use crate::deploy::reach::names::paths;
+use crate::deploy::reach::names::{paths, words};
 use crate::repository::project::kind::{Kind, kind};
 use crate::repository::project::{path, recipes};
 
@@ -91,6 +91,8 @@ pub(super) struct Part {
 pub(super) struct Outline {
     pub statements: Vec<Statement>,
     pub parts: Vec<Part>,
+    /// The indexes of the parts, by each word of their names.
+    part_names: FxHashMap<String, Vec<usize>>,
     /// The indexes of the statements that set each variable. Those of a function are under `NAME()`.
     pub values: FxHashMap<String, Vec<usize>>,
     /// The indexes of the commands that have each name of a file or a program.
@@ -122,6 +124,12 @@ impl Outline {
         indexes: Option<&'a Vec<usize>>,
     ) -> impl Iterator<Item = &'a Statement> {
         indexes.into_iter().flatten().map(|it| &self.statements[*it])
+    }
+
+    /// Returns the jobs or targets that a text names.
+    pub(super) fn parts_in<'a>(&'a self, text: &str) -> impl Iterator<Item = &'a Part> {
+        let names = text.split([' ', '\t', '\n', '"', '\'']).chain(words(text).map(|(_, it)| it));
+        names.filter_map(|it| self.part_names.get(it)).flatten().map(|it| &self.parts[*it])
     }
 
     fn is_full(&self) -> bool {
@@ -179,6 +187,9 @@ impl Outline {
     /// Adds a job or a target, and returns its scope.
     fn part(&mut self, name: &str, line: usize, needs: String) -> Scope {
         let name: Arc<str> = name.trim().into();
+        for word in name.split_whitespace() {
+            self.part_names.entry(word.to_owned()).or_default().push(self.parts.len());
+        }
         self.parts.push(Part { name: Arc::clone(&name), line, needs });
         Scope { part: Some(name), ..Scope::default() }
     }

@@ -85,7 +85,7 @@ pub(super) fn command_name(path: &str) -> &str {
 }
 
 /// Returns whether `text` has `command` as a whole word.
-pub(crate) fn calls(text: &str, command: &str) -> bool {
+pub(super) fn calls(text: &str, command: &str) -> bool {
     let is_name = |it: char| it.is_alphanumeric() || matches!(it, '_' | '-');
     !command.is_empty()
         && memmem::find_iter(text.as_bytes(), command).any(|at| {
