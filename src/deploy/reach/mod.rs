@@ -31,7 +31,7 @@ use crate::repository::project::{
 };
 
 /// The size in bytes of the largest file whose lines are searched.
-const MAX_BYTES: u64 = 256 << 10;
+const MAX_BYTES: u64 = 1 << 20;
 
 /// What is unknown about one deploy. Paths are relative to the root.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]

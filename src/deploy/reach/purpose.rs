@@ -27,6 +27,7 @@ pub(super) fn is_content(file: &str) -> bool {
     let ending = file.rsplit('.').next();
     kind(file).is_none() && CONTENT.split(' ').any(|it| Some(it) == ending)
         || path::name(file).contains("ockerfile")
+        || ["-lock.json", "-lock.yaml"].iter().any(|it| file.ends_with(it))
 }
 
 /// Whether a file has commands, and not only settings.

@@ -209,20 +209,10 @@ impl<'a> Trace<'a> {
         let decides = match need {
             Need::Variable(_) => true,
             Need::Mark(mark) => !mark.starts_with("{{") || text.contains("sed "),
-            Need::Step(_) => is_own(),
+            Need::Step(_) | Need::Output(_) => is_own(),
             Need::Product(name) => {
                 is_own()
                     && (statement.effect >= Effect::Unknown || after(&['>', '|']).contains(name))
-            }
-            Need::Output(path) => {
-                let targets = [" > ", " -o ", " --output", " tee "]
-                    .iter()
-                    .filter_map(|it| text.rsplit_once(it));
-                let mut targets = targets.map(|(_, target)| paths(target));
-                let is_copy = ["cp ", "mv ", "ln "].iter().any(|it| text.starts_with(it));
-                is_own()
-                    && (targets.any(|it| it.first() == Some(path))
-                        || is_copy && statement.paths.last() == Some(path))
             }
             Need::Input => {
                 mentions_deploy(after(&['|'])) || mentions_deploy(text) && text.contains(" <")
@@ -328,13 +318,14 @@ fn candidates<'o>(need: &Need, outline: &'o Outline) -> Vec<&'o Statement> {
     let all = outline.statements.iter();
     match need {
         Need::Variable(name) => outline.at(outline.values.get(name)).collect(),
-        Need::Step(name) | Need::Product(name) | Need::Output(name) | Need::Arguments(name) => {
+        Need::Step(name) | Need::Product(name) | Need::Arguments(name) => {
             outline.at(outline.commands.get(path::name(name))).collect()
         }
         Need::Mark(mark) => outline
             .at(outline.values.get(mark))
             .chain(all.filter(|it| it.text.contains(mark)))
             .collect(),
+        Need::Output(path) => outline.at(outline.writers.get(path)).collect(),
         Need::Environment => all.filter(|it| it.effect == Effect::Provides).collect(),
         Need::Input => outline.at(outline.commands.get("stack")).collect(),
     }

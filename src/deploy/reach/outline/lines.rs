@@ -73,9 +73,14 @@ fn assignments(line: &str) -> impl Iterator<Item = (&str, &str)> {
 /// Returns a value with those of the `following` lines that belong to it. `depth` is the indentation of its line.
 fn continued(value: &str, depth: usize, following: &[&str]) -> String {
     let mut text = value.to_owned();
-    let mut is_open = ["=\"", "='", "=$("].iter().any(|it| value.starts_with(it));
+    let opens = |line: &str| ["=\"", "='", "=$("].iter().any(|it| line.contains(it));
+    let mut is_open = value.starts_with('=') && opens(value);
     for line in following.iter().take(MAX_LINES) {
-        is_open = is_open && text.len() < 8192 && quote::word(&format!("{text} ")) > text.len();
+        // A quote that is never closed does not swallow the next values.
+        is_open = is_open
+            && !opens(line)
+            && text.len() < 8192
+            && quote::word(&format!("{text} ")) > text.len();
         let (own, line) = (indentation(line), line.trim_start());
         let is_item =
             own == depth && (line.starts_with("- ") && value == ":" || line.starts_with("value"));

@@ -18,6 +18,9 @@ use crate::repository::project::{path, recipes};
 /// The most bytes in the statements of a script. One that grows beyond them is read line by line.
 const MAX_SIZE: usize = 8 << 20;
 
+/// The most rules of one target whose prerequisites are followed.
+const MAX_RULES: usize = 64;
+
 /// Where a statement stands.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Scope {
@@ -97,6 +100,8 @@ pub(super) struct Outline {
     pub values: FxHashMap<String, Vec<usize>>,
     /// The indexes of the commands that have each name of a file or a program.
     pub commands: FxHashMap<String, Vec<usize>>,
+    /// The indexes of the commands that are seen to write each path.
+    pub writers: FxHashMap<String, Vec<usize>>,
     is_script: bool,
     size: usize,
 }
@@ -188,7 +193,8 @@ impl Outline {
     fn part(&mut self, name: &str, line: usize, needs: String) -> Scope {
         let name: Arc<str> = name.trim().into();
         for word in name.split_whitespace() {
-            self.part_names.entry(word.to_owned()).or_default().push(self.parts.len());
+            let indexes = self.part_names.entry(word.to_owned()).or_default();
+            indexes.extend((indexes.len() < MAX_RULES).then_some(self.parts.len()));
         }
         self.parts.push(Part { name: Arc::clone(&name), line, needs });
         Scope { part: Some(name), ..Scope::default() }
@@ -206,7 +212,15 @@ impl Outline {
         let paths = if is_message { Vec::new() } else { paths(&text) };
         let index = self.statements.len();
         for word in &paths {
-            self.commands.entry(path::name(word).to_owned()).or_default().push(index);
+            let indexes = self.commands.entry(path::name(word).to_owned()).or_default();
+            indexes.extend((indexes.last() != Some(&index)).then_some(index));
+        }
+        let targets =
+            [" > ", " -o ", " --output", " tee "].iter().filter_map(|it| text.rsplit_once(it));
+        let targets = targets.filter_map(|(_, target)| self::paths(target).into_iter().next());
+        let is_copy = ["cp ", "mv ", "ln "].iter().any(|it| text.starts_with(it));
+        for target in targets.chain(if is_copy { paths.last().cloned() } else { None }) {
+            self.writers.entry(target).or_default().push(index);
         }
         if let Some(function) = &scope.function {
             self.values.entry(format!("{function}()")).or_default().push(index);
