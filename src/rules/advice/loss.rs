@@ -43,6 +43,16 @@ pub(crate) enum Loss {
     FilesOfMount,
     /// Clients of a published port are cut off. Holds those that are services; the files show no others.
     Callers(Vec<String>),
+    /// These services call a name that goes away.
+    CallersOfName(Vec<String>),
+    /// Clients that send no password are refused.
+    AnonymousClients,
+    /// The service does not work without these further settings.
+    Needs(Vec<&'static str>),
+    /// The only task stops before its replacement starts.
+    DownInUpdate,
+    /// A plain container has nothing that the stack gave the service.
+    PartsOfStack,
     /// The edit also changes the other users of a YAML anchor.
     SharedAnchor,
     /// A service is on the default network only as long as it lists none.
@@ -143,8 +153,15 @@ impl fmt::Display for Loss {
                 "closing the port cuts off {}, so change the address there first",
                 names(services)
             ),
+            Self::CallersOfName(services) => &format!("that cuts off {}", names(services)),
+            Self::AnonymousClients => "give it to the clients first, or they are refused",
+            Self::Needs(all) => &format!("the service then also needs {}", all.join(" and ")),
+            Self::DownInUpdate => "with `stop-first`, its only task is down during each update",
+            Self::PartsOfStack => {
+                "that container lacks the networks, volumes and routes of the stack"
+            }
             Self::SharedAnchor => {
-                "set it in this service, because an edit of the anchor changes all its users"
+                "copy `update_config` to this service, because an edit of the anchor changes all its users"
             }
             Self::Routes(all) => {
                 &format!("that takes down the {} {}", plural(all.len(), "route"), names(all))

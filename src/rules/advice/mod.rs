@@ -6,6 +6,7 @@
 
 pub(crate) mod dependents;
 mod loss;
+mod needs;
 mod nodes;
 mod rename;
 mod routes;
@@ -20,6 +21,7 @@ use std::collections::BTreeSet;
 
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::image::{self, Known};
+use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::plan::{self, Quorum};
 use swarm_plan_core::source::{Named, Place};
 use swarm_plan_core::stack::field::Field;
@@ -29,16 +31,24 @@ use swarm_plan_core::swarm::spec::{ServiceSpec, Specs};
 use swarm_plan_core::unused::{Unused, Users};
 use swarm_plan_core::watch::{Details, Earlier, Progress};
 
-use crate::rules::calls::Call;
+use crate::rules::calls::broken::lost_names;
 use crate::rules::calls::published::PublishedPort;
+use crate::rules::calls::{Call, incoming};
 use crate::rules::framework::rule::Findings;
-use crate::rules::services::may_be_global;
+use crate::rules::services::{may_be_global, replicas};
 
 /// Something that a report tells people to do, and that can cost them data, tasks, callers, routes or the quorum.
 #[derive(Debug)]
 pub(crate) enum Action<'a> {
     /// Remove a service. Holds the services of its stack that can take over its routes.
     Remove(&'a ServiceSpec, &'a Specs),
+    /// Like `Remove`, for a service that has left its file, and that others may still call.
+    RemoveOrphan {
+        spec: &'a ServiceSpec,
+        others: &'a Specs,
+        diff: &'a Diff<'a>,
+        found: &'a Findings<'a>,
+    },
     /// Remove a service, which the next deploy creates again.
     Recreate(&'a ServiceSpec),
     /// Remove a config, a secret or a network.
@@ -70,7 +80,7 @@ pub(crate) enum Action<'a> {
     /// Like `ScaleDown`, to 1 replica, whatever the mode of the service is.
     RunOne(&'a Named<Service>, &'a Stack),
     /// Mount a volume at a path whose files are in the task so far.
-    AddVolume,
+    AddVolume(&'a Named<Service>, &'a Stack),
     /// Keep the files of a mount in another place.
     ReplaceMount,
     /// Mount another volume that exists.
@@ -95,12 +105,18 @@ pub(crate) enum Action<'a> {
     RunEverywhere(&'a Service),
     /// Take a service out of its stack file.
     LeaveStack,
+    /// Replace a service with a container that Swarm does not manage.
+    LeaveSwarm,
+    /// Publish the ports of a service in host mode, on every node.
+    UseHostPorts(&'a Service),
+    /// Make a program ask for a password.
+    RequireLogin,
     /// Stop publishing a port.
     ClosePort(&'a Port, &'a Findings<'a>),
     /// Take a port from a running service, so that the deploy can give it to another.
     FreePort,
     /// Make updates stop a task first. Holds the place of the order that is written.
-    StopFirst(Place),
+    StopFirst(Place, &'a Service),
     /// Change the nodes with these indexes, in a swarm with these services.
     ChangeNodes {
         change: NodeChange<'a>,
@@ -119,6 +135,10 @@ impl Action<'_> {
                 losses.extend(routes::of_removed(spec, others));
                 losses.extend(Workload::of_spec(spec).data_in_task());
             }
+            Self::RemoveOrphan { spec, others, diff, found } => {
+                losses.extend(callers_of_orphan(spec, diff, found));
+                losses.extend(Action::Remove(spec, others).losses());
+            }
             Self::Recreate(spec) => {
                 let service = Workload::of_spec(spec);
                 losses.push(Loss::DownUntilDeploy(spec.name.clone()));
@@ -132,24 +152,7 @@ impl Action<'_> {
                 losses.extend(stack.unknown.namesake.clone().map(Loss::ServicesOf));
             }
             Self::Restart(service) => losses.extend(service.data_of_unpinned()),
-            Self::Spread(service, moves) => {
-                let workload = Workload::of_spec(service.spec);
-                let update =
-                    service.spec.update_config.as_ref().filter(|it| it.order != "start-first");
-                let at_once = update.map_or(1, |it| it.parallelism);
-                losses.extend(
-                    (at_once == 0 || service.wanted() <= at_once).then_some(Loss::AllTasks),
-                );
-                losses.extend(
-                    moves
-                        .iter()
-                        .find_map(|it| it.left_behind.first())
-                        .cloned()
-                        .map(Loss::DataOnNode),
-                );
-                losses.extend(workload.data_in_task());
-                losses.extend(workload.host_port.map(Loss::Address));
-            }
+            Self::Spread(service, moves) => losses = of_spread(service, moves),
             Self::Drain(drain) => losses = drain.losses(),
             Self::Reboot(node, quorum) => {
                 if !quorum.survives(&[*node]) {
@@ -195,9 +198,18 @@ impl Action<'_> {
                 losses.extend((!may_be_global(service)).then_some(Loss::Mode));
             }
             Self::LeaveStack => losses.push(Loss::Orphan),
+            Self::LeaveSwarm => losses.extend([Loss::PartsOfStack, Loss::Orphan]),
+            Self::UseHostPorts(service) => {
+                losses.extend(needs::of_host_ports(service));
+                losses.extend(Action::RunEverywhere(service).losses());
+            }
+            Self::RequireLogin => losses.push(Loss::AnonymousClients),
             Self::RemoveStack => losses.push(Loss::Stack),
             Self::FreePort => losses.push(Loss::PortUntilDeploy),
-            Self::AddVolume => losses.push(Loss::FilesOfTask),
+            Self::AddVolume(service, stack) => {
+                losses.push(Loss::FilesOfTask);
+                losses.extend(needs::of_volume(service, stack));
+            }
             Self::ReplaceMount => losses.push(Loss::FilesOfMount),
             Self::RecreateVolume(mount, stack) => {
                 losses.extend(workload::owns_files(mount, stack).then_some(Loss::FilesOfMount));
@@ -206,7 +218,11 @@ impl Action<'_> {
                 losses.push(Loss::Callers(callers(port, found)));
                 losses.extend(found.stack().and_then(|it| routes::of_port(port, it)));
             }
-            Self::StopFirst(order) => losses.extend(order.via.map(|_| Loss::SharedAnchor)),
+            Self::StopFirst(order, service) => {
+                losses.extend(order.via.map(|_| Loss::SharedAnchor));
+                losses.extend(needs::of_stop_first(service));
+                losses.extend((replicas(service) == Some(1)).then_some(Loss::DownInUpdate));
+            }
             Self::ChangeNodes { change, nodes, cluster, services } => {
                 losses.extend(change.loss(nodes, cluster, services));
             }
@@ -225,6 +241,34 @@ impl Action<'_> {
     pub(crate) fn offer<T>(&self, advice: T) -> Option<T> {
         self.losses().is_empty().then_some(advice)
     }
+}
+
+/// Returns the cost of replacing the tasks of a healthy service.
+fn of_spread(service: &plan::Service, moves: &[plan::Move]) -> Vec<Loss> {
+    let workload = Workload::of_spec(service.spec);
+    let update = service.spec.update_config.as_ref().filter(|it| it.order != "start-first");
+    let at_once = update.map_or(1, |it| it.parallelism);
+    let losses = [
+        (at_once == 0 || service.wanted() <= at_once).then_some(Loss::AllTasks),
+        moves.iter().find_map(|it| it.left_behind.first()).cloned().map(Loss::DataOnNode),
+        workload.data_in_task(),
+        workload.host_port.map(Loss::Address),
+    ];
+    losses.into_iter().flatten().collect()
+}
+
+/// Returns the services of all stacks that call a name which only `spec` still answers to.
+fn callers_of_orphan(spec: &ServiceSpec, diff: &Diff, found: &Findings) -> Option<Loss> {
+    let stack = found.stack()?;
+    let mut callers = BTreeSet::new();
+    for name in lost_names(diff).iter().filter(|it| it.service == spec.name) {
+        let outside: Vec<_> = incoming::anywhere(stack, name.name).collect();
+        let calls = found.calls().iter().chain(&outside);
+        callers.extend(
+            calls.filter(|it| name.breaks(it, stack, diff.running)).map(|it| it.caller.full_name()),
+        );
+    }
+    (!callers.is_empty()).then(|| Loss::CallersOfName(callers.into_iter().collect()))
 }
 
 /// Returns the services that call a published port at a node.

@@ -76,7 +76,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             let name = code(name);
             finding.note(format!("{name} without a version is PostgreSQL 18 or newer."));
         }
-        finding.help(format!("use the version of the data, or migrate it to {}", code(path)));
+        finding.help(format!("use the version of the data; mount the volume at {} only if it is empty, or after you migrate it", code(path)));
     }
 }
 

@@ -88,7 +88,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         .given(moves)
         .report(written, format!("{} {problem}, so other nodes cannot pull it", code(name)))
         .help(format!(
-            "push the image to a registry and use its full name: {}",
+            "push the image to a registry and use its full name: {}; a private one needs `--with-registry-auth`",
             code(&format!("REGISTRY/{name}"))
         ));
 }

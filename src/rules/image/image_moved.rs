@@ -66,7 +66,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             .draft()
             .mild_unless_added()
             .report(written, format!("{} gets no more updates", code(name)))
-            .help(format!("use {}", code(successor)))
+            .help(format!("use a version of {}", code(successor)))
             .fix(Patch::risky(patch.flatten(), format!("use {}", code(successor))));
     }
     let name = image.path.strip_prefix("bitnami/").filter(|_| image.domain == "docker.io");
@@ -77,7 +77,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         found
             .report(written, format!("{} is no longer on Docker Hub", code(&written.value)))
             .help(format!(
-                "use a maintained image; until then, use {}",
+                "use {}, which gets no updates; a maintained image has other variables and data paths",
                 code(&format!("{legacy}:{}", tag.text))
             ))
             .fix(Patch::risky(patch, format!("use {}", code(&legacy))));

@@ -66,7 +66,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
                 format!("{} does not see the addresses of its clients", code(&service.name.value)),
             )
             .note("It sees an address of the routing mesh instead.")
-            .help(Action::RunEverywhere(service).advise(
+            .help(Action::UseHostPorts(service).advise(
                 "publish the port with `mode: host`, and run a task on each node that clients use",
             ));
     }

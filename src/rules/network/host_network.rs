@@ -67,7 +67,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
                         code(&service.name.value)
                     ),
                 )
-                .help("publish only the needed ports with `mode: host`");
+                .help("replace the network with ports in `mode: host`, unless the program needs broadcasts, \
+                     mDNS or the interfaces of the node");
         }
     }
 }

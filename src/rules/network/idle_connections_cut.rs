@@ -66,8 +66,6 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
                     code(&service.name.value)
                 ),
             )
-            .help(
-                "use `endpoint_mode: dnsrr`, or set `net.ipv4.tcp_keepalive_time` to less than 900",
-            );
+            .help("set `net.ipv4.tcp_keepalive_time` to less than 900 under `sysctls`");
     }
 }

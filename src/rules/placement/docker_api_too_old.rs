@@ -93,14 +93,24 @@ impl Request {
         let fixed = known(service).and_then(|known| Some((known, known.program().api(known.tag)?)));
         if let Some((known, api)) = fixed.filter(|it| !it.1.is_default || !may_be_set()) {
             let help = match &api.before {
-                Some(release) => format!("update {} to {release} or newer", known.title()),
-                None => format!("set `{VARIABLE}` to `1.44`"),
+                Some(release) => {
+                    let (title, major) =
+                        (known.title(), release.split('.').next().unwrap_or_default());
+                    let is_jump = known.major().is_some_and(|it| major.parse() != Ok(it));
+                    let cost = if is_jump {
+                        ", and migrate its settings to that major version"
+                    } else {
+                        ""
+                    };
+                    format!("update {title} to {release} or a newer {major}.x{cost}")
+                }
+                None => format!("set `{VARIABLE}` to `1.44`, which needs Docker 25"),
             };
             let version = Version::read(&api.version).filter(|_| uses_docker(service, stack))?;
             return Some(Self { version, place: head(service), help });
         }
         let Field::Known(value) = Field::of(&variable?.value) else { return None };
-        let help = format!("set `{VARIABLE}` to `1.44`, or remove it");
+        let help = format!("set `{VARIABLE}` to `1.44`, which needs Docker 25, or remove it");
         Some(Self { version: Version::read(value)?, place: value.place, help })
     }
 

@@ -94,7 +94,7 @@ fn on_assumed_nodes(service: &Named<Service>, stack: &Stack, found: &mut Finding
         named(service)
     );
     found.draft().assuming(assumption).report(order, message).help(
-        Action::StopFirst(order.place)
+        Action::StopFirst(order.place, service)
             .advise("use `order: stop-first`, or increase `max_replicas_per_node`"),
     );
 }

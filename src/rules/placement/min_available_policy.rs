@@ -43,12 +43,16 @@
 //! SwarmKit, `manager/orchestrator/update/updater.go`.
 
 use swarm_plan_core::plan::{Breach, Cause, Plan};
+use swarm_plan_core::stack::Service;
 
 use crate::rules::amounts::count;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule};
 use crate::rules::framework::rule::{Simulated, Traits};
 use crate::rules::placement::unknown::has_unknown_count;
+use crate::rules::services::{
+    host_port, known, may_be_global, may_have_one_per_node, may_start_first,
+};
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
@@ -112,6 +116,23 @@ fn report(plan: &Plan, deployment: &Deployment, found: &mut Findings) {
                     count(*least, "running task")
                 ),
             )
-            .help("run more replicas, or use `order: start-first` for updates");
+            .help(help(service, breach));
+    }
+}
+
+fn help(service: &Service, breach: &Breach) -> &'static str {
+    let can_start_first = !may_start_first(service)
+        && !may_have_one_per_node(service)
+        && service.ports.iter().all(|it| host_port(it).is_none());
+    match breach {
+        _ if known(service).is_some_and(|it| it.product.single_writer) => {
+            "reduce `min-available` for this service, because two of its tasks cannot share their data"
+        }
+        Breach::Update { .. } if can_start_first => {
+            "set `order: start-first` in `update_config` and `rollback_config`"
+        }
+        Breach::Update { .. } => "reduce `update_config.parallelism`, or run tasks on more nodes",
+        _ if may_be_global(service) => "allow more nodes",
+        _ => "run more replicas, and allow enough nodes for them",
     }
 }

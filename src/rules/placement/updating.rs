@@ -79,7 +79,7 @@ fn report<'a>(
         format!("the next update of {} cannot finish: {why}", code(&service.name.value)),
     );
     finding.service = Some(service.name.value.clone());
-    finding.help(Action::StopFirst(order.place).advise(help)).fix(fix).note(
+    finding.help(Action::StopFirst(order.place, service).advise(help)).fix(fix).note(
         "`start-first` starts a new task before it stops an old one. Swarm waits forever and does \
          not roll back.",
     );

@@ -189,6 +189,11 @@ fn report<'f>(
     let help = match reason {
         Unread::Path(usual) => format!("use the path `{usual}`"),
         Unread::Command => format!("add the path to the command: {}", path(target)),
+        // The image would run any file with this ending, and stop if that fails.
+        Unread::End(".sh") => {
+            "give a script the ending of its language, such as `.sh`; mount other files elsewhere"
+                .to_owned()
+        }
         Unread::End(end) => format!("use a name that ends in `{end}`"),
     };
     found.report(at, format!("the image does not read {}", path(target))).help(help)

@@ -213,7 +213,8 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
         Fact::DuplicateTarget { object, name, .. } => reporter.emit_with(&table::DUPLICATE_FILE_TARGET, |_| {
             words(
                 format!("a second {} has the same target as {}", object.word(), code(name)),
-                "use a different `target` for each of them",
+                "keep one of them, or use different targets; to replace that of an earlier stack file, \
+                 override its top-level `file`",
             )
         }),
         Fact::CredentialSpec { .. } => {

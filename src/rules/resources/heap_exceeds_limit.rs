@@ -113,7 +113,7 @@ fn report(at: &Text, size: Option<i64>, limit: &Spanned<i64>, found: &mut Findin
         .report(at, message)
         .note("When the container reaches the limit, the kernel kills the program.")
         .related(limit.span(), "the limit")
-        .help("increase the memory limit, or use a smaller heap or cache");
+        .help(format!("increase the memory limit to about {}, or reduce the heap or cache and its initial size", bytes(size.saturating_add(size / 2))));
 }
 
 fn starts(word: &str) -> bool {

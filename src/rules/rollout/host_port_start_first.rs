@@ -85,7 +85,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
                 code(&service.name.value)
             ),
         )
-        .help(Action::StopFirst(order.place).advise("use `order: stop-first`"))
+        .help(Action::StopFirst(order.place, service).advise("use `order: stop-first`"))
         .note(
             "`start-first` starts a new task before it stops the old one. Swarm waits forever and \
              does not roll back.",

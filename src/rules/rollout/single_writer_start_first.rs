@@ -92,7 +92,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         .note(
             "`start-first` starts the new task before the old one stops. This can damage the data.",
         )
-        .help(Action::StopFirst(order.place).advise("use `order: stop-first`"))
+        .help(Action::StopFirst(order.place, service).advise("use `order: stop-first`"))
         .fix(Patch::safe(patch, "use `stop-first`"));
 }
 
@@ -124,7 +124,15 @@ fn check_renamed(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         };
         let Some(old) = left.iter().find(writes) else { continue };
         let (name, volume) = (code(&service.name.value), code(&data.source));
-        let swarm = found.swarm();
+        let removal = Action::RemoveOrphan { spec: old, others: deployment.all, diff, found };
+        let help = removal.advise(format!(
+            "run `{}` before the deploy",
+            Command::remove_service(
+                &found.swarm(),
+                &old.name,
+                guessed_stack(diff, deployment.stack)
+            )
+        ));
         let finding = found.draft().assuming(Assumption::Likely).report(
             mount.place,
             format!("{} keeps running, so it and {name} both write to {volume}", code(&old.name)),
@@ -132,9 +140,6 @@ fn check_renamed(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         finding.service = Some(service.name.value.clone());
         finding
             .note("On the same node, the new service does not start, or the data is damaged.")
-            .help(Action::Remove(old, deployment.all).advise(format!(
-                "run `{}` before the deploy",
-                Command::remove_service(&swarm, &old.name, guessed_stack(diff, deployment.stack))
-            )));
+            .help(help);
     }
 }

@@ -89,8 +89,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         if is_wrong {
             let help = match &row.name {
                 Some(known) => format!("rename the variable to {}", code(known)),
-                None => "put the value into a config file of the program, and store that file as \
-                         a Docker secret"
+                None => "replace the variable with a setting in a config file of the program, and \
+                         store that file as a Docker secret"
                     .to_owned(),
             };
             let known = row.name.as_ref();

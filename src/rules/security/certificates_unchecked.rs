@@ -79,5 +79,5 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 fn report(at: Place, setting: &str, found: &mut Findings) {
     found
         .report(at, format!("the program accepts any certificate because of {}", code(setting)))
-        .help("remove the setting, and name the certificates that the program can trust");
+        .help("make the program trust the certificates of its servers, or its connections fail when you remove the setting");
 }

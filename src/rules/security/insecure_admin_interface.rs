@@ -105,7 +105,12 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             VARIABLES.iter().find(|row| row.0 == it.name.value && row.1.contains(&given.as_str()));
         if let Some((name, _, what)) = row {
             let setting = code(&format!("{name}={given}"));
-            let help = format!("remove {setting}, and set a password");
+            // These images apply their variables only to an empty data directory.
+            let is_stored = ["MARIADB", "MYSQL", "POSTGRES"].iter().any(|it| name.starts_with(it));
+            let also = if is_stored { ", also in the running database" } else { "" };
+            let help = Action::RequireLogin.advise(format!(
+                "remove {setting}, and require a password from a Docker secret{also}"
+            ));
             report(
                 value.place,
                 &format!("{setting} {what}"),
@@ -206,7 +211,8 @@ fn check_published_page(service: &Named<Service>, _: &Stack, found: &mut Finding
     let Some(port) = port.filter(|_| has_no_login(service) && !has_own_finding()) else { return };
     // Metrics are published so that a program outside the swarm can read them.
     let is_metrics = is_node_agent(&image.value, false) || has_role(image, Role::Metrics);
-    let help = Action::ClosePort(port, found).advise("remove the port, or set up a login");
+    let help = Action::ClosePort(port, found)
+        .advise("remove the port, or set up a login for all its clients");
     found
         .draft()
         .milder_if(is_metrics, Severity::Info)

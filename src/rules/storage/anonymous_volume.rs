@@ -36,7 +36,7 @@
 use swarm_plan_core::image::Known;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::Field;
-use swarm_plan_core::stack::model::text;
+use swarm_plan_core::stack::model::{is_true, text};
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::advice::Action;
@@ -84,7 +84,10 @@ fn check_image(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             .draft()
             .assuming_if(parent.is_none(), Assumption::Possible)
             .report(place, format!("each new task starts with an empty {}", code(path)));
-        finding.help(Action::AddVolume.advise(format!("mount a named volume at {}", code(path))));
+        finding.help(
+            Action::AddVolume(service, stack)
+                .advise(format!("mount a named volume at {}", code(path))),
+        );
         finding.note(
             "The image declares a `VOLUME` there, so Docker creates a new volume for each task.",
         );
@@ -127,9 +130,22 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         found
             .report(mount.place, format!("each new task starts with an empty {}", code(target)))
             .note("The mount has no volume name, so Docker creates a new volume for each task.")
-            .help(Action::AddVolume.advise(format!(
-                "name the volume, such as {}, and add `data` under the top-level `volumes`",
-                advice(&format!("data:{target}"))
-            )));
+            .help(help(service, target, stack));
     }
+}
+
+/// Suggests a name that is free, because a second user of a volume would share its files.
+fn help(service: &Named<Service>, target: &str, stack: &Stack) -> String {
+    let directory = target.rsplit(|it: char| !it.is_ascii_alphanumeric()).find(|it| !it.is_empty());
+    let mut name = format!("{}-{}", service.name.value, directory.unwrap_or("data"));
+    while volume(stack, &name).is_some() {
+        name.push_str("-2");
+    }
+    // Such a mount often only makes the image's files writable, and a name would keep them after an upgrade.
+    let condition =
+        if is_true(&service.read_only) { " only if it holds no files of the image" } else { "" };
+    Action::AddVolume(service, stack).advise(format!(
+        "name the volume{condition}, such as {}, and add it to the top-level `volumes`",
+        advice(&format!("{name}:{target}"))
+    ))
 }

@@ -110,17 +110,9 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             .help(format!(
                 "give the nodes that have it a label, and require that with a constraint such as \
                  `node.labels.{} == true`",
-                label(directory)
+                service.name.value
             ));
     }
-}
-
-/// Suggests a label for the nodes that have a path: its last component without the extension.
-fn label(path: &str) -> &str {
-    let name = path.trim_end_matches('/').rsplit('/').next().unwrap_or_default();
-    let name = name.split('.').next().unwrap_or_default();
-    let fits = |c: char| c.is_ascii_alphanumeric() || c == '-' || c == '_';
-    if name.is_empty() || name.len() > 30 || !name.chars().all(fits) { "data" } else { name }
 }
 
 /// Returns the source of a bind mount under an unset variable, such as `${DATA}/shop`, as it is written. It is

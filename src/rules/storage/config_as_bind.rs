@@ -46,6 +46,12 @@ use crate::rules::words::path;
 /// The extensions of configuration files.
 const FILES: &[&str] = &["cfg", "conf", "ini", "json", "properties", "toml", "xml", "yaml", "yml"];
 
+/// Files that another program keeps up to date, so that a copy would get stale.
+const REWRITTEN: &[&str] = &["/acme.json", "/etc/resolv.conf"];
+
+/// Parts of the paths of files that hold credentials.
+const PRIVATE: &[&str] = &[".docker/config.json", "credential", "secret"];
+
 pub(crate) const RULE: Rule = Rule {
     id: "config-as-bind",
     summary: "configuration file is mounted from the node",
@@ -64,7 +70,9 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let (Some(source), Some(target)) = (bind_source(mount), &mount.target) else { continue };
         let is_file = ending(&target.value).is_some_and(|it| FILES.contains(&it));
         let is_shared = stack.surroundings.shared_paths.holds(&source.value);
-        if is_file && !is_shared && ending(&source.value) == ending(&target.value) {
+        let is_rewritten = REWRITTEN.iter().any(|it| source.ends_with(it));
+        if is_file && !is_rewritten && !is_shared && ending(&source.value) == ending(&target.value)
+        {
             let message = if stack.surroundings.nodes.let_move(service) == Holds::Yes {
                 format!(
                     "every node that can run {} must have the same {}",
@@ -74,9 +82,12 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             } else {
                 format!("the node of {} must have {}", named(service), path(&source.value))
             };
-            found
-                .report(source, message)
-                .help("use `configs` instead, so that Swarm sends the file to the nodes");
+            let key = if PRIVATE.iter().any(|it| source.contains(it)) {
+                "`secrets` with a file outside of Git"
+            } else {
+                "`configs`"
+            };
+            found.report(source, message).help(format!("use {key} instead, so that Swarm sends the file to the nodes; each edit then needs a new name"));
         }
     }
 }

@@ -81,7 +81,10 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
                     named(service)
                 ),
             )
-            .help(Action::AddVolume.advise("mount a named volume at its data directory"));
+            .help(
+                Action::AddVolume(service, stack)
+                    .advise("mount a named volume at its data directory"),
+            );
         return;
     }
     let Some(path) = known.data() else { return };
@@ -130,7 +133,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             format!("{} is not on a volume, so each new task starts without the data", code(path)),
         )
         .help(
-            Action::AddVolume
+            Action::AddVolume(service, stack)
                 .advise(format!("mount a named volume at {}", places.join(", and one at "))),
         );
 }

@@ -76,7 +76,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
                 format!("the data in {} is lost when the task stops", code(&target.value)),
             )
             .note("A `tmpfs` is memory of the node. It is empty at each start.")
-            .help(Action::AddVolume.advise("use a volume on disk"));
+            .help(Action::AddVolume(service, stack).advise("use a volume on disk"));
     }
 }
 

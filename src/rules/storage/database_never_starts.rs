@@ -98,7 +98,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
                  again and again.",
             )
             .help(format!(
-                "create a Docker secret, and set {}",
+                "add a Docker secret to the service, and set {}",
                 advice(&format!("{variable}: /run/secrets/{secret}"))
             ));
     }

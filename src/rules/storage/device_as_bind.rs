@@ -67,8 +67,8 @@ const ALLOWED: &[&str] = &[
 ];
 
 /// The advice for services that need a device.
-pub(crate) const INSTEAD: &str = "run this container outside of the stack with `docker run \
-                                  --device`; for a GPU, use `generic_resources`";
+pub(crate) const INSTEAD: &str = "remove the device if the program works without it, use `generic_resources` \
+    for an NVIDIA GPU, or use `docker run --device`";
 
 pub(crate) const RULE: Rule = Rule {
     id: "device-as-bind",
@@ -91,7 +91,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
                     format!("{} cannot open the device {}", named(service), code(&source.value)),
                 )
                 .note("A mount does not give the permission to use a device.")
-                .help(Action::LeaveStack.advise(INSTEAD));
+                .help(Action::LeaveSwarm.advise(INSTEAD));
         }
     }
 }

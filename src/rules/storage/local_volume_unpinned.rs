@@ -101,7 +101,12 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             ),
         );
     finding.note("Each node has its own local volumes. The old data stays on the old node.");
-    finding.help("add a placement constraint for the node that has the data");
+    finding.help(if replicas(service) == Some(1) {
+"add a placement constraint for the node that has the data"
+} else {
+// One constraint would take the other replicas away from their volumes.
+"split it into one service for each replica, with the name of its volume and a constraint for its node"
+});
 }
 
 /// A volume that [`local_volume`] does not cover, and that also stays on its node.

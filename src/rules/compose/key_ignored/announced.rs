@@ -5,6 +5,7 @@ use swarm_plan_core::stack::problem::Problem;
 use swarm_plan_core::value::size;
 use swarm_plan_core::yaml::Node;
 
+use crate::rules::advice::Action;
 use crate::rules::compose::key_ignored::{is_default, is_replaced};
 use crate::rules::fixes::version_for;
 use crate::rules::framework::diagnostic::{Fix, Severity};
@@ -48,7 +49,12 @@ pub(super) fn check(problem: &Problem, found: &mut Findings) {
         .report(problem, format!("Swarm ignores {}", code(key)));
     let help = match value {
         Some(links) if key == "links" && !is_harmless => as_alias(links),
-        Some(value) if !is_default => instead(key, value).map(|it| format!("{it}{version}")),
+        Some(_) if key == "devices" && !is_default => {
+            Some(Action::LeaveSwarm.advise(device_as_bind::INSTEAD))
+        }
+        Some(value) if !is_default && !is_replaced => {
+            instead(key, value).map(|it| format!("{it}{version}"))
+        }
         _ => None,
     };
     let help = help.unwrap_or_else(|| format!("remove {}", code(key)));
@@ -108,28 +114,34 @@ fn is_harmless(key: &str, value: &Node) -> bool {
 fn instead(key: &str, value: &Node) -> Option<&'static str> {
     Some(match key {
         "build" => "build and push the image before the deploy; the nodes pull `image`",
-        "cgroup_parent" => "set `cgroup-parent` in `daemon.json` on each node",
+        "cgroup_parent" => {
+            "remove `cgroup_parent`; `daemon.json` can set it, but only for all containers of a node"
+        }
         "container_name" => {
             "remove `container_name`; if other services call this name, add it to the `aliases` of a network"
         }
-        "devices" => device_as_bind::INSTEAD,
+
         "domainname" => "write the full name in `hostname`",
         "expose" => "remove `expose`; services on the same network can connect to every port",
         "external_links" => "add both services to the same external network",
         "links" => "remove `links`; services on the same network can connect by name",
         "network_mode" => network_mode(value.as_text().unwrap_or_default()),
-        "privileged" => "add the needed capabilities with `cap_add`",
+        "privileged" => "remove `privileged`, and add the needed capabilities with `cap_add`",
         "security_opt" => {
-            "set the options in `daemon.json` on each node, such as `no-new-privileges`"
+            "remove `security_opt`; `daemon.json` can set `no-new-privileges` or a seccomp profile, but \
+             only for all containers of a node"
         }
-        "shm_size" => "mount a `tmpfs` of this size at `/dev/shm`",
+        "shm_size" => "replace it with a `tmpfs` of this size at `/dev/shm`",
         _ => return None,
     })
 }
 
 fn network_mode(mode: &str) -> &'static str {
     match mode.split(':').next().unwrap_or_default() {
-        "host" => "use an external network named `host` instead of `network_mode: host`",
+        "host" => {
+            "replace it with an external network named `host`; the service then has no other network, \
+             so calls by name fail"
+        }
         "service" | "container" => {
             "tasks cannot share the network of another container, so this traffic does not pass \
              through it; use it as a proxy, or run both programs in one image"

@@ -30,7 +30,17 @@ pub(super) fn check(problem: &Problem, found: &mut Findings) {
         }
         "tmpfs" if !is_default => {
             let version = version_for(6, found);
-            format!("use the long form: `volumes: [{{type: tmpfs, target: /path}}]`{version}")
+            let runs_programs = found
+                .seen(problem.span)
+                .is_some_and(|it| it.as_written().replace("noexec", "").contains("exec"));
+            let limit = if runs_programs {
+                "; drop the paths with `exec`, because such a mount runs no programs"
+            } else {
+                ""
+            };
+            format!(
+                "use the long form: `volumes: [{{type: tmpfs, target: /path}}]`{version}{limit}"
+            )
         }
         _ => format!("remove {}", code(key)),
     };

@@ -39,7 +39,7 @@ fn compare(ours: &Map, merged: &Node, depth: usize, found: &mut Findings) {
                         format!("{} keeps the value of the earlier file", code(&entry.key.text)),
                     )
                     .note("In a later file, Docker reads `false`, `0` and empty values as missing.")
-                    .help("remove the value from the earlier file");
+                    .help("move the earlier value to a file that only the other deploys use");
             }
             _ => {}
         }

@@ -147,7 +147,7 @@ fn report(proxy: Peer, filter: &Filter, port: &Port, found: &mut Findings) {
         finding.note(format!("The filter is in line {line} of `{file}`."));
     }
     finding.note("Every client has an address of the ingress network, such as 10.0.0.2.").help(
-        Action::RunEverywhere(proxy.service()).advise(format!(
+        Action::UseHostPorts(proxy.service()).advise(format!(
             "publish the ports of {name} with `mode: host`, on each node that clients use"
         )),
     );
