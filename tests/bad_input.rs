@@ -525,7 +525,10 @@ fn large_files_use_bounded_memory_and_output() {
     let done = short(dir.path(), &["stack.yml"]);
     assert_eq!((done.code, done.out.as_str()), (2, ""));
     assert!(done.err.starts_with("swarm-plan: cannot read stack.yml: "), "{}", done.err);
-    assert!(done.peak < 64, "{} MiB", done.peak);
+    // The code of an unoptimized program alone can take as much memory as that file would.
+    fs::write(&path, GOOD).unwrap();
+    let small = short(dir.path(), &["stack.yml"]).peak;
+    assert!(done.peak < 64.max(small + 16), "{} MiB, and {small} for a small file", done.peak);
 }
 
 #[test]
