@@ -83,7 +83,9 @@ impl Inputs {
         if !variables.is_empty() {
             products.extend(deploy.method.absent_env_files.iter().map(name));
         }
+        let service_files = &self.object_files(stack) | &self.service_env_files(stack);
         if variables.is_empty()
+            && service_files.is_empty()
             && placeholders.is_empty()
             && steps.is_empty()
             && products.is_empty()
@@ -115,7 +117,6 @@ impl Inputs {
         let runs = deploy.routes.iter().filter(|_| is_deployed).map(|it| it.run.clone()).collect();
         let loaded = deploy.method.loaded.files.iter().map(|it| it.path.clone());
         let env_files = loaded.chain(deploy.all_env_files().filter_map(inside)).collect();
-        let service_files = &self.object_files(stack) | &self.service_env_files(stack);
         reach.of_deploy(&Unknowns {
             place,
             runs,

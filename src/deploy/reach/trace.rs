@@ -58,7 +58,7 @@ pub(super) fn reaching_files(reach: &Reach, unknowns: &Unknowns) -> BTreeSet<Str
     let own = unknowns.placeholders.iter().flat_map(|it| references(it));
     let own: BTreeSet<_> = own.chain(unknowns.variables.clone()).collect();
     let has_change = |way: &Arc<Way>| {
-        way.has_changed_directory
+        !way.changed_below.is_empty()
             || way.changed.iter().any(|it| !trace.is_foreign(it, &way.stations[it]))
             || !others.is_empty() && way.uses_changed_name(reach)
     };
@@ -76,6 +76,11 @@ pub(super) fn reaching_files(reach: &Reach, unknowns: &Unknowns) -> BTreeSet<Str
         if trace.names_other_setters(file, station) || trace.may_be_loaded(file, station) {
             trace.found.insert(file.path.clone());
         }
+    }
+    if unknowns.lacks_source {
+        let below =
+            ways[0].changed_below.iter().filter(|it| !is_illustration(it) && !is_content(it));
+        trace.found.extend(below.filter(|it| reach.versions(it).differ()).cloned());
     }
     let others = others.into_iter().filter(|file| {
         !file.changed_names().is_disjoint(&trace.inherited)
@@ -129,6 +134,11 @@ impl<'a> Trace<'a> {
         self.needs.extend(placeholders.iter().cloned().map(Need::Mark));
         self.needs.extend(steps.iter().map(|it| Need::Step(path::name(it).to_owned())));
         self.needs.extend(products.iter().flat_map(|it| paths(it)).map(Need::Product));
+        // A command can overwrite a committed file.
+        let edited = if steps.is_empty() { &[] } else { &self.unknowns.stack_files[..] };
+        for file in edited.iter().chain(&self.unknowns.service_files) {
+            self.needs.extend([file, path::name(file)].map(|it| Need::Output(it.to_owned())));
+        }
         self.needs.extend(lacks_source.then_some(Need::Input));
         let readable: Vec<_> = stations
             .iter()
@@ -215,7 +225,8 @@ impl<'a> Trace<'a> {
                     && (statement.effect >= Effect::Unknown || after(&['>', '|']).contains(name))
             }
             Need::Input => {
-                mentions_deploy(after(&['|'])) || mentions_deploy(text) && text.contains(" <")
+                mentions_deploy(after(&['|']))
+                    || mentions_deploy(text) && [" <", "$("].iter().any(|it| text.contains(it))
             }
             Need::Environment => return text.split(" docker stack").next().filter(|_| is_own()),
             Need::Arguments(callee) => {

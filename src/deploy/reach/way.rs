@@ -24,8 +24,8 @@ pub(super) struct Way {
     pub stations: BTreeMap<String, Station>,
     /// Those of them that have changed.
     pub changed: Vec<String>,
-    /// Whether a file has changed in a directory that is named.
-    pub has_changed_directory: bool,
+    /// The changed files in the directories that unknown programs get.
+    pub changed_below: BTreeSet<String>,
     uses_changed_name: OnceLock<bool>,
 }
 
@@ -153,7 +153,7 @@ impl Reach {
                 };
                 for statement in outlines.iter().flat_map(|it| &it.statements).filter(is_new) {
                     let Named { files, below, .. } = self.named(&file, statement);
-                    way.has_changed_directory |= !below.is_empty();
+                    way.changed_below.extend(below.iter().cloned());
                     for other in files {
                         let station = way.stations.entry(other.clone()).or_default();
                         station.is_loaded |= statement.effect >= Effect::Loads;

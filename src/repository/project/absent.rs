@@ -1,11 +1,10 @@
 //! The files that deploy commands name, and that the repository does not have.
 
-use crate::repository::project::Evidence;
 use crate::repository::project::facts::Discovered;
 use crate::repository::project::script_facts::{ScriptFacts, Wanted};
 use crate::repository::project::shell::Source;
 use crate::repository::project::world::{World, has_glob};
-use crate::repository::project::{path, placeholder};
+use crate::repository::project::{Evidence, Route, path, placeholder};
 
 /// A file that a command would deploy if it existed. Paths are relative to the root.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -62,12 +61,8 @@ pub(super) fn find(world: &World, facts: &ScriptFacts, stacks: &[Discovered]) ->
             facts.made.iter().any(|it| path::name(&it.file.path) == path::name(file))
         };
         let is_found = |file: &String| {
-            let mut own = stacks.iter().filter(|it| {
-                it.facts
-                    .routes
-                    .iter()
-                    .any(|it| it.run == deploy.run && it.position == deploy.position)
-            });
+            let is_same = |it: &Route| it.run == deploy.run && it.position == deploy.position;
+            let mut own = stacks.iter().filter(|it| it.facts.routes.iter().any(is_same));
             own.any(|it| it.stack.files.iter().any(|it| path::name(it) == path::name(file)))
         };
         let is_explained =

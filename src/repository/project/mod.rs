@@ -33,6 +33,7 @@ mod locate;
 mod marks;
 mod neighbors;
 mod open;
+mod overview;
 pub(crate) mod path;
 mod pattern;
 mod placeholder;
@@ -45,8 +46,6 @@ mod script;
 mod script_facts;
 mod settings;
 mod shell;
-
-mod overview;
 mod stack_file;
 mod steps;
 mod tree;
@@ -75,7 +74,7 @@ pub(crate) use route::{Route, Site};
 pub(crate) use script::{mentions_deploy, recipes};
 pub(crate) use settings::Configuration;
 pub use settings::{NAME, SettingsCache, SettingsFile, Unreadable, is_repository};
-pub(crate) use shell::syntax;
+pub(crate) use shell::{command as syntax, is_assignment, parse as parse_shell};
 pub(crate) use stack_file::resembles_stack;
 pub(crate) use steps::only_reads;
 pub use tree::Tree;
@@ -96,7 +95,6 @@ use crate::repository::project::kind::Kind;
 use crate::repository::project::read::ClassifiedFiles;
 use crate::repository::project::script::Script;
 use crate::repository::project::script_facts::{DeployCommand, ScriptFacts};
-
 use crate::repository::project::world::{Among, World};
 
 /// Finds the stacks that a tree deploys, and the files that resemble stacks but were skipped.
@@ -150,6 +148,7 @@ fn discover(tree: &Tree) -> Discovery {
 
     steps.add_to_guesses(&gaps, &mut stacks);
     left_out.extend(heuristics::take_refuted(&world, &context, &mut stacks));
+    steps.add_deployers(&mut stacks);
     left_out.sort_by(|a, b| a.path.cmp(&b.path));
     complete_stacks(&world, &facts, &tools, &context, &mut stacks);
 

@@ -68,12 +68,8 @@ impl DeployGap {
             let name = path::name(&written);
             let is_specific = is_specific(name);
             if is_specific {
-                reads.extend(
-                    world
-                        .find(&source.folders, &source.path, Among::Files)
-                        .into_iter()
-                        .map(|it| it.path),
-                );
+                let found = world.find(&source.folders, &source.path, Among::Files);
+                reads.extend(found.into_iter().map(|it| it.path));
             }
             if products.insert(name.to_owned()) {
                 let made = made.get(path::name(&source.path)).into_iter().flatten();

@@ -72,6 +72,11 @@ pub(super) fn is_temporary(path: &str) -> bool {
     path.starts_with(TEMPORARY)
 }
 
+/// Whether a path has the extension of a YAML file.
+pub(super) fn is_yaml(path: &str) -> bool {
+    matches!(path.rsplit_once('.'), Some((_, "yml" | "yaml")))
+}
+
 #[cfg(test)]
 mod tests {
     use super::{ancestors, join};

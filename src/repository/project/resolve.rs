@@ -19,7 +19,7 @@ use crate::repository::project::forgotten::CommandVariables;
 use crate::repository::project::heuristics;
 use crate::repository::project::kind::{Kind, kind};
 use crate::repository::project::locate::{self, TEMPLATES};
-use crate::repository::project::path;
+use crate::repository::project::path::{self, is_yaml};
 use crate::repository::project::placeholder::{self, Part};
 use crate::repository::project::role::is_retired;
 use crate::repository::project::route::Route;
@@ -524,10 +524,6 @@ fn is_arbitrary(wanted: &str) -> bool {
     placeholder::settled(wanted).is_none()
         && !is_specific(wanted)
         && placeholder::parts(path::name(wanted)).iter().all(is_unknown)
-}
-
-fn is_yaml(path: &str) -> bool {
-    matches!(path.rsplit_once('.'), Some((_, "yml" | "yaml")))
 }
 
 /// Returns whether the name of a file says that it is a template.

@@ -85,7 +85,7 @@ fn replaces_marks(script: &str) -> bool {
     })
 }
 
-/// The steps of the runs that deploy. One run can have a step for each of a thousand stacks.
+/// The steps by the files that they get. One run can have a step for each of a thousand stacks.
 pub(super) struct UnreadSteps<'f> {
     by_file: ByFile<'f, UnreadStep>,
     /// By the last part of their paths, as it is written.
@@ -95,7 +95,10 @@ pub(super) struct UnreadSteps<'f> {
 impl<'f> UnreadSteps<'f> {
     pub(super) fn of(world: &World, facts: &'f ScriptFacts) -> Self {
         let runs: FxHashSet<_> = facts.deploys.iter().map(|it| &it.run).collect();
-        let steps = facts.steps.iter().filter(|it| runs.contains(&it.moment.run));
+        let steps = facts
+            .steps
+            .iter()
+            .filter(|it| runs.contains(&it.moment.run) || it.file.path.contains(".y"));
         let mut by_name: FxHashMap<_, Vec<_>> = FxHashMap::default();
         for step in steps.clone() {
             by_name.entry(path::name(&step.file.path)).or_default().push(step);
@@ -116,7 +119,11 @@ impl<'f> UnreadSteps<'f> {
             let is_above = |UnreadStep { file: own, .. }: &&UnreadStep| {
                 own.folders.iter().any(|it| path::join(it, &own.path) == path::folder(file))
             };
-            steps.extend(self.by_file.of(file).chain(named(path::folder(file)).filter(is_above)));
+            steps.extend(
+                self.by_file
+                    .of(file)
+                    .chain(named(path::folder(file)).chain(named(".")).filter(is_above)),
+            );
         }
         for path in deploy.paths().filter(|it| !is_specific(it)) {
             steps.extend(named(path).filter(|it| it.file.path == *path));
@@ -134,12 +141,23 @@ impl<'f> UnreadSteps<'f> {
 
     /// Gives the stacks without a command the steps of the deploys that have no stack, which may be made from them.
     pub(super) fn add_to_guesses(&self, gaps: &[&DeployCommand], stacks: &mut [Discovered]) {
-        for found in stacks.iter_mut().filter(|it| it.facts.routes.is_empty()) {
-            let mut all = gaps
-                .iter()
-                .take(MAX_GAPS)
-                .map(|it| self.before(it, &found.stack.files, &found.processing));
-            found.facts.unknown.steps = all.find(|it| !it.is_empty()).unwrap_or_default();
+        for Discovered { stack, facts, processing, .. } in
+            stacks.iter_mut().filter(|it| it.facts.routes.is_empty())
+        {
+            let all = gaps.iter().map(|it| self.before(it, &stack.files, processing));
+            facts.unknown.steps = all.take(MAX_GAPS).find(|it| !it.is_empty()).unwrap_or_default();
+        }
+    }
+
+    /// Gives the other stacks without a command an unknown program that names their file. It may deploy them.
+    pub(super) fn add_deployers(&self, stacks: &mut [Discovered]) {
+        for Discovered { stack, facts, .. } in stacks {
+            if facts.routes.is_empty() && facts.unknown.steps.is_empty() {
+                let steps = stack.files.iter().flat_map(|it| self.by_file.of(it));
+                let named = steps.filter(|it| is_specific(path::name(&it.file.path)));
+                let mut programs = named.map(|it| it.program.clone());
+                facts.unknown.steps.extend(programs.find(|it| placeholder::is_known(it)));
+            }
         }
     }
 }

@@ -62,7 +62,14 @@ fn assignments(line: &str) -> impl Iterator<Item = (&str, &str)> {
             && !sign.starts_with("==")
             || sign.starts_with(':') && (lead.is_empty() || lead.ends_with(['{', ',', '[']))
             || before.ends_with(['"', '\'']) && sign.starts_with(',');
-        ((is_set || is_named) && !is_reference).then_some((name, after))
+        // `set NAME 1`, `<NAME>1</NAME>` and `[env.NAME]` have no sign.
+        let is_bare = at < 64
+            && name.starts_with(char::is_uppercase)
+            && !name.contains(char::is_lowercase)
+            && after.starts_with([' ', '\t', '>', ']'])
+            && !before.contains(['=', ':', '{'])
+            && after.split_whitespace().nth(1).is_none();
+        ((is_set || is_named || is_bare) && !is_reference).then_some((name, after))
     });
     found.enumerate().map(|(count, (name, value))| {
         let end = value.char_indices().nth(64).filter(|_| count >= MAX_WHOLE);

@@ -3,8 +3,8 @@
 use std::slice::from_ref;
 
 use crate::deploy::reach::outline::{Effect, Outline, Scope};
-use crate::repository::project::syntax::{Command, Redirect, Simple, is_assignment, parse};
-use crate::repository::project::{only_reads, path};
+use crate::repository::project::syntax::{Command, Redirect, Simple};
+use crate::repository::project::{is_assignment, only_reads, parse_shell, path};
 
 /// The most scripts within the strings of each other.
 const MAX_DEPTH: usize = 4;
@@ -19,7 +19,7 @@ const EXPORTING: [&str; 8] =
 impl Outline {
     pub(super) fn script(&mut self, text: &str, scope: &Scope) {
         if scope.depth < MAX_DEPTH && !self.is_full() {
-            let (commands, _) = parse(text);
+            let (commands, _) = parse_shell(text);
             self.block(&commands, &Scope { depth: scope.depth + 1, ..scope.clone() });
         }
     }

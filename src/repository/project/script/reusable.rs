@@ -52,9 +52,7 @@ pub(super) fn with_inputs(
     let spellings = OWN_REPOSITORY.map(|it| format!("{it}{used}"));
     let siblings = world.below(directory, false).map(|it| path::join(directory, it));
     let siblings = siblings.filter(|it| {
-        matches!(it.rsplit_once('.'), Some((_, "yml" | "yaml")))
-            && chain.len() < MAX_LEVELS
-            && !chain.contains(&it.as_str())
+        path::is_yaml(it) && chain.len() < MAX_LEVELS && !chain.contains(&it.as_str())
     });
     let texts = siblings.filter_map(|it| Some((read_script(world.tree, &it)?, it)));
     let texts = texts.take_while(|it| budget.spend(256 + it.0.len()));

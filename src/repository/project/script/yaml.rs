@@ -164,7 +164,7 @@ impl<'r, 't> Reader<'r, 't> {
             return;
         }
         match &node.value {
-            Value::Text(text) if self.matters(text) => {
+            Value::Text(text) if key != "name" && self.matters(text) => {
                 self.script(&[node], scope);
             }
             Value::List(items) => {
@@ -224,39 +224,24 @@ impl<'r, 't> Reader<'r, 't> {
             return;
         }
         self.record_step(map, &action, name, &scope);
-        if map.get("dest").or_else(|| map.get("regexp")).is_some() {
+        let mut record_write = |module: &str, argument: &dyn Fn(&str) -> Option<String>| {
+            let place = Place::line_of(self.path, 1);
             for state in self.turns(&scope) {
-                let argument = |key: &str| map.get(key).and_then(scalar).map(|it| expressions(&it));
-                ansible::record_write(
-                    name,
-                    &argument,
-                    &Place::line_of(self.path, 1),
-                    &state,
-                    self.facts,
-                );
+                ansible::record_write(module, argument, &place, &state, self.facts);
             }
+        };
+        if map.get("dest").or_else(|| map.get("regexp")).is_some() {
+            record_write(name, &|key| map.get(key).and_then(scalar).map(|it| expressions(&it)));
         }
         // The arguments of a module can also be one string, as in `template: src=a dest=b`.
-        for entry in map
-            .entries
-            .iter()
-            .filter(|it| it.key.text.ends_with("template") || it.key.text.ends_with("copy"))
-        {
+        let writes = |module: &str| module.ends_with("template") || module.ends_with("copy");
+        for entry in map.entries.iter().filter(|it| writes(&it.key.text)) {
             let Some(text) = entry.node.as_text().map(expressions) else { continue };
-            let argument = |key: &str| {
+            record_write(&entry.key.text, &|key| {
                 text.split_whitespace()
                     .find_map(|it| it.strip_prefix(key)?.strip_prefix('='))
                     .map(|it| it.replace(['"', '\''], ""))
-            };
-            for state in self.turns(&scope) {
-                ansible::record_write(
-                    &entry.key.text,
-                    &argument,
-                    &Place::line_of(self.path, 1),
-                    &state,
-                    self.facts,
-                );
-            }
+            });
         }
         self.listed(map, &scope, name);
         // CI systems run `before_script` and `script` in the same shell.
@@ -265,10 +250,7 @@ impl<'r, 't> Reader<'r, 't> {
             self.script(&before.iter().chain(script).collect::<Vec<_>>(), &scope);
         }
         for (index, it) in map.entries.iter().enumerate() {
-            if parts[0].is_some()
-                && parts[1].is_some()
-                && matches!(it.key.text.as_str(), "before_script" | "script")
-            {
+            if let ([Some(_), Some(_)], "before_script" | "script") = (parts, &*it.key.text) {
                 continue;
             }
             // A job is at the top level, or directly under `jobs` or the `tasks` of a Taskfile.
@@ -314,9 +296,18 @@ impl<'r, 't> Reader<'r, 't> {
         mentions_deploy(text)
             || prepares_deploy(text)
             || starts(self.world, text)
-            || text.contains(' ') && may_write(self.world, text)
+            || text.contains(' ') && (may_write(self.world, text) || self.may_get_stack(text))
             // The path can be in a variable.
             || self.mentions_missing && text.contains(['>', '|']) && text.contains('$')
+    }
+
+    /// Whether a command names the copy of a stack file, or ends in the directory of one.
+    fn may_get_stack(&self, text: &str) -> bool {
+        let mut copies = self.facts.made.iter().map(|it| path::name(&it.file.path));
+        let folder = path::join("", text.split_whitespace().next_back().unwrap_or_default());
+        let mut names = self.world.stack_files.keys().filter(|it| it.starts_with(&folder));
+        text.contains(".y") && copies.any(|it| it.contains(".y") && text.contains(it))
+            || names.any(|it| path::folder(it) == folder)
     }
 
     /// Interprets a command that is written as a list of words.

@@ -5,6 +5,7 @@ use crate::repository::project::placeholder;
 use crate::repository::project::shell::environment::MAX_PATH;
 use crate::repository::project::shell::run::{NESTING, Runner};
 use crate::repository::project::shell::state::{Flow, Output, State};
+use crate::repository::project::steps::only_reads;
 use crate::repository::project::world::has_glob;
 
 const NAMES: [&str; 24] = [
@@ -100,7 +101,9 @@ impl Runner<'_, '_> {
                         rest = after.get(1..)?;
                     }
                 }
-                if !rest.iter().any(|it| it.contains("docker")) {
+                let edits = path::is_yaml(text.trim_end())
+                    && rest.first().is_some_and(|it| !only_reads(it, &rest[1..]));
+                if !edits && !rest.iter().any(|it| it.contains("docker")) {
                     return None;
                 }
                 let found: Vec<String> = text.split_whitespace().map(str::to_owned).collect();
@@ -142,7 +145,7 @@ impl Runner<'_, '_> {
         let paths: Vec<&String> = words.iter().filter(|it| !it.starts_with('-')).collect();
         let here = "*".to_owned();
         for it in if paths.is_empty() { vec![&here] } else { paths } {
-            if has_glob(it) {
+            if has_glob(it) || path::is_yaml(it) {
                 found.extend(self.glob(state, it));
                 continue;
             }

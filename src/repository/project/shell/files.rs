@@ -1,6 +1,6 @@
 //! Interprets the programs that copy, write, edit or filter files.
 
-use crate::repository::project::path;
+use crate::repository::project::path::{self, is_yaml};
 use crate::repository::project::placeholder;
 use crate::repository::project::script::budget::SEARCH;
 use crate::repository::project::shell::FileEdit;
@@ -140,11 +140,22 @@ impl Runner<'_, '_> {
             let folder = words
                 .last()
                 .filter(|it| {
-                    !it.contains('.') && !matches!(program, "make" | "just" | "task" | "npm")
+                    (!it.contains('.')
+                        || *it == "." && !words.iter().any(|it| it == "build" || it == "install"))
+                        && !matches!(program, "make" | "just" | "task" | "npm")
                 })
                 .map(|it| format!("{it}/"));
             for word in words.iter().chain(&folder) {
                 self.facts.unread_step(state, script.map_or(program, |it| path::name(it)), word);
+                // It may also create a file that a stack needs.
+                let file = word.rsplit('=').next().unwrap_or(word);
+                let is_in_deploy = !self.facts.is_example && !self.facts.is_auxiliary;
+                if is_in_deploy
+                    && file.contains('.')
+                    && self.world.mentions_missing(path::name(file))
+                {
+                    self.facts.made(self.place, state.source(file), Output::default());
+                }
             }
         }
         if !is_in_place && !is_own_program(program) {
@@ -180,10 +191,6 @@ impl Runner<'_, '_> {
 /// Returns whether a program is a script or an interpreter, which can do anything with its files.
 pub(in crate::repository::project) fn is_own_program(program: &str) -> bool {
     program.contains('.') || EDITORS.iter().any(|it| program.starts_with(it))
-}
-
-fn is_yaml(word: &str) -> bool {
-    matches!(word.rsplit_once('.'), Some((_, "yml" | "yaml")))
 }
 
 /// Returns the options that take a value if `program` copies files.

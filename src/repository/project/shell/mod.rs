@@ -3,7 +3,7 @@
 mod builtin;
 mod call;
 mod client;
-mod command;
+pub(crate) mod command;
 mod compound;
 mod condition;
 mod docker;
@@ -33,16 +33,11 @@ pub(super) use environment::is_name;
 pub(super) use exported::{Exported, Rendering};
 pub(super) use files::is_own_program;
 pub(super) use filter::{Substitution, substitutions};
+pub(crate) use parse::parse;
 pub(super) use parsed::ParsedScripts;
 pub(super) use processing::{FileEdit, Processing};
+pub(crate) use program::is_assignment;
 pub(super) use relevant::used;
 pub(super) use run::Runner;
 pub(super) use state::{Output, Source, State};
 pub(super) use trail::Trail;
-
-/// The parser, for those who only read a script.
-pub(crate) mod syntax {
-    pub(crate) use super::command::{Command, Redirect, Simple};
-    pub(crate) use super::parse::parse;
-    pub(crate) use super::program::is_assignment;
-}
