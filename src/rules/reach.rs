@@ -8,9 +8,9 @@ use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack};
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::calls::networks::{SwarmName, has_key, swarm_name};
-use crate::rules::services::{has_unknown_network, networks};
-use crate::rules::services::{image, program};
-use crate::rules::traefik::is_traefik;
+use crate::rules::services::{has_unknown_network, image, networks, program};
+use crate::rules::traefik::{Labels, is_traefik, table};
+use crate::rules::words::advice;
 
 /// Whether the network with this key can have `name` in the swarm, under any name of the stack.
 pub(super) fn is_called(key: &str, name: &str, stack: &Stack) -> bool {
@@ -19,6 +19,39 @@ pub(super) fn is_called(key: &str, name: &str, stack: &Stack) -> bool {
         SwarmName::Prefixed(key) => has_key(name, key),
         SwarmName::Unknown => true,
     }
+}
+
+/// Returns the name in the swarm of the network with this key, for a help.
+pub(super) fn full_name(key: &str, stack: &Stack) -> String {
+    match swarm_name(key, stack) {
+        SwarmName::Exact(name) => name.to_owned(),
+        SwarmName::Prefixed(key) => format!("STACK_{key}"),
+        SwarmName::Unknown => "NETWORK".to_owned(),
+    }
+}
+
+/// Returns the help that tells Traefik which network of a service to use.
+pub(super) fn add_network_label(service: &Service, labels: &Labels, stack: &Stack) -> String {
+    let proxies = Peer::find(stack, Proxy::Traefik);
+    let is_shared =
+        |key: &&str| !proxies.is_empty() && proxies.iter().all(|it| it.may_be_on(key, stack));
+    let (name, which) = match networks(service).into_iter().find(is_shared) {
+        Some(key) => (full_name(key, stack), ""),
+        None => ("NETWORK".to_owned(), " with the full name of Traefik's network"),
+    };
+    let label = |provider: &str| advice(&format!("traefik.{provider}.network={name}"));
+    let versions: Vec<_> = table(stack).proxies().map(|it| it.version).collect();
+    // Traefik drops a service that has labels of both providers.
+    let label = if labels.tree.has("swarm") {
+        label("swarm")
+    } else if labels.tree.has("docker") || versions.iter().any(|it| it.is_before([3, 2, 2])) {
+        label("docker")
+    } else if versions.iter().any(|it| it.is_since([3, 2, 2])) {
+        label("swarm")
+    } else {
+        format!("{} (before Traefik 3.2.2: {})", label("swarm"), label("docker"))
+    };
+    format!("add the label {label}{which}")
 }
 
 /// A proxy that reads its routes from other services.

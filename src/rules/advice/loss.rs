@@ -17,6 +17,8 @@ pub(crate) enum Loss {
     Mode,
     /// An object that exists cannot change, so it needs a new name.
     Name(Object),
+    /// Swarm does not see the edit of a file in a bind mount.
+    NeedsRestart,
     /// The old service runs next to its replacement.
     Orphan,
     /// Tasks stop before their replacements start, unlike in an update.
@@ -53,8 +55,8 @@ pub(crate) enum Loss {
     DownInUpdate,
     /// A plain container has nothing that the stack gave the service.
     PartsOfStack,
-    /// The edit also changes the other users of a YAML anchor.
-    SharedAnchor,
+    /// The edit also changes the other users of a YAML anchor. Holds the key to copy.
+    SharedAnchor(&'static str),
     /// A service is on the default network only as long as it lists none.
     DefaultNetwork,
     /// These addresses or routers no longer answer.
@@ -127,6 +129,7 @@ impl fmt::Display for Loss {
             Self::Name(object) => {
                 &format!("a {} that is already deployed needs a new name for that", object.word())
             }
+            Self::NeedsRestart => "a deploy does not reload a mounted file, so restart the service",
             Self::Orphan => "a service that leaves the file keeps running until you remove it",
             Self::Stack => "removing a stack stops all its services, and keeps their volumes",
             Self::PortUntilDeploy => "it is closed until then",
@@ -160,9 +163,9 @@ impl fmt::Display for Loss {
             Self::PartsOfStack => {
                 "that container lacks the networks, volumes and routes of the stack"
             }
-            Self::SharedAnchor => {
-                "copy `update_config` to this service, because an edit of the anchor changes all its users"
-            }
+            Self::SharedAnchor(key) => &format!(
+                "copy `{key}` to this service, because an edit of the anchor changes all its users"
+            ),
             Self::Routes(all) => {
                 &format!("that takes down the {} {}", plural(all.len(), "route"), names(all))
             }

@@ -95,7 +95,7 @@ pub(crate) enum Action<'a> {
     EditVolume,
     /// Change a file that may be a config.
     EditConfig,
-    /// Change the file with this absolute path, which a stack may have as a config.
+    /// Change the file with this absolute path, which a stack may have as a config or in a bind mount.
     EditFile(&'a str, &'a Stack),
     /// Change the content of a config or a secret.
     EditContent(Object),
@@ -117,6 +117,8 @@ pub(crate) enum Action<'a> {
     FreePort,
     /// Make updates stop a task first. Holds the place of the order that is written.
     StopFirst(Place, &'a Service),
+    /// Restart a server whenever it exits. Holds the place of the condition that is written.
+    RestartAlways(Place),
     /// Change the nodes with these indexes, in a swarm with these services.
     ChangeNodes {
         change: NodeChange<'a>,
@@ -190,8 +192,7 @@ impl Action<'_> {
             Self::EditNetwork => losses.push(Loss::Name(Object::Network)),
             Self::EditVolume => losses.push(Loss::Name(Object::Volume)),
             Self::EditConfig => losses.push(Loss::Name(Object::Config)),
-            Self::EditFile(path, stack) => losses
-                .extend(rename::is_fixed_config(path, stack).then_some(Loss::Name(Object::Config))),
+            Self::EditFile(path, stack) => losses.extend(rename::of_edit(path, stack)),
             Self::EditContent(object) => losses.push(Loss::Name(*object)),
             Self::ChangeMode => losses.push(Loss::Mode),
             Self::RunEverywhere(service) => {
@@ -219,10 +220,11 @@ impl Action<'_> {
                 losses.extend(found.stack().and_then(|it| routes::of_port(port, it)));
             }
             Self::StopFirst(order, service) => {
-                losses.extend(order.via.map(|_| Loss::SharedAnchor));
+                losses.extend(of_anchor(*order, "update_config"));
                 losses.extend(needs::of_stop_first(service));
                 losses.extend((replicas(service) == Some(1)).then_some(Loss::DownInUpdate));
             }
+            Self::RestartAlways(place) => losses.extend(of_anchor(*place, "restart_policy")),
             Self::ChangeNodes { change, nodes, cluster, services } => {
                 losses.extend(change.loss(nodes, cluster, services));
             }
@@ -290,6 +292,11 @@ pub(crate) fn for_call(call: &Call, stack: &Stack, help: impl Into<String>) -> S
         Some(file) => Action::EditFile(&file.path, stack).advise(help),
         None => help.into(),
     }
+}
+
+/// Returns the cost of editing a value under `key`, if it comes from an anchor.
+fn of_anchor(place: Place, key: &'static str) -> Option<Loss> {
+    place.via.map(|_| Loss::SharedAnchor(key))
 }
 
 /// Returns the worst cost of a rollback.

@@ -1,8 +1,10 @@
 //! The advice for a config or a secret whose content has changed.
 
 use swarm_plan_core::plan::diff::{Change, Diff};
-use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::{Object, Stack};
 
+use crate::rules::advice::Loss;
+use crate::rules::mounts::{bind_source, holds};
 use crate::rules::words::advice;
 
 /// Suggests a name that the swarm does not have yet. If the stack `shares_files`, a `name` there would give its object
@@ -22,8 +24,17 @@ pub(crate) fn new_name(change: &Change, diff: &Diff, shares_files: bool) -> Stri
     }
 }
 
+/// Returns what it takes to deploy an edit of the file with this absolute path.
+pub(super) fn of_edit(path: &str, stack: &Stack) -> Option<Loss> {
+    if is_fixed_config(path, stack) {
+        return Some(Loss::Name(Object::Config));
+    }
+    let mut sources = stack.services.iter().flat_map(|it| &it.volumes).filter_map(bind_source);
+    sources.any(|it| it.value != "/" && holds(it, path)).then_some(Loss::NeedsRestart)
+}
+
 /// Whether the file with this absolute path is a config whose name no variable changes.
-pub(super) fn is_fixed_config(path: &str, stack: &Stack) -> bool {
+fn is_fixed_config(path: &str, stack: &Stack) -> bool {
     let fixed = stack
         .configs
         .iter()

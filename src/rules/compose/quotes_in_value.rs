@@ -18,7 +18,7 @@
 //!
 //! ## Fix
 //!
-//! Remove the quotes, or put the whole item in quotes:
+//! Remove the quotes, or move them around the whole item:
 //!
 //! ```yaml good
 //! services:
@@ -74,6 +74,7 @@ fn check(stack: &Stack, found: &mut Findings) {
         } else {
             ""
         };
+        let whole = if text.contains(":-") { "" } else { ", or move them around the whole item" };
         let patch = found.site(node.span()).and_then(|it| it.replace(&plain));
         let place = quoted(text).map_or(node.span(), |it| node.place.part(it.start, it.end));
         found
@@ -81,7 +82,7 @@ fn check(stack: &Stack, found: &mut Findings) {
                 Place { span: place, ..node.place },
                 format!("the quotes are a part of the value of {}", code(name)),
             )
-            .help(format!("remove the quotes, or put the whole item in quotes{cost}"))
+            .help(format!("remove the quotes{whole}{cost}"))
             .fix(Patch::risky(patch, "remove the quotes"));
     });
 }

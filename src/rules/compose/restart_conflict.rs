@@ -88,7 +88,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         )
         .related(policy.place.span, "Docker uses this policy")
         .help(if condition == "any" {
-            "set `condition`, or remove `restart`"
+            "remove `restart`, or set `condition` if the service is meant to end"
         } else {
             "remove `restart`"
         })

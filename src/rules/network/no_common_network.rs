@@ -87,10 +87,18 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         {
             finding.related(other.name.span(), "the other service");
         }
-        finding.help(
-            Action::JoinNetwork { service, call: Some(call), stack }
-                .advise("add both services to the same network"),
-        );
+        let help = if target.name == NameKind::Alias {
+            format!("add {name} to the network that has this alias")
+        } else {
+            "add both services to the same network".to_owned()
+        };
+        let external = if target.is_in_other_stack {
+            ", with `external: true` in the stack that does not create it"
+        } else {
+            ""
+        };
+        finding
+            .help(Action::JoinNetwork { service, call: Some(call), stack }.advise(help + external));
         if stack.tool.adds_networks {
             finding
                 .note("The deploy tool can add a network, for example to a service with a domain.");

@@ -39,6 +39,8 @@ use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::nodes::Holds;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::advice::Action;
+use crate::rules::fixes::version_for;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::network::mesh::mesh_ports;
@@ -66,9 +68,11 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     }
     let message =
         format!("the routing mesh sends requests for one node to {} on any node", named(service));
+
+    let help = format!("publish the port with `mode: host`{}", version_for(2, found));
     found
         .given(moves)
         .report(published_at(port), message)
         .related(mount.span(), "each task sees only its own node")
-        .help("publish the port with `mode: host`");
+        .help(Action::UseHostPorts(service).advise(help));
 }

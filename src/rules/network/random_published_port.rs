@@ -35,7 +35,6 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "random-published-port",
@@ -64,8 +63,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
                 format!("Swarm chooses a published port for port {target} (30000-32767)"),
             )
             .help(format!(
-                "choose the published port, such as {}",
-                code(&format!("8080:{target}"))
+                "write `PORT:{target}` with a free port, or with the one that its clients use now"
             ));
     }
 }

@@ -57,6 +57,7 @@ use swarm_plan_core::stack::Stack;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::reach::add_network_label;
 use crate::rules::services::networks;
 use crate::rules::traefik::{Proxy, labels_of, table};
 use crate::rules::words::code;
@@ -100,9 +101,6 @@ fn check(stack: &Stack, found: &mut Findings) {
             "If it chooses a network that it is not on itself, requests fail with `504 Gateway \
              Timeout`.",
         );
-        finding.help(
-            "add the label `traefik.swarm.network=NETWORK` (before Traefik 3.2.2: \
-             `traefik.docker.network=NETWORK`)",
-        );
+        finding.help(add_network_label(service, labels, stack));
     }
 }

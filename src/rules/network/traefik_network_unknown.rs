@@ -50,10 +50,10 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::reach::{Peer, Proxy, is_called};
+use crate::rules::reach::{Peer, Proxy, full_name, is_called};
 use crate::rules::services::{network, networks};
 use crate::rules::traefik::{is_traefik, labels_of, proxy_of};
-use crate::rules::words::code;
+use crate::rules::words::{code, listed};
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-network-unknown",
@@ -89,15 +89,18 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             ),
         );
         node.value_at.explain(finding);
-        if keys.contains(&wanted) {
-            finding.help(format!(
-                "use {}, or add {} to the network",
-                code(&format!("STACK_{wanted}")),
-                code(&format!("name: {wanted}"))
-            ));
+        let help = if keys.contains(&wanted) {
+            format!("use {}, its name in the swarm", code(&full_name(wanted, stack)))
+        } else if is_traefik(service) {
+            let names: Vec<_> = keys.iter().map(|it| full_name(it, stack)).collect();
+            format!(
+                "use the network that Traefik shares with its services: {}",
+                listed(names.iter().map(String::as_str))
+            )
         } else {
-            finding.help("use a network that both Traefik and this service are on");
-        }
+            "use the full name of a network that both Traefik and this service are on".to_owned()
+        };
+        finding.help(node.value_at.advise(help, stack));
     }
 }
 

@@ -67,7 +67,7 @@ use crate::rules::advice::Action;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::reach::{Peer, Proxy, is_called};
+use crate::rules::reach::{Peer, Proxy, add_network_label, is_called};
 use crate::rules::services::{named, networks, replicas};
 use crate::rules::traefik::{Labels, Node, View, labels_of, table};
 use crate::rules::words::{code, listed};
@@ -147,7 +147,16 @@ fn fault(
             names if names.is_empty() => {
                 format!("add {name} and Traefik to the same external network")
             }
+            names if matches!(proxy, Peer::Neighbor(_)) => format!(
+                "add {name} to a network of Traefik, with `external: true`: {}",
+                listed(names)
+            ),
             names => format!("add {name} to a network of Traefik: {}", listed(names)),
+        };
+        let help = if labels.setting("network").is_some() || provider.has("network") {
+            help
+        } else {
+            format!("{help}; also {}", add_network_label(service, labels, stack))
         };
         let message =
             format!("Traefik cannot connect to {name}, because they do not share a network");
@@ -191,13 +200,13 @@ fn fault(
         "Traefik can choose the wrong network of {name}, because they do not share {}",
         code(network)
     );
-    let help = "add the label `traefik.swarm.network=NETWORK` (before Traefik 3.2.2: `traefik.docker.network=NETWORK`)";
+
     // `traefik-network-unknown` reports a default that is a key instead of a name.
     let is_key = !is_attached && keys.contains(&network);
     (!is_shared(network) && !is_key).then(|| Fault {
         place: router,
         message,
-        help: help.to_owned(),
+        help: add_network_label(service, labels, stack),
         is_certain: false,
     })
 }

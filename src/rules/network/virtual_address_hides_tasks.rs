@@ -122,12 +122,16 @@ fn check(stack: &Stack, found: &mut Findings) {
             }
             Source::Config(Program::Prometheus) => {
                 format!(
-                    "list {tasks} under `dns_sd_configs` with `type: A`, not under `static_configs`"
+                    "list {tasks} under `dns_sd_configs` with `type: A` and `port`, not under `static_configs`"
                 )
             }
             Source::Config(Program::Caddy) => format!("use {tasks} with `dynamic a`"),
-            Source::Config(Program::HaProxy) => format!("use {tasks} with `server-template`"),
-            Source::Config(Program::Nginx) => format!("use {tasks} with the option `resolve`"),
+            Source::Config(Program::HaProxy) => {
+                format!("use {tasks} with `server-template` and `resolvers`")
+            }
+            Source::Config(Program::Nginx) => format!(
+                "use {tasks} with the option `resolve`, a `zone` and `resolver 127.0.0.11` (nginx 1.27.3 or later)"
+            ),
             _ => "use labels on the service, so that Traefik finds its tasks".to_owned(),
         };
         found.report_call(call, message).note(why).help(for_call(call, stack, help));

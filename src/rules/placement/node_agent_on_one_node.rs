@@ -38,7 +38,7 @@ use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::{bind_source, holds};
 use crate::rules::node_agent::node_mounts;
-use crate::rules::services::{image, may_be_global};
+use crate::rules::services::{host_port, image, may_be_global};
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
@@ -66,12 +66,30 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         return;
     }
     let moves = stack.surroundings.nodes.let_move(service);
-    if moves == Holds::No {
+    // Next to a global agent, a single one with a config of its own has another job.
+    let config = |it: &Service| Some(it.configs.first()?.source.as_ref()?.value.clone());
+    let is_global_twin = |it: &Named<Service>| {
+        may_be_global(it)
+            && it.image.as_ref().is_some_and(|it| it.value == image.value)
+            && config(it) != config(service)
+    };
+    if moves == Holds::No || stack.services.iter().any(is_global_twin) {
         return;
     }
     let name = code(&service.name.value);
+    let mode = if service.deploy.iter().any(|it| it.replicas.is_some()) {
+        "replace `replicas` with `mode: global`"
+    } else {
+        "add `mode: global` under `deploy`"
+    };
+    let help = if service.ports.iter().all(|it| host_port(it).is_some()) {
+        Action::RunEverywhere(service).advise(mode)
+    } else {
+        Action::UseHostPorts(service)
+            .advise(format!("{mode}, and publish its ports with `mode: host`"))
+    };
     found
         .given(moves)
         .report(image, format!("{name} only sees its own node, and does not run on every node"))
-        .help(Action::RunEverywhere(service).advise("add `mode: global` under `deploy`"));
+        .help(help);
 }

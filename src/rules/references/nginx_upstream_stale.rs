@@ -60,7 +60,7 @@ use crate::rules::advice::for_call;
 use crate::rules::calls::Answer;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::{command_line, named};
+use crate::rules::services::{command_line, may_skip_virtual_ip, named};
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
@@ -92,16 +92,20 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             named(service),
             code(&call.host)
         );
+        let has_none = target.service.find(stack).is_none_or(|it| may_skip_virtual_ip(it));
+        let name = code(call.host.trim_start_matches("tasks."));
+        let virtual_address =
+            if has_none { format!("{name} with `endpoint_mode: vip`") } else { name };
         let again = if call.setting == "server" {
             "a `zone` and `resolve` in the `upstream` (nginx 1.27.3 or later)"
         } else {
-            "a variable for the address"
+            "a variable for the address, which changes how `proxy_pass` treats a path"
         };
         found
             .draft()
             .milder_if(command_line(service).any(|it| it.contains("reload")), Severity::Info)
             .report_call(call, message)
             .note("The name gives the addresses of tasks. After an update, nginx answers 502 until it is reloaded.")
-            .help(for_call(call, stack, format!("use the virtual address of the service, or `resolver 127.0.0.11 valid=5s` with {again}")));
+            .help(for_call(call, stack, format!("use {virtual_address}, or `resolver 127.0.0.11 valid=5s` with {again}")));
     }
 }

@@ -122,7 +122,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             format!("{} does not have the secret file {}", named(service), code(path)),
         );
         finding
-            .help(help(near))
+            .help(help(near, is_declared))
             .fix(Patch::risky(renamed, "use the path of the secret that the service has"));
     }
 }
@@ -162,7 +162,7 @@ fn check_commands(service: &Named<Service>, stack: &Stack, found: &mut Findings)
                 word,
                 format!("{} does not have the secret file {}", named(service), code(path)),
             )
-            .help(help(near.map(|(_, path)| path.as_str())));
+            .help(help(near.map(|(_, path)| path.as_str()), is_declared));
     }
 }
 
@@ -200,10 +200,13 @@ fn is_optional(path: &str, script: &str) -> bool {
     })
 }
 
-fn help(meant: Option<&str>) -> String {
+fn help(meant: Option<&str>, is_declared: bool) -> String {
     match meant {
         Some(path) => format!("use {}", code(path)),
-        None => "add the secret to `secrets` of the service".to_owned(),
+        None if is_declared => "add the secret to `secrets` of the service".to_owned(),
+        None => {
+            "add the secret to `secrets` of the service, and declare it at the top level".to_owned()
+        }
     }
 }
 

@@ -100,7 +100,7 @@ pub(super) fn word(reporter: &mut ProblemReporter, reason: &Refused, other: Opti
         Refused::Memory { .. } => reporter.emit(
             &table::RESOURCE_BELOW_MINIMUM,
             "the amount of memory is smaller than 4 MiB, the minimum of Swarm",
-            "write a number with a unit, such as `512M`",
+            "write a larger amount with its unit, such as `512M`",
         ),
         Refused::Negative(_) => {
             reporter.emit(

@@ -52,8 +52,7 @@
 //! only reservations.
 
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::Service;
-use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -93,7 +92,7 @@ pub(super) fn report<'f>(service: &Named<Service>, found: &'f mut Findings) -> &
             ),
         )
         .note("If the memory runs out, the kernel stops other processes, possibly Docker itself.")
-        .help("add `deploy.resources.limits.memory: 512M`")
+        .help("set `deploy.resources.limits.memory` above its peak use; a task that needs more is killed")
 }
 
 /// Returns whether most long-running services, and at least two, have a memory limit. A service

@@ -85,12 +85,15 @@ fn check_program(service: &Named<Service>, stack: &Stack, found: &mut Findings) 
     } else {
         "Many servers exit with 0 when they are stopped, which does not count as a failure."
     };
+    let conflicts =
+        service.restart.iter().any(|it| !matches!(it.as_str(), "always" | "unless-stopped"));
+    let restart = if conflicts { ", and remove `restart`" } else { "" };
     found
         .draft()
         .milder_if(!is_checked, Severity::Info)
         .report(written, format!("{} can stay down {trigger}", named(service)))
         .note(note)
-        .help(USE_ANY)
+        .help(Action::RestartAlways(written.place).advise(format!("{USE_ANY}{restart}")))
         .fix(Patch::risky(patch, "use `any`"));
 }
 

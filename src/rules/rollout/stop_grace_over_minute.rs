@@ -84,5 +84,5 @@ fn check(service: &Named<Service>, _stack: &Stack, found: &mut Findings) {
         .mild_unless_added()
         .milder_if(is_harmless, Severity::Info)
         .report(grace, message);
-    finding.help("use `1m` or less, or make sure that 2 tasks can run at the same time");
+    finding.help("make sure that 2 tasks can run at the same time, or use `1m`, after which the old one is killed");
 }

@@ -2,17 +2,22 @@
 
 use swarm_plan_core::image::{file_variable, secret_reference};
 use swarm_plan_core::secret::{Confidence, Gravity, LeakKind};
+use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::exposure::{Exposure, Section};
-use swarm_plan_core::stack::model::text;
-use swarm_plan_core::stack::{Stack, VariableUse};
+use swarm_plan_core::stack::model::{Text, text};
+use swarm_plan_core::stack::{Service, Stack, VariableUse};
 
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::rule::Findings;
+use crate::rules::services::command_line;
 use crate::rules::words::{advice, code};
 
 /// The help message for images whose support for secrets is unknown.
 pub(super) const GENERAL: &str = "create a Docker secret, and read it from `/run/secrets/NAME` as `swarm-plan rules secret-in-environment` shows";
+
+/// The cost of replacing a secret that has leaked.
+pub(super) const NEW_VALUE: &str = "change it also where it is checked or has encrypted data";
 
 /// Reports a leak and returns the finding, so that the caller can add help. Returns `None` if the
 /// settings allow the leak's name.
@@ -168,7 +173,7 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack) -> String {
             code(name)
         );
     }
-    match file_variable(image, name).map(|it| it.name) {
+    let help = match file_variable(image, name).map(|it| it.name) {
         Some(Some(file)) => format!(
             "create a Docker secret, and replace {} with {}",
             code(name),
@@ -181,5 +186,29 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack) -> String {
             code(image),
         ),
         None => GENERAL.to_owned(),
+    };
+    let has_it = |it: &&Named<Service>| {
+        it.environment.iter().any(|it| it.place.span.contains(exposure.span))
+    };
+    let shared = if stack.services.iter().filter(has_it).nth(1).is_some() {
+        "; each service that shares this line needs the secret"
+    } else {
+        ""
+    };
+    let reader = service.and_then(|it| other_reader(it, name)).unwrap_or_default();
+    format!("{help}{reader}{shared}")
+}
+
+/// Returns the end of a help, if the health check or the command of a service needs a variable that is to go.
+pub(super) fn other_reader(service: &Service, name: &str) -> Option<&'static str> {
+    let reads = |word: &Text| {
+        word.split('$')
+            .skip(1)
+            .filter_map(|it| it.trim_start_matches('{').strip_prefix(name))
+            .any(|rest| !rest.starts_with(|it: char| it.is_alphanumeric() || it == '_'))
+    };
+    if service.healthcheck.iter().flat_map(|it| &it.test).any(reads) {
+        return Some("; its health check then has to read the file too");
     }
+    command_line(service).any(reads).then_some("; its command then has to read the file too")
 }

@@ -48,8 +48,9 @@
 use swarm_plan_core::image::quirks::keeps_newline;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::text;
-use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::stack::{Object, Service, Stack};
 
+use crate::rules::advice::Action;
 use crate::rules::files::secret_path;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -84,7 +85,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             let (name, key) = (named(service), code(key));
             found
                 .report(reference.place, format!("{name} reads the final newline as a part of the secret {key}"))
-                .help("write the file without a newline, such as with `printf '%s' \"$VALUE\" > FILE`");
+                .help(Action::EditContent(Object::Secret).advise("write the file without a newline, such as with `printf '%s' \"$VALUE\" > FILE`"));
         }
     }
 }

@@ -51,6 +51,7 @@ use swarm_plan_core::value::shell::argument;
 use crate::rules::files::as_typed;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::secrets::leak::NEW_VALUE;
 use crate::rules::words::{advice, code};
 
 pub(crate) const RULE: Rule = Rule {
@@ -78,9 +79,9 @@ fn check(stack: &Stack, found: &mut Findings) {
                         code(&secret.name.value)
                     ),
                 )
-                .note("The history of the repository keeps the old secret. Change it also where it is checked, such as in the database.")
+                .note("The history of the repository keeps the old secret.")
                 .help(format!(
-                    "create a secret with a new value and a new name, declare it with that `name` and `external: true` instead of `file`, and run {}",
+                    "create a secret with a new value and a new name, declare it with that `name` and `external: true` instead of `file`, and run {}; {NEW_VALUE}",
                     advice(&format!("git rm --cached {}", argument(&path)))
                 ));
         }

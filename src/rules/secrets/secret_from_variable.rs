@@ -46,7 +46,7 @@ use swarm_plan_core::value::interpolation::substitute;
 use crate::deployers::command::Command;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::secrets::leak::GENERAL;
+use crate::rules::secrets::leak::{GENERAL, other_reader};
 use crate::rules::words::{advice, code};
 
 pub(crate) const RULE: Rule = Rule {
@@ -73,7 +73,10 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let help = match file_variable(image, name).and_then(|it| it.name) {
             Some(file) => {
                 let value = secret_reference(image, &file, &name.to_lowercase());
-                format!("create a Docker secret, and set {}", advice(&format!("{file}: {value}")))
+                format!(
+                    "create a Docker secret, and replace the variable with {}",
+                    advice(&format!("{file}: {value}"))
+                )
             }
             None => GENERAL.to_owned(),
         };
@@ -87,7 +90,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             .note(format!(
                 "`{create}` reads a secret from standard input. List it under `secrets`."
             ))
-            .help(help);
+            .help(help + other_reader(service, name).unwrap_or_default());
     }
 }
 

@@ -46,7 +46,7 @@ use swarm_plan_core::stack::exposure::{Exposure, Section};
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::secrets::leak::report;
+use crate::rules::secrets::leak::{NEW_VALUE, report};
 
 pub(crate) const RULE: Rule = Rule {
     id: "secret-in-config",
@@ -65,6 +65,6 @@ fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
         return;
     }
     if let Some(finding) = report(exposure, stack, found) {
-        finding.help("replace the config with an external Docker secret that has the same `target` and a new password, and keep its file out of Git");
+        finding.help(format!("replace the config with an external Docker secret that has its absolute path as `target` and a new password, and keep its file out of Git; {NEW_VALUE}"));
     }
 }

@@ -65,7 +65,7 @@ use crate::rules::fixes::declare;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{New, Patch};
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::secrets::leak::{report, variable_help};
+use crate::rules::secrets::leak::{other_reader, report, variable_help};
 use crate::rules::services::image;
 
 pub(crate) const RULE: Rule = Rule {
@@ -99,6 +99,9 @@ const LONGEST_NAME: usize = 64;
 fn as_secret(exposure: &Exposure, stack: &Stack, found: &Findings) -> Option<Patch> {
     let name = exposure.leak.name.as_ref().filter(|it| !it.ends_with("_FILE"))?;
     let service = stack.service(exposure.service.as_ref()?)?;
+    if other_reader(service, name).is_some() {
+        return None;
+    }
     let row = file_variable(&image(service)?.value, name).filter(|it| it.verified)?;
     let file = row.name.filter(|_| row.modes.is_empty() && row.uid.is_none())?;
     // The name of an external secret is global in the swarm, so it includes the stack and service.

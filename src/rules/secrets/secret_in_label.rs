@@ -60,7 +60,16 @@ fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
         return;
     }
     if let Some(finding) = report(exposure, stack, found) {
-        let name = exposure.leak.name.as_deref().unwrap_or_default().to_ascii_lowercase();
+        let service = exposure.service.as_ref().and_then(|it| stack.service(it));
+        let mut labels = service
+            .iter()
+            .flat_map(|it| it.deploy.iter().flat_map(|it| &it.labels).chain(&it.labels));
+        let label = labels.find(|it| it.value.span().contains(exposure.span));
+        let name = label
+            .map(|it| it.name.as_str())
+            .or(exposure.leak.name.as_deref())
+            .unwrap_or_default()
+            .to_ascii_lowercase();
         finding.help(if name.ends_with(".basicauth.users") {
             "use `basicauth.usersfile`, and give Traefik that file as a Docker secret"
         } else {

@@ -130,7 +130,7 @@ fn check(stack: &Stack, found: &mut Findings) {
             let finding = found
                 .report(rule.value_at.place, format!("everyone can use {page} without a login"));
             finding.service = Some(service.name.value.clone());
-            finding.help("give the router a middleware such as `basicauth.usersfile`, and give Traefik that file as a Docker secret");
+            finding.help("give the router a middleware such as `basicauth.usersfile`, and give Traefik that file as a Docker secret; programs that call this address then need the login too");
             let is_private = router
                 .object
                 .requests()

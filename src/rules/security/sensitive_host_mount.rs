@@ -107,7 +107,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
                     format!("{} can write to {} on its node", named(service), code(&source.value)),
                 )
                 .note("An attacker in the container can get root access to the node.")
-                .help("add `:ro`, or mount only the files that the service needs");
+                .help("make the mount read-only, or mount only the files that the service has to write");
         }
     }
 }

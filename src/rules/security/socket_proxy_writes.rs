@@ -62,7 +62,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         found
             .report(value, "with `POST` every service that reaches this proxy can change the swarm")
             .help(
-                "remove `POST`, or use a separate proxy and network for the service that needs it",
+                "remove `POST` if its clients only read; otherwise keep all other services off its networks",
             );
     }
 }

@@ -86,6 +86,6 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             "RabbitMQ names its data directory after the host name, and each new container has a \
              new one.",
         )
-        .help(format!("add {}", advice(&format!("hostname: {}", service.name.value))))
+        .help(format!("add {}; that starts empty once more, unless you write the host name of the running task", advice(&format!("hostname: {}", service.name.value))))
         .fix(Patch::risky(patch, "set `hostname`"));
 }

@@ -47,9 +47,11 @@ use swarm_plan_core::stack::nodes::{Holds, Nodes};
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::advice::Action;
+use crate::rules::fixes::version_for;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::{bound_directory, ending, holds};
+use crate::rules::services::may_be_global;
 use crate::rules::words::path;
 
 /// The extensions of files that services rarely write.
@@ -91,6 +93,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let moves = if must_leave { Holds::Yes } else { nodes.let_move(service) };
         let may_stay = !must_leave
             && matches!(nodes, Nodes::Assumed(it) if it.is_sign_elsewhere && it.is_complete);
+        let help = help(service, mount, moves, found);
         let finding = found
             .given(moves)
             .mild_unless_added_if(may_stay)
@@ -98,13 +101,33 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             .report(source, message);
         finding
             .note("Docker resolves the path on the machine that runs the deploy, not on the node.");
-        finding.help(if is_settings(mount) {
-            "use `configs`, so that Swarm sends the file to the nodes".to_owned()
-        } else {
-            Action::ReplaceMount
-                .advise("use an absolute path that exists on every node, or a named volume")
-        });
+        finding.help(help);
     }
+}
+
+/// Returns the help for a mount. `moves` says whether its service can change nodes.
+fn help(service: &Service, mount: &Mount, moves: Holds, found: &Findings) -> String {
+    let source = text(mount.source.as_ref());
+    let kind = ending(source).filter(|it| *it != "d");
+    if is_settings(mount) {
+        let section = match kind {
+            Some("env" | "key" | "pem") => "`secrets` with the same `target`",
+            Some("bash" | "py" | "sh") => "`configs` with `mode: 0555`",
+            _ => "`configs`",
+        };
+        return format!(
+            "use {section}, so that Swarm sends the file to the nodes{}; each later edit needs a new name",
+            version_for(3, found)
+        );
+    }
+    let pin = if moves == Holds::No {
+        ""
+    } else if may_be_global(service) {
+        " that exists on every node"
+    } else {
+        ", and a constraint for the nodes that have it"
+    };
+    Action::ReplaceMount.advise(format!("use an absolute path{pin}"))
 }
 
 /// Returns the source of a mount as it is written, without quotes and without the target that follows

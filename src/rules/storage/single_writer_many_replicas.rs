@@ -92,7 +92,14 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     } else {
         None
     };
-    let version = version_for(8, found);
+    // With 1 replica, a cluster loses its quorum.
+    let help = if !is_cluster(service, product) {
+        run_one.advise("run 1 replica")
+    } else if is_apart {
+        format!("add `max_replicas_per_node: 1`{}; that needs {count} nodes", version_for(8, found))
+    } else {
+        Action::ReplaceMount.advise("give each member its own data directory")
+    };
     let finding = found.draft().assuming_if(!is_sure, Assumption::Likely).report(
         at.map_or(mount.place, |it| it.place),
         format!("{count} replicas of {} write to the same data directory{shared}", named(service)),
@@ -100,9 +107,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     finding
         .related(mount.place.span, "the data directory")
         .note("The second replica does not start, or it damages the data.")
-        .help(run_one.advise(format!(
-            "run 1 replica, or add `max_replicas_per_node: 1` for the members of a cluster{version}"
-        )))
+        .help(help)
         .fix(fix);
 }
 

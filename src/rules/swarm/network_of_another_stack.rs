@@ -100,7 +100,7 @@ fn check(stack: &Stack, found: &mut Findings) {
         let message =
             format!("{} also creates the network {}", code(&other.file), code(&name.value));
         let finding = second_is_refused(found, subject, tie > Tie::Named, name, message);
-        finding.help("add `external: true` in one of the stacks, and deploy the other stack first");
+        finding.help("add `external: true` in the stack that is deployed second, and keep only `name` next to it");
 
         finding.note(format!(
             "Docker's error: failed to create network {0}: Error response from daemon: network with name \

@@ -25,8 +25,11 @@ pub(super) fn check_ports(entry: &Entry, version: Version, stack: &Stack) -> Opt
         let label =
             format!("traefik.{}.services.{name}.loadbalancer.server.port={port}", protocol.key());
         let fault = Fault::new(Topic::NoPort, Effect::DropsService, &node.name_at, message);
+        let unique = if name == "NAME" { ", with a name that no other service uses" } else { "" };
+        let is_unused = name == "NAME" && !labels.leads_to_tasks();
+        let any = if is_unused { "; any port works here" } else { "" };
         fault
-            .help(format!("add the label `{label}`"))
+            .help(format!("add the label `{label}`{unique}{any}"))
             .only_if(labels.router().is_none(), Certainty::Likely)
     };
     let ignores = |what: &str, port: &str| {
@@ -65,7 +68,8 @@ pub(super) fn check_ports(entry: &Entry, version: Version, stack: &Stack) -> Opt
                 Some(_) => format!("its port for {}", protocol.key().to_ascii_uppercase()),
                 None => "its port".to_owned(),
             };
-            return Some(fault(user, ignores(what, &port), protocol, "NAME"));
+            let name = user.text_at("service").filter(|it| !it.is_empty() && !it.contains('@'));
+            return Some(fault(user, ignores(what, &port), protocol, name.unwrap_or("NAME")));
         }
     }
     let has_port =
@@ -166,5 +170,5 @@ pub(super) fn check_rule(
     let mut fault = Fault::new(Topic::NoRule, effect, &node.name_at, message);
     let Some(other) = other else { return Some(fault.help("add a `rule`")) };
     fault.related = Some((other.at().place.span, "this router has a rule".to_owned()));
-    Some(fault.help(format!("add a `rule`, or use the name {} here also", code(other.name()))))
+    Some(fault.help(format!("use the name {} here also, or add a `rule`", code(other.name()))))
 }

@@ -308,7 +308,13 @@ impl Decoder {
             format!("Traefik {} does not start with {path}", self.version.major().unwrap_or(3));
         let lacks = format!("this version of Traefik does not have the option {path} yet");
         let (message, help) = match (key.name, next) {
-            ("swarmmode", _) => (refuses, format!("use {}", form.name("providers.swarm"))),
+            ("swarmmode", _) => (
+                refuses,
+                format!(
+                    "use {} for all options of `providers.docker`, without `swarmMode`, and `@swarm` for `@docker`",
+                    form.name("providers.swarm")
+                ),
+            ),
             ("swarm", _) => (
                 refuses,
                 format!("use {}, or run Traefik 3", form.name("providers.docker.swarmMode")),

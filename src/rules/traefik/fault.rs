@@ -3,7 +3,7 @@
 use swarm_plan_core::source::{Place, Span, Spanned};
 use swarm_plan_core::stack::Stack;
 
-use crate::rules::advice::Action;
+use crate::rules::advice::{Action, Loss};
 use crate::rules::calls::config::traefik::tree::{Location, Origin};
 use crate::rules::calls::hide::HiddenPlaces;
 use crate::rules::framework::assumption::Assumption;
@@ -170,10 +170,14 @@ impl Location {
 
     /// Returns `help` with the cost of an edit here.
     pub(in crate::rules) fn advise(&self, help: impl Into<String>, stack: &Stack) -> String {
-        match self.file() {
-            Some(file) => Action::EditFile(&file.path, stack).advise(help),
-            None => help.into(),
+        let Some(file) = self.file() else { return help.into() };
+        let edit = Action::EditFile(&file.path, stack);
+        if edit.losses() == [Loss::NeedsRestart]
+            && table(stack).proxies().any(|it| it.watches(&file.path))
+        {
+            return help.into();
         }
+        edit.advise(help)
     }
 
     /// Adds the line to a finding about one of Traefik's files.

@@ -250,9 +250,12 @@ impl Labels {
         if let Some((old, major)) = old.zip(version.major()) {
             let message = format!("Traefik {major} ignores labels of version 1");
             let fault = Fault::new(Topic::Label, Effect::Other(""), &old.name_at, message);
-            self.faults.push(
-                fault.help("replace them with labels such as `traefik.http.routers.NAME.rule`"),
-            );
+            let has_new_routes = self.router().is_some() && !self.ignored.has("frontend");
+            self.faults.push(fault.help(if has_new_routes {
+                "remove them; the service also has labels of this version"
+            } else {
+                "replace them with labels such as `traefik.http.routers.NAME.rule`"
+            }));
         }
         if let Some((docker, swarm)) = self.tree.child("docker").zip(self.tree.child("swarm")) {
             let message = "Traefik ignores this service because it has `traefik.docker` and `traefik.swarm` labels";

@@ -129,7 +129,16 @@ fn conflict(own: Definition, entry: &Entry, other: Definition, stack: &Stack) ->
     };
     let reason =
         key.map(|it| format!("; Traefik discards both, because they differ in {}", code(&it)));
-    let help = format!("use a different name for each {noun}{}", reason.unwrap_or_default());
+    let users =
+        if object.section == Section::Routers { "" } else { ", also where routers name it" };
+    let mut routers = entry.labels.of_protocol(object.protocol, Section::Routers);
+    let help = match routers.find(|it| it.node.has("rule")) {
+        // Under a new name, this stray label would be a router without a rule.
+        Some(meant) if object.section == Section::Routers && !object.node.has("rule") => {
+            format!("use the name {} here also", code(meant.name()))
+        }
+        _ => format!("use a different name for each {noun}{users}{}", reason.unwrap_or_default()),
+    };
     let fault = Fault::new(Topic::Conflict, effect, object.at(), message).help(help);
     let is_sure =
         [(entry, object.node), (holder, other.object.node)].iter().all(|(entry, node)| {

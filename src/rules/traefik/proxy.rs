@@ -141,7 +141,11 @@ impl Proxy {
         if file.is_some() || has_flags {
             let first =
                 variables.tree.children.iter().find(|it| Key::options().child(&it.name).is_some());
-            ignore(first, "its `TRAEFIK_` variables", "write all options in one place");
+            ignore(
+                first,
+                "its `TRAEFIK_` variables",
+                "move the options that you need to the others, and remove the variables",
+            );
         }
         let Some((_, tree)) = file else {
             // Without any option, they must come from the image.
@@ -153,7 +157,7 @@ impl Proxy {
         ignore(
             flags.tree.children.first(),
             "the options in its command",
-            "move the options into the file, or remove the file",
+            "move the options that you need into the file; if that is a config, it needs a new name",
         );
         self.faults.extend(startup::removed_flags(&flags.tree, self.version));
         self.faults.extend(flags.faults.into_iter().filter(|it| it.topic == Topic::Option));
@@ -241,10 +245,11 @@ impl Proxy {
                 if !source.any(|start| {
                     has_unknown_part(&start) || self.files.iter().any(|it| it.starts_with(&start))
                 }) {
-                    self.faults
-                        .push(fault.help(
-                            "move it to a file of routes, and name that in `providers.file`",
-                        ));
+                    self.faults.push(fault.help(if tree.has("providers.file") {
+                        "move it to the routes that `providers.file` names"
+                    } else {
+                        "move it to a file of routes, mount that, and name it in `providers.file`"
+                    }));
                 }
             } else if let Some(meant) = nearest(&node.name, known.iter().copied()) {
                 self.faults.push(fault.meant(&node.name, Some(meant)));
@@ -332,6 +337,17 @@ impl Proxy {
     /// Whether its options and all its files of routes were read. If not, what its table lacks may still exist.
     pub(crate) fn is_complete(&self) -> bool {
         self.has_all_routes
+    }
+
+    /// Whether it reloads the file with this absolute path by itself. The mount of a single file misses a replacement.
+    pub(super) fn watches(&self, path: &str) -> bool {
+        let is_from_file = |tree: &Node| {
+            tree.children.iter().filter_map(|it| it.name_at.file()).any(|it| *it.path == *path)
+        };
+        self.routes.iter().any(is_from_file)
+            && !is_from_file(&self.options)
+            && self.options.boolean_at("providers.file.watch", true) == Some(true)
+            && self.service.volumes.iter().all(|it| text(it.source.as_ref()) != path)
     }
 
     /// Whether no fault certainly keeps it from starting.

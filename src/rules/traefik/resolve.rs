@@ -248,6 +248,7 @@ impl Resolver<'_> {
             None if node.is("to") => Effect::Other("Requests get 404 in place of the redirection."),
             None => Effect::Other("Traefik starts, but does not answer these requests."),
         };
+        let is_new = |name: &str| is_plain_name(name) && all.iter().all(|it| it.name != name);
         let fault = |name: &&str| {
             let message = match *name {
                 "" => "Traefik takes a stray comma for the name of an entry point".to_owned(),
@@ -261,10 +262,20 @@ impl Resolver<'_> {
                 _ => format!("Traefik does not have the entry point {}", code(name)),
             };
             let only = names.first().copied().filter(|_| names.len() == 1 && items.len() == 1);
+            let near = nearest(name, names.iter().copied());
             let help = match names[..] {
                 [] => format!(
                     "define an entry point with the address `:PORT{}`",
                     if is_udp { "/udp" } else { "" }
+                ),
+                // Another entry point can be public, or lack TLS.
+                _ if near.is_none() && is_new(name) => format!(
+                    "give Traefik {} and publish that port, or use an entry point for the same clients: {}",
+                    proxy.option(
+                        &format!("entryPoints.{name}.address"),
+                        if is_udp { ":PORT/udp" } else { ":PORT" }
+                    ),
+                    listed(names.iter().copied())
                 ),
                 _ => format!(
                     "use an entry point that its options define: {}",
@@ -276,10 +287,7 @@ impl Resolver<'_> {
             let holder = holder.unwrap_or(&self.stack.surroundings.stack_name);
             let claim = format!("entry point {:x}", step(0, name));
             fault.subject = Some(Subject::shared(claim, [holder]));
-            fault
-                .meant(name, nearest(name, names.iter().copied()).or(only))
-                .help(help)
-                .only(Certainty::ForThisProxy)
+            fault.meant(name, near.or(only)).help(help).only(Certainty::ForThisProxy)
         };
         items.iter().filter(|it| !exists(it)).map(fault).collect()
     }
@@ -457,7 +465,13 @@ impl Resolver<'_> {
         let is_target = section == Section::Services
             && self.user.is_some_and(|it| it.object.section == Section::Routers);
         let meant = near.or_else(|| own.first().filter(|_| is_target).map(|it| it.name.as_str()));
-        let help = format!("define the {} {} with labels", section.noun(), code(name));
+        let is_login = section == Section::Middlewares && name.contains("auth");
+        let example = if is_login {
+            ", such as `basicauth.usersfile` with a Docker secret of Traefik"
+        } else {
+            ""
+        };
+        let help = format!("define the {} {} with labels{example}", section.noun(), code(name));
         // Without a proxy, most stacks of the swarm are probably elsewhere. Containers need no stack at all.
         (self.view.proxy().is_some() && self.view.level == Level::Service || meant.is_some())
             .then(|| fault.help(help).meant(name, meant))
@@ -491,6 +505,11 @@ impl Resolver<'_> {
     }
 }
 
+/// Whether a text can be a name in the path of an option.
+fn is_plain_name(name: &str) -> bool {
+    !name.is_empty() && name.chars().all(|it| it.is_ascii_alphanumeric() || "-_".contains(it))
+}
+
 fn certificate_resolver(node: &Node, proxy: &Proxy) -> Option<Fault> {
     let names: Vec<_> =
         proxy.options.below("certificatesresolvers").iter().map(|it| it.name.as_str()).collect();
@@ -498,9 +517,10 @@ fn certificate_resolver(node: &Node, proxy: &Proxy) -> Option<Fault> {
         .text()
         .filter(|name| !name.is_empty() && !names.iter().any(|it| may_be_equal(it, name)))?;
     let help = match names[..] {
+        _ if name.contains(['"', '\'']) => "remove the quotes".to_owned(),
         [] => format!(
             "define the resolver with the options {}",
-            proxy.form.name("certificatesResolvers.NAME.acme")
+            proxy.form.name(&format!("certificatesResolvers.{name}.acme"))
         ),
         _ => format!("use a resolver that Traefik's options define: {}", listed(names)),
     };

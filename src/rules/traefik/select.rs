@@ -124,7 +124,7 @@ pub(super) fn check(entry: &Entry, view: &View) -> Option<Fault> {
     match entry.selection {
         Selection::NotEnabled => Some(
             fault("Traefik has `exposedByDefault=false`.")
-                .help("add the label `traefik.enable=true`"),
+                .help("add the label `traefik.enable=true` to publish its routes"),
         ),
         Selection::Excluded => {
             let constraints = advice(view.provider()?.child("constraints")?.written());

@@ -179,8 +179,13 @@ fn check_providers(proxy: &Proxy, faults: &mut Vec<Fault>) {
         let fault = Fault::new(Topic::IgnoredOptions, Effect::Other(""), &option.value_at, message);
         let fault =
             fault.only_if(wants_containers && name != "exposedByDefault", Certainty::Possible);
+        let cost = match name {
+            "constraints" => "; Traefik then drops the services without these labels",
+            "exposedByDefault" => "; Traefik then drops the services without `traefik.enable=true`",
+            _ => "",
+        };
         faults.push(fault.help(format!(
-            "give {} the same value",
+            "give {} the same value{cost}",
             proxy.form.name(&format!("providers.swarm.{name}"))
         )));
     }

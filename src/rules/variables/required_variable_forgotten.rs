@@ -21,14 +21,15 @@
 //!
 //! ## Fix
 //!
-//! Write the required variable last, or make the last one required as well:
+//! Require the variable in a value of its own:
 //!
 //! ```yaml good
+//! x-required: ["${NAME:?}"]
 //! services:
 //!   web:
 //!     image: nginx:1.27
 //!     environment:
-//!       ADDRESS: ${NAME:?}:80
+//!       ADDRESS: ${NAME}:${PORT:-80}
 //! ```
 //!
 //! ## Source
@@ -39,6 +40,7 @@
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::value::interpolation::{ErrorKind, substitute};
 
+use crate::rules::fixes::version_for;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::texts::{self, Item};
@@ -72,6 +74,10 @@ fn check(stack: &Stack, found: &mut Findings) {
         for it in names.lost.iter().filter(|_| !last) {
             let ErrorKind::Required { name, .. } = &it.kind else { continue };
             let span = found.part(text, &it.range, node.place);
+            let help = format!(
+                "write `${{{name}}}` here, and `x-required: [\"${{{name}:?}}\"]` at the top level{}",
+                version_for(4, found)
+            );
             found
                 .report(
                     span,
@@ -83,7 +89,7 @@ fn check(stack: &Stack, found: &mut Findings) {
                 .note(
                     "If the variable is missing, Docker uses an empty string and prints no error.",
                 )
-                .help("write the required variable last, or set the last one in the deploy and require it too");
+                .help(help);
         }
     });
 }

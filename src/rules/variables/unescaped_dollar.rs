@@ -114,7 +114,7 @@ fn report_secret(span: Span, hash: Option<Hash>, stack: &Stack, found: &mut Find
         Some(_) => "Docker reads parts of a password hash as variables",
         None => "Docker reads parts of a password as variables, and deploys it without them",
     };
-    let help = hash.map_or_else(|| "write `$$` for each dollar sign".to_owned(), |it| it.help());
+    let help = hash.map_or_else(|| "write `$$` for each dollar sign; a database that was set up with the shorter password still expects that".to_owned(), |it| it.help());
     let patch = doubled(span, found);
     found
         .report(span, message)

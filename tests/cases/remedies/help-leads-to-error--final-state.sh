@@ -22,3 +22,5 @@ says 'leaves .default'; says 'exposedByDefault. the same value'; says 'help: set
 says 'usersfile.{60,70}double each'; says 'exec ENTRYPOINT'
 sed -i 's/^  web:/&\n    networks: [default]/' stack.yml
 run check --show all; says 'same network'; lacks 'leaves .default'
+sed -i '/basicauth/s/[$]/$$/g' stack.yml
+run check --show all; says 'usersfile'; lacks 'double each'

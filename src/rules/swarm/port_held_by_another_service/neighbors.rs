@@ -144,7 +144,7 @@ fn refused(
         format!("port {number}/{transport} is also published by {} of {file}", code(&name));
     let finding = second_is_refused(found, subject, is_sure, at, message);
     finding.service = Some(service.name.value.clone());
-    finding.help("publish a different port in one of the stacks");
+    finding.help("publish a different port in the stack that does not run yet");
 
     let how = if user.port.is_host { "a host-published port" } else { "an ingress port" };
     finding.note(format!(
