@@ -55,12 +55,15 @@ pub(crate) fn lines(text: &str) -> impl Iterator<Item = Result<Line, GivenUp>> {
             let from = name.end + 1;
             // Searching the rest of the file again for each open quote would take quadratic time.
             let limit = if has_open_quote { next } else { text.len() };
-            let end = from + quote::word(&text[from..limit]);
+            let array = array_length(&text[from..limit]);
+            let end = from + array.unwrap_or_else(|| quote::word(&text[from..limit]));
             let (word, after) = (&text[from..end], without_comment(&text[end..line_end(end)]));
             let is_stray = end > next
                 && !word.starts_with(['"', '\'', '$', '(', '`'])
                 && !line.trim_end().ends_with('\\');
-            let misreading = if is_stray || !quote::is_closed(word) {
+            let misreading = if array.is_some() && after.is_empty() {
+                None
+            } else if is_stray || !quote::is_closed(word) {
                 has_open_quote = true;
                 Some(Misreading::Syntax)
             } else if text[name.clone()].ends_with([' ', '\t']) {
@@ -77,6 +80,21 @@ pub(crate) fn lines(text: &str) -> impl Iterator<Item = Result<Line, GivenUp>> {
             return Some(Ok(Line { number, name, value, misreading }));
         }
     })
+}
+
+/// Returns the length in bytes of the Bash array at the start of a text. One bare word in parentheses is rather a
+/// value that lacks its quotes.
+fn array_length(text: &str) -> Option<usize> {
+    let mut rest = text.strip_prefix('(')?.trim_start();
+    while !rest.starts_with(')') {
+        let length = if rest.starts_with('#') { rest.find('\n')? } else { quote::word(rest) };
+        if length == 0 {
+            return None;
+        }
+        rest = rest[length..].trim_start();
+    }
+    let array = &text[..=text.len() - rest.len()];
+    (array == "()" || array.contains([' ', '\n', '"', '\'', '$'])).then_some(array.len())
 }
 
 /// Judges the `word` that a shell assigns, given the rest of its line.

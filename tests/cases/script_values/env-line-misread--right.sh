@@ -9,6 +9,9 @@ D="two
 lines & more" # it's a comment
 E=$(date +%s | cut -c 1-4)
 F=${F:-a b}
+NONE=()
+HOSTS=(one "two words"
+  three)
 G=$A-x && export G
 END
 commit
