@@ -126,6 +126,9 @@ impl fmt::Display for Loss {
                 if *is_down { "is down" } else { "has fewer tasks" }
             ),
             Self::ServicesOf(file) => &format!("that also removes the services of {}", path(file)),
+            Self::Name(Object::Network) => {
+                "a network that is already deployed needs a new name for that, in every stack and Traefik option that uses it"
+            }
             Self::Name(object) => {
                 &format!("a {} that is already deployed needs a new name for that", object.word())
             }

@@ -74,7 +74,7 @@ fn check(stack: &Stack, found: &mut Findings) {
             call,
             stack,
             meant.map_or_else(
-                || "write the name of a service after `tasks.`, or remove the address".into(),
+                || "deploy that service with this stack, write the name of another, or remove the address if nothing should answer".into(),
                 |it| guess(&format!("{TASKS}{it}")),
             ),
         ));

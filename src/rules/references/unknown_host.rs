@@ -94,7 +94,7 @@ fn check(stack: &Stack, found: &mut Findings) {
             .help(for_call(
                 call,
                 stack,
-                "use the name of a service, or the full name of a machine outside the swarm",
+                "use the name of a service or the full name of a machine, or remove the address if nothing should answer",
             ));
     }
 }

@@ -107,7 +107,13 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             let setting = code(&format!("{name}={given}"));
             // These images apply their variables only to an empty data directory.
             let is_stored = ["MARIADB", "MYSQL", "POSTGRES"].iter().any(|it| name.starts_with(it));
-            let also = if is_stored { ", also in the running database" } else { "" };
+            let also = if is_stored {
+                ", also in the running database"
+            } else if name.starts_with("xpack") {
+                " in `ELASTIC_PASSWORD_FILE`, with `mode: 0400` and `uid: \"1000\"`; a cluster also needs TLS between its nodes"
+            } else {
+                ""
+            };
             let help = Action::RequireLogin.advise(format!(
                 "remove {setting}, and require a password from a Docker secret{also}"
             ));

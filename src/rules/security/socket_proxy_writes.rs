@@ -62,7 +62,8 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         found
             .report(value, "with `POST` every service that reaches this proxy can change the swarm")
             .help(
-                "remove `POST` if its clients only read; otherwise keep all other services off its networks",
+                "remove `POST` if its clients only read; otherwise keep all other services off its networks, \
+                 and add `# swarm-plan: ignore[socket-proxy-writes] REASON`",
             );
     }
 }

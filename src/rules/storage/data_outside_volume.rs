@@ -149,12 +149,14 @@ fn may_move(word: &str, path: &str) -> bool {
     word != path && (is_sign || word.contains('/') && !is_elsewhere)
 }
 
-/// Returns whether a custom entrypoint calls the image's own and has no option for the data
+/// Returns whether a custom entrypoint calls the image's own, or runs `command`, and has no option for the data
 /// directory.
 fn ends_as_usual(entrypoint: &[Text]) -> bool {
     const SIGNS: &[&str] = &["--data", "data-dir", "datadir", "dbpath", "pgdata"];
     let text = |it: &Text| it.value.to_lowercase();
-    entrypoint.iter().any(|it| it.value.contains("docker-entrypoint.sh"))
+    entrypoint
+        .iter()
+        .any(|it| it.contains("docker-entrypoint.sh") || it.contains(r#"exec "$0" "$@""#))
         && !entrypoint.iter().any(|it| SIGNS.iter().any(|sign| text(it).contains(sign)))
 }
 

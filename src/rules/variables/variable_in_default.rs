@@ -70,7 +70,7 @@ fn look(it: &VariableUse, text: &str, place: Place, found: &mut Findings) {
     let finding = found
         .report(span, format!("Docker does not replace the variable in the default of {name}"));
     if it.argument.contains("${") {
-        finding.note(format!("If {name} is set, Docker adds a stray `}}` to its value."));
+        finding.note(format!("If {name} is set, Docker adds a stray `}}` to its value, so a repair changes what is deployed."));
     }
     finding.help(format!(
         "set the whole value before the deploy, and write only {}",

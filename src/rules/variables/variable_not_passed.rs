@@ -125,7 +125,9 @@ fn not_loaded(stack: &Stack, reported: &BTreeSet<&str>, found: &mut Findings) {
                 format!("{commands} {verb} this stack without variable {name}{more}"),
             )
             .note("Another command for this stack loads an env file first.")
-            .help("load the same env file before each deploy");
+            .help(format!(
+                "export {name}{more} before each deploy, for example from that env file"
+            ));
     }
 }
 

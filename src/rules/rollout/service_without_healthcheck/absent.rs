@@ -6,6 +6,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::Findings;
+use crate::rules::lifetime::restarts_on_failure;
 use crate::rules::services::{
     image, is_official, known, may_be_job, replicas, rolls_back, start_first, update,
 };
@@ -24,6 +25,12 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
     // matter.
     let rolling = replicas(service).map_or(update(service).is_some(), |it| it > 1);
     let (Some(image), true) = (image, relies || rolling) else { return };
+    // Swarm's DNS lists only healthy tasks, so a check can keep tasks that look for each other from starting.
+    let peers = format!("tasks.{}", service.name.value);
+    let mut values = service.environment.iter().filter_map(|it| it.value.as_ref());
+    if image::repository(&image.value) == "portainer/agent" || values.any(|it| it.value == peers) {
+        return;
+    }
     let at = order.or_else(|| update(service).and_then(|it| it.failure_action.as_ref()));
     let name = code(&service.name.value);
     let message = format!(
@@ -43,11 +50,17 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
         .mild_unless_added()
         .milder_if(is_minor, Severity::Info)
         .report(at.unwrap_or(image), message);
-    finding.help(if image_has_none == Some(true) {
+    let help = if image_has_none == Some(true) {
         "add a `healthcheck`; the image does not define one"
     } else {
         "add a `healthcheck`, unless the image already defines one"
-    });
+    };
+    let condition = if restarts_on_failure(service) {
+        "; also set `restart_policy.condition: any`, or an unhealthy task can stay down"
+    } else {
+        ""
+    };
+    finding.help(format!("{help}{condition}"));
     finding.note(
         "Swarm treats a task as healthy as soon as its process starts. Then it stops the old task, \
          and it does not roll back.",
