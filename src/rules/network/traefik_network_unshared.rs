@@ -143,7 +143,19 @@ fn fault(
     let (name, keys) = (named(service), networks(service));
     let shared: Vec<_> = keys.iter().filter(|it| proxy.may_be_on(it, stack)).collect();
     if shared.is_empty() {
-        let help = match proxy.network_names() {
+        // On any other network than the one that Traefik is told to use, it has to guess.
+        let wanted = labels.setting("network").or_else(|| provider.filled("network"));
+        let is_wanted = |network: &&str| {
+            wanted.and_then(Node::text).is_some_and(|it| match proxy {
+                Peer::Own(_) => is_called(network, it, stack),
+                Peer::Neighbor(_) => *network == it,
+            })
+        };
+        let mut choices = proxy.network_names();
+        if choices.iter().any(is_wanted) {
+            choices.retain(is_wanted);
+        }
+        let help = match choices {
             names if names.is_empty() => {
                 format!("add {name} and Traefik to the same external network")
             }

@@ -36,6 +36,8 @@ pub(super) fn report<'a>(
     let defaults =
         stack.variables.iter().filter(|it| it.has_default && it.path.get(2) == Some(&section));
     mentions.extend(defaults.filter_map(|it| Some(found.text(it.span).split_once('-')?.1)));
+    let may_be_part = stack.unknown.shared || stack.unknown.partial.is_some();
+    let unless = if may_be_part { " unless another file of the stack uses it" } else { "" };
     for (name, is_external) in declared {
         let is_used = used.iter().any(|it| it.value == name.value);
         if is_used || mentions.iter().any(|it| is_in(it, &name.value)) {
@@ -46,7 +48,12 @@ pub(super) fn report<'a>(
             Object::Network | Object::Volume => "Docker does not create it.",
             Object::Secret | Object::Config => "Docker creates it anyway.",
         };
-        let patch = found.site(name.span()).and_then(|it| it.remove());
+        let site = found.site(name.span());
+        // Docker refuses an empty section.
+        let siblings = site.as_ref().and_then(|it| it.container()?.as_map());
+        let is_alone = siblings.is_some_and(|it| it.entries.len() == 1);
+        let also = if is_alone { format!(" and the key `{section}`") } else { String::new() };
+        let patch = site.and_then(|it| it.remove());
         let shown = code(&name.value);
         // Nobody has asked about this stack, and it works as it is.
         let finding = found
@@ -54,7 +61,8 @@ pub(super) fn report<'a>(
             .milder_if(stack.unknown.variables, Severity::Info)
             .report(name.place, format!("no service uses the {word} {shown}"));
         finding.note(note);
-        finding.help(format!("remove {shown}, or add it to the service that needs it"));
+        finding
+            .help(format!("remove {shown}{also}{unless}, or add it to the service that needs it"));
         finding.fix(Patch::risky(patch, format!("remove the {word}")));
     }
 }

@@ -97,11 +97,15 @@ fn report<'f>(
     let message =
         format!("after {} {restarts}, Swarm never starts this task of {name} again", most.value);
     let site = found.site(most.span()).and_then(|it| it.up());
+    // Docker refuses an empty `restart_policy`.
+    let policy = site.as_ref().and_then(|it| it.node().as_map());
+    let is_alone = policy.is_some_and(|it| it.entries.len() == 1);
+    let key = if is_alone { "restart_policy" } else { "max_attempts" };
     let patch = site.and_then(|it| it.insert(&["window"], New::text("2m")));
     let finding = found.draft().mild_unless_added_if(is_mild).report(most, message);
     finding.service = Some(service.name.value.clone());
     finding.fix(Patch::risky(patch, "count only the restarts of the last 2m"));
-    finding.help("remove `max_attempts`, or add `window: 2m` to count only recent restarts");
+    finding.help(format!("remove `{key}`, or add `window: 2m` to count only recent restarts"));
     finding.note(if mode(service) == "global" {
         "Swarm counts all restarts since the service was last changed."
     } else {

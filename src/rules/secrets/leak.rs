@@ -169,13 +169,13 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack) -> String {
     if name.ends_with("_FILE") {
         let value = advice(&secret_reference(image, name, "NAME"));
         return format!(
-            "create a Docker secret, and set {} to {value}; it takes a file",
+            "create a Docker secret, list it under `secrets`, and set {} to {value}; it takes a file",
             code(name)
         );
     }
     let help = match file_variable(image, name).map(|it| it.name) {
         Some(Some(file)) => format!(
-            "create a Docker secret, and replace {} with {}",
+            "create a Docker secret, list it under `secrets`, and replace {} with {}",
             code(name),
             advice(&format!("{file}: {}", secret_reference(image, &file, &name.to_lowercase()))),
         ),

@@ -49,7 +49,11 @@ impl Form {
                 // Traefik does not split a key of YAML at its dots.
                 let value = if value.is_empty() { "{}" } else { value };
                 let ends = "}".repeat(path.matches('.').count());
-                format!("the key `{}: {value}{ends}` in its file", path.replace('.', ": {"))
+                let quote = if value.starts_with(':') { "\"" } else { "" };
+                format!(
+                    "the key `{}: {quote}{value}{quote}{ends}` in its file",
+                    path.replace('.', ": {")
+                )
             }
             Self::Toml => match path.rsplit_once('.') {
                 Some((table, key)) if !value.is_empty() => {

@@ -129,8 +129,11 @@ fn conflict(own: Definition, entry: &Entry, other: Definition, stack: &Stack) ->
     };
     let reason =
         key.map(|it| format!("; Traefik discards both, because they differ in {}", code(&it)));
-    let users =
-        if object.section == Section::Routers { "" } else { ", also where routers name it" };
+    let users = if object.section == Section::Routers {
+        ""
+    } else {
+        ", also where routers in labels or files name it"
+    };
     let mut routers = entry.labels.of_protocol(object.protocol, Section::Routers);
     let help = match routers.find(|it| it.node.has("rule")) {
         // Under a new name, this stray label would be a router without a rule.

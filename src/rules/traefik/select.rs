@@ -122,10 +122,9 @@ pub(super) fn check(entry: &Entry, view: &View) -> Option<Fault> {
     let at = &entry.labels.router()?.name_at;
     let fault = |note| Fault::new(Topic::NotRead, Effect::Other(note), at, message);
     match entry.selection {
-        Selection::NotEnabled => Some(
-            fault("Traefik has `exposedByDefault=false`.")
-                .help("add the label `traefik.enable=true` to publish its routes"),
-        ),
+        Selection::NotEnabled => Some(fault("Traefik has `exposedByDefault=false`.").help(
+            "add the label `traefik.enable=true` to publish its routes, or `traefik.enable=false`",
+        )),
         Selection::Excluded => {
             let constraints = advice(view.provider()?.child("constraints")?.written());
             let fault = fault("")
