@@ -65,6 +65,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         return;
     }
     let at = tag.map_or(written.place.span, |it| written.place.part(it.range.start, it.range.end));
+    let data = if service.volumes.is_empty() { "" } else { " that can read its data" };
     found
         .report(
             at,
@@ -73,5 +74,5 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
                 code(&format!("{name}:latest"))
             ),
         )
-        .help(format!("use a version of {}", code(successor)));
+        .help(format!("use a version of {}{data}", code(successor)));
 }

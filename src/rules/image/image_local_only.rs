@@ -89,7 +89,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         .report(written, format!("{} {problem}, so other nodes cannot pull it", code(name)))
         .help(format!(
             "push the image to a registry and use its full name: {}; a private one needs `--with-registry-auth`",
-            code(&format!("REGISTRY/{name}"))
+            code(&format!("REGISTRY/{name}:VERSION"))
         ));
 }
 

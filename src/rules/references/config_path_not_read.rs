@@ -162,7 +162,10 @@ fn may_be_included(service: &Service, target: &str, reason: Unread, stack: &Stac
         Unread::End(_) => {
             // Scripts for the first start load data, and nginx reads certificates and snippets.
             let is_data = matches!(ending(name), Some("backup" | "csv" | "dump" | "json" | "tsv"));
+            // Such a script can also copy settings into the data directory.
+            let can_copy = |it: String| ending(&it) == Some("sh") && holds(directory, &it);
             stack.surroundings.config_contents.values().any(|it| it.contains(name))
+                || ending(name) == Some("conf") && others.clone().any(can_copy)
                 || others.any(|it| it.ends_with("/nginx.conf") || is_data && holds(directory, &it))
         }
     }

@@ -213,8 +213,10 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
         Fact::DuplicateTarget { object, name, .. } => reporter.emit_with(&table::DUPLICATE_FILE_TARGET, |_| {
             words(
                 format!("a second {} has the same target as {}", object.word(), code(name)),
-                "keep one of them, or use different targets; to replace that of an earlier stack file, \
-                 override its top-level `file`",
+                Action::EditContent(*object).advise(
+                    "keep one of them, or use different targets; to replace that of an earlier stack \
+                     file, override its top-level `file`",
+                ),
             )
         }),
         Fact::CredentialSpec { .. } => {

@@ -68,9 +68,11 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         if let Some((_, what)) = CAPABILITIES.iter().find(|it| it.0 == name) {
             let service = named(service);
             let finding = found.report(it, format!("with {}, {service} can {what}", code(name)));
-            finding.help(format!("add only the capabilities that {service} needs"));
             if name == "ALL" {
+                finding.help(format!("add only the capabilities that {service} needs"));
                 finding.at_least(Severity::Warning);
+            } else {
+                finding.help("remove it, unless the manual of the image asks for it");
             }
         }
     }

@@ -47,6 +47,7 @@ use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::{is_writable, local_volume};
 use crate::rules::services::{may_have_one_per_node, named, replicas};
+use crate::rules::storage::local_volume_unpinned::single_node_choice;
 use crate::rules::storage::single_writer_many_replicas::second_writer;
 use crate::rules::words::code;
 
@@ -73,6 +74,10 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let written = service.volumes.iter().filter(|it| is_writable(it));
     let kept = written.filter(|it| !is_cache(it));
     for volume in kept.filter_map(|it| local_volume(it, stack)) {
+        let mounts = stack.services.iter().flat_map(|it| &it.volumes);
+        let uses = mounts.filter(|it| text(it.source.as_ref()) == volume.value).count();
+        let everywhere = if uses > 1 { ", in all mounts of this one" } else { "" };
+        let help = format!("use a volume with a new name that every node can reach{everywhere}");
         found
             .given(moves)
             .report(
@@ -84,10 +89,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
                     code(&volume.value)
                 ),
             )
-            .help(
-                Action::ReplaceMount
-                    .advise("use a volume with a new name that every node can reach"),
-            );
+            .help(Action::ReplaceMount.advise(help) + single_node_choice(stack));
     }
 }
 

@@ -101,12 +101,22 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             ),
         );
     finding.note("Each node has its own local volumes. The old data stays on the old node.");
-    finding.help(if replicas(service) == Some(1) {
-"add a placement constraint for the node that has the data"
-} else {
-// One constraint would take the other replicas away from their volumes.
-"split it into one service for each replica, with the name of its volume and a constraint for its node"
-});
+    let help = if replicas(service) == Some(1) {
+        "add a placement constraint for the node that has the data"
+    } else {
+        // One constraint would take the other replicas away from their volumes.
+        "split it into one service for each replica, with the name of its volume and a constraint for its node"
+    };
+    finding.help(format!("{help}{}", single_node_choice(stack)));
+}
+
+/// Returns the end of a help for a swarm that is assumed to have one node. A constraint or a network volume would end
+/// that assumption, and turn other findings into warnings.
+pub(super) fn single_node_choice(stack: &Stack) -> &'static str {
+    match stack.surroundings.nodes.are_several() {
+        Holds::WithMoreNodes(_) => "; if there is only one node, list it in `nodes.yml` instead",
+        Holds::No | Holds::Yes => "",
+    }
 }
 
 /// A volume that [`local_volume`] does not cover, and that also stays on its node.

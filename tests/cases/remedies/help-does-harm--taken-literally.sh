@@ -33,3 +33,12 @@ check "$db, volumes: [slot:/var/lib/postgresql/data], deploy: {replicas: 2}"; sa
 socket='volumes: [/var/run/docker.sock:/var/run/docker.sock]'
 check "image: traefik:v1.7, $socket"; says 'migrate its settings'
 check "image: traefik:v2.10, $socket"; says 'a newer 2.x'; lacks 'migrate its settings'
+init='source: hba, target: /docker-entrypoint-initdb.d'
+check "$db, configs: [{$init/pg_hba.conf}, {$init/copy.sh}]"; lacks 'config-path-not-read'
+check "$app, cap_add: [SYS_ADMIN]"; says 'unless the manual'
+check "$app, volumes: [app-data:/a, app-data:/b], deploy: {replicas: 2}"; says 'in all mounts'
+check "$app, volumes: [app-data:/a]"; lacks 'only one node'
+rm nodes.yml
+check "$app, volumes: [app-data:/a]"; says 'only one node'
+echo 'nodes: {m1: {role: manager}}' > nodes.yml
+check "$app, volumes: [app-data:/a]"; lacks 'local-volume-unpinned'

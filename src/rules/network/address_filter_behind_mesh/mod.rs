@@ -146,9 +146,12 @@ fn report(proxy: Peer, filter: &Filter, port: &Port, found: &mut Findings) {
     if let Some((file, line)) = filter.line {
         finding.note(format!("The filter is in line {line} of `{file}`."));
     }
+    let has_replicas = proxy.service().deploy.iter().any(|it| it.replicas.is_some());
+    let how =
+        if has_replicas { "; for all nodes, replace `replicas` with `mode: global`" } else { "" };
     finding.note("Every client has an address of the ingress network, such as 10.0.0.2.").help(
         Action::UseHostPorts(proxy.service()).advise(format!(
-            "publish the ports of {name} with `mode: host`, on each node that clients use"
+            "publish the ports of {name} with `mode: host`, on each node that clients use{how}"
         )),
     );
 }
