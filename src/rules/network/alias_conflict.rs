@@ -256,7 +256,11 @@ fn elsewhere(stack: &Stack, found: &mut Findings) {
                     .note("No known service calls this name. A call would reach any of them.")
             };
             finding.service = Some(service.name.value.clone());
-            finding.help("call these services by their full names, `STACK_SERVICE`");
+            finding.help(if call.is_none() && name != service.name.value {
+                "keep this alias in only one stack; callers of the others then need `STACK_SERVICE`"
+            } else {
+                "call these services by their full names, `STACK_SERVICE`"
+            });
         }
     }
 }

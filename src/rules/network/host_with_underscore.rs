@@ -73,6 +73,6 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let (name, host) = (named(refuser), code(&call.host));
         found
             .report(call, format!("{name} refuses the host {host}, because it has an underscore"))
-            .help("use the short name of the service, or a network alias without `_`");
+            .help("use a network alias without `_`, or the short name of the service if no other stack on the network has it");
     }
 }

@@ -98,7 +98,7 @@ impl Request {
                         (known.title(), release.split('.').next().unwrap_or_default());
                     let is_jump = known.major().is_some_and(|it| major.parse() != Ok(it));
                     let cost = if is_jump {
-                        ", and migrate its settings to that major version"
+                        ", and migrate its settings and labels to that major version"
                     } else {
                         ""
                     };
@@ -187,6 +187,10 @@ fn has_socket(service: &Service) -> bool {
 
 /// Whether a service has the socket of Docker, or the address of its API.
 fn uses_docker(service: &Named<Service>, stack: &Stack) -> bool {
+    // This command of Traefik 1 only saves its options.
+    if command_line(service).any(|it| it.value == "storeconfig") {
+        return false;
+    }
     has_socket(service)
         || options(service, stack)
             .iter()

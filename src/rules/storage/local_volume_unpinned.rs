@@ -114,7 +114,9 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 /// that assumption, and turn other findings into warnings.
 pub(super) fn single_node_choice(stack: &Stack) -> &'static str {
     match stack.surroundings.nodes.are_several() {
-        Holds::WithMoreNodes(_) => "; if there is only one node, list it in `nodes.yml` instead",
+        Holds::WithMoreNodes(_) => {
+            "; if there is only one node, list it in `nodes.yml` instead; with more, other local mounts need the same care"
+        }
         Holds::No | Holds::Yes => "",
     }
 }

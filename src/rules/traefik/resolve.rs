@@ -270,11 +270,12 @@ impl Resolver<'_> {
                 ),
                 // Another entry point can be public, or lack TLS.
                 _ if near.is_none() && is_new(name) => format!(
-                    "give Traefik {} and publish that port, or use an entry point for the same clients: {}",
+                    "give Traefik {} and publish that port, which opens every router that names it or no entry point{}; or use an entry point for the same clients: {}",
                     proxy.option(
                         &format!("entryPoints.{name}.address"),
                         if is_udp { ":PORT/udp" } else { ":PORT" }
                     ),
+                    if is_udp { "" } else { ", without TLS unless you set that" },
                     listed(names.iter().copied())
                 ),
                 _ => format!(

@@ -123,7 +123,7 @@ pub(super) fn check(entry: &Entry, view: &View) -> Option<Fault> {
     let fault = |note| Fault::new(Topic::NotRead, Effect::Other(note), at, message);
     match entry.selection {
         Selection::NotEnabled => Some(fault("Traefik has `exposedByDefault=false`.").help(
-            "add the label `traefik.enable=true` to publish its routes, or `traefik.enable=false`",
+            "add `traefik.enable=false` to keep it so, or the label `traefik.enable=true` to publish its routes",
         )),
         Selection::Excluded => {
             let constraints = advice(view.provider()?.child("constraints")?.written());
