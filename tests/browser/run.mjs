@@ -386,14 +386,15 @@ const tests = {
   },
 
   async "markup in routes and networks is shown as text"() {
-    const [host, network] = ["</script><img src=x>", `<i>"net"</i>`];
-    const web = { image: "web:1", networks: ["outer"], deploy: { labels: { "traefik.http.routers.r.rule": `Host(\`${host}\`)` } } };
+    // A host with a slash matches no request, and would be no route.
+    const [host, path, network] = ["<i>", "/</script><img src=x>", `<i>"net"</i>`];
+    const web = { image: "web:1", networks: ["outer"], deploy: { labels: { "traefik.http.routers.r.rule": `Host(\`${host}\`) && PathPrefix(\`${path}\`)` } } };
     writeFileSync(join(work, "nodes.yml"), "nodes: {m1: {role: manager}}\n");
     writeFileSync(join(work, "stack.yml"), JSON.stringify({ services: { web }, networks: { outer: { external: true, name: network } } }));
     const { page, done } = await open("markup", plan(work, "html"));
     await page.locator(".box.route").click();
-    assert.equal(await page.locator(".box.route").innerText(), host);
-    assert.equal(await page.locator("#map .details code").innerText(), host);
+    assert.equal(await page.locator(".box.route").innerText(), host + path);
+    assert.equal(await page.locator("#map .details code").innerText(), host + path);
     assert.equal(await page.locator("[data-network]").innerText(), network);
     assert.equal(await page.locator("#map img, #map i").count(), 0);
     await done();
