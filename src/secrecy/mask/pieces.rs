@@ -113,8 +113,13 @@ impl Pieces {
     /// Hides the words of a secret that cannot be a name or a word of a sentence.
     pub(super) fn add_random_words(&mut self, secret: &str) {
         let all = words::ranges(secret).map(|it| &secret[it]);
-        all.filter(|it| it.len() >= MIN_VALUE && is_odd(it) || is_unmistakable(it))
-            .for_each(|it| self.add_words(it));
+        let mut random =
+            all.filter(|it| it.len() >= MIN_VALUE && is_odd(it) || is_unmistakable(it)).peekable();
+        // Once a word has stars, no later filter recognizes the rest of the secret.
+        if random.peek().is_some() {
+            self.add_value(secret, false);
+        }
+        random.for_each(|it| self.add_words(it));
     }
 
     /// Exempts the words of `text`, which the readers of the output can see anyway.
