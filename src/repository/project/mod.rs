@@ -148,7 +148,6 @@ fn discover(tree: &Tree) -> Discovery {
 
     steps.add_to_guesses(&gaps, &mut stacks);
     left_out.extend(heuristics::take_refuted(&world, &context, &mut stacks));
-    steps.add_deployers(&mut stacks);
     left_out.sort_by(|a, b| a.path.cmp(&b.path));
     complete_stacks(&world, &facts, &tools, &context, &mut stacks);
 

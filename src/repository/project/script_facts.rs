@@ -333,8 +333,8 @@ impl ScriptFacts {
         let path = word.rsplit('=').next().unwrap_or(word).trim_end_matches('/');
         self.builds.rewrite(path);
         let is_path = word.contains(".y") || word.contains('/') || !placeholder::is_known(word);
-        // In a script without a recognized deploy, only the name of a stack file counts.
-        let counts = !self.is_example && (!self.is_auxiliary || word.contains(".y"));
+        // A script that leads to no deploy has no step before one.
+        let counts = !self.is_example && !self.is_auxiliary;
         if is_path && counts && !path.contains(' ') && self.budget.spend(256 + path.len()) {
             let (file, moment) = (state.source(path), self.moment(state));
             self.steps.push(UnreadStep { program: program.to_owned(), file, moment });

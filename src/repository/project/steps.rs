@@ -85,7 +85,7 @@ fn replaces_marks(script: &str) -> bool {
     })
 }
 
-/// The steps by the files that they get. One run can have a step for each of a thousand stacks.
+/// The steps of the runs that deploy. One run can have a step for each of a thousand stacks.
 pub(super) struct UnreadSteps<'f> {
     by_file: ByFile<'f, UnreadStep>,
     /// By the last part of their paths, as it is written.
@@ -95,10 +95,7 @@ pub(super) struct UnreadSteps<'f> {
 impl<'f> UnreadSteps<'f> {
     pub(super) fn of(world: &World, facts: &'f ScriptFacts) -> Self {
         let runs: FxHashSet<_> = facts.deploys.iter().map(|it| &it.run).collect();
-        let steps = facts
-            .steps
-            .iter()
-            .filter(|it| runs.contains(&it.moment.run) || it.file.path.contains(".y"));
+        let steps = facts.steps.iter().filter(|it| runs.contains(&it.moment.run));
         let mut by_name: FxHashMap<_, Vec<_>> = FxHashMap::default();
         for step in steps.clone() {
             by_name.entry(path::name(&step.file.path)).or_default().push(step);
@@ -146,18 +143,6 @@ impl<'f> UnreadSteps<'f> {
         {
             let all = gaps.iter().map(|it| self.before(it, &stack.files, processing));
             facts.unknown.steps = all.take(MAX_GAPS).find(|it| !it.is_empty()).unwrap_or_default();
-        }
-    }
-
-    /// Gives the other stacks without a command an unknown program that names their file. It may deploy them.
-    pub(super) fn add_deployers(&self, stacks: &mut [Discovered]) {
-        for Discovered { stack, facts, .. } in stacks {
-            if facts.routes.is_empty() && facts.unknown.steps.is_empty() {
-                let steps = stack.files.iter().flat_map(|it| self.by_file.of(it));
-                let named = steps.filter(|it| is_specific(path::name(&it.file.path)));
-                let mut programs = named.map(|it| it.program.clone());
-                facts.unknown.steps.extend(programs.find(|it| placeholder::is_known(it)));
-            }
         }
     }
 }
