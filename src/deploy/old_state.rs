@@ -38,7 +38,7 @@ pub(crate) struct OldState {
     pub stack: Option<OldStack>,
     /// The new findings and lost inputs of the stack, if the state is a revision of its repository.
     pub effect: Option<Effect>,
-    /// The other stacks of the revision, if they may have changed too and there is no `effect` to say how.
+    /// The other stacks of the revision. Set only if they may also have changed and `effect` is `None`.
     pub others: Option<OtherStacks>,
     /// The nodes with `running` on them, built on first use.
     swarm: OnceLock<Cluster>,

@@ -58,7 +58,7 @@ const MAX_ROUNDS: usize = 50;
 /// The maximum number of trial analyses used to validate the fixes of one stack.
 const MAX_TRIES: usize = 500;
 
-/// The bytes that [`sound`] analyzes to tell sound fixes from others. It does not return those that are left then.
+/// The maximum number of bytes that [`sound`] analyzes to isolate unsound fixes. Fixes that remain untested are omitted.
 const SEARCHED_BYTES: usize = 256 << 10;
 
 /// Applies fixes until none is left. Only safe fixes are applied unless `most` is

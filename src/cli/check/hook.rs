@@ -38,7 +38,7 @@ pub(in crate::cli) fn protect_file_names(words: &mut [OsString]) {
     }
 }
 
-/// During a commit or a push, puts what Git stores in place of the work tree. Returns the arguments to run with,
+/// During a commit or a push, reads files from Git instead of the work tree. Returns the arguments to use,
 /// or `None` if another run checks these files.
 ///
 /// # Errors
@@ -111,7 +111,7 @@ fn only_prose(args: &Arguments, root: &Path) -> Option<Vec<PathBuf>> {
     (is_few && paths.iter().all(|it| is_prose(it) == Some(true))).then_some(paths)
 }
 
-/// Whether the caller says which files have changed, even if there are none.
+/// Whether the caller provides the list of changed files. The list may be empty.
 fn has_names(args: &Arguments, root: &Path) -> bool {
     !args.paths.is_empty() || is_run_by_pre_commit() && pre_commit::passes_file_names(root)
 }

@@ -91,7 +91,7 @@ fn our_hooks_all(configuration: &Document, test: impl Fn(&Node) -> bool) -> bool
     ours.peek().is_some() && ours.all(test)
 }
 
-/// Whether pre-commit passes the changed files straight to swarm-plan. If there are none, it has excluded them all.
+/// Whether pre-commit passes the changed files to swarm-plan. If so, an empty list means that all were excluded.
 pub(super) fn passes_file_names(root: &Path) -> bool {
     our_hooks_all(&configuration(root), |hook| {
         hook.get("pass_filenames").is_none_or(|it| it.as_bool() == Some(true))

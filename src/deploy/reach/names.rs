@@ -8,7 +8,7 @@ fn is_in_name(character: char) -> bool {
     character.is_ascii_alphanumeric() || character == '_'
 }
 
-/// Returns the names in a text, each with its offset.
+/// Returns the identifiers in `text` with their byte offsets.
 pub(super) fn words(text: &str) -> impl Iterator<Item = (usize, &str)> {
     let all = text.split(|it| !is_in_name(it) && it != '-');
     let all = all.map(|it| it.trim_matches('-')).filter(|it| !it.is_empty());
@@ -48,7 +48,8 @@ pub(super) fn references(text: &str) -> Vec<String> {
     found
 }
 
-/// Returns the words of a text that can be paths, with `*` for each variable. A default that can be a path stays.
+/// Returns the words that may be paths, with each variable replaced by `*`. A default such as the one in
+/// `${FILE:-live.env}` is kept.
 pub(super) fn paths(text: &str) -> Vec<String> {
     static VARIABLE: LazyLock<Option<Regex>> = LazyLock::new(|| {
         Regex::new(r"\$?\{\{[^{}(]*\}\}|\$\{[^{}.]*\}|(?-u:\{\w+\}|\$\(\w+\)|\$\w+)").ok()

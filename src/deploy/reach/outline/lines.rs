@@ -11,7 +11,7 @@ const MAX_LINES: usize = 200;
 const MAX_WHOLE: usize = 32;
 
 impl Outline {
-    /// Adds a text for which there is no parser. In a script, each line may also be a command.
+    /// Reads text in an unknown format line by line. The lines of a script are also parsed as shell commands.
     pub(super) fn lines(&mut self, text: &str, scope: &Scope) {
         self.settings(text, scope);
         if self.is_script {

@@ -1,4 +1,4 @@
-//! What a file sets and runs, as one flat list. Scripts are read with the parsers of discovery.
+//! Flattens a file into a list of assignments and commands, using the same parsers as discovery.
 
 mod lines;
 mod shell;
@@ -43,7 +43,7 @@ impl Scope {
     }
 }
 
-/// What a statement does with the files that it names.
+/// The way a statement uses the files that it names.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Effect {
     /// It is the value of a variable.
