@@ -43,6 +43,8 @@ pub(crate) struct Report {
 pub(crate) enum DeploySign {
     #[default]
     Works,
+    /// No harm was found, but a changed input was not understood.
+    Unknown,
     /// The change adds an error or a warning, or the deploy runs into an old one.
     Risk,
     /// Docker refuses the deploy, tasks would not run, or an added error takes a route down, for every value of the unknown inputs.
@@ -242,6 +244,7 @@ fn sign_of_finding(finding: &Finding, fate: Fate) -> DeploySign {
     let breaks_policy = entry.is_some_and(|it| it.traits.depends_on_capacity);
     let fails = finding.is_certain && finding.severity == Severity::Error;
     match finding.stops {
+        _ if rules::is_doubt(finding.rule, finding.severity) => DeploySign::Unknown,
         _ if finding.severity < Severity::Warning => DeploySign::Works,
         // The deploy starts none of the tasks that have this problem.
         Stops::Tasks if is_idle && !finding.is_new => {
@@ -272,6 +275,12 @@ impl Finding {
     /// Whether a change can have this effect on purpose.
     pub(crate) fn can_be_planned(&self) -> bool {
         self.origin == Origin::Change && rules::traits(self.rule).can_be_planned
+    }
+
+    /// Whether it follows from comparing two states, and takes the tick from the change.
+    pub(crate) fn is_consequence(&self) -> bool {
+        self.origin == Origin::Change
+            && (self.severity >= Severity::Warning || rules::is_doubt(self.rule, self.severity))
     }
 
     /// Whether it can keep a deploy from getting a tick.

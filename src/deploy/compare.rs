@@ -20,7 +20,7 @@ use crate::remote::engine::may_hide_objects;
 use crate::rules;
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{Finding, Origin};
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::Stops;
 use crate::rules::traefik::route_change;
 
@@ -110,7 +110,7 @@ pub(crate) fn judge_refused<T>(
     let outcome =
         judge_change(&prepared, &sources, scope, &|diff| observe(inputs, old, &prepared, diff));
     let mut findings = outcome.report.findings;
-    findings.retain(|it| it.origin == Origin::Change && it.severity >= Severity::Warning);
+    findings.retain(Finding::is_consequence);
     Some(work(&prepared, findings))
 }
 

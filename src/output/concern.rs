@@ -93,7 +93,15 @@ fn severity<S: Serializer>(severity: &Severity, serializer: S) -> Result<S::Ok, 
 impl ShownConcern {
     /// The sign that the finding gives its deploy.
     pub(crate) fn sign(&self) -> outcome::DeploySign {
+        if self.is_doubt() && !self.breaks {
+            return outcome::DeploySign::Unknown;
+        }
         outcome::DeploySign::of_concern(self.breaks)
+    }
+
+    /// Whether it only says that a changed input was not understood.
+    pub(crate) fn is_doubt(&self) -> bool {
+        rules::is_doubt(self.rule, self.severity)
     }
 
     /// Returns whether the finding breaks the service's tasks or its update. Returns `None` if it breaks neither,
@@ -159,6 +167,7 @@ impl From<outcome::DeploySign> for Sign {
     fn from(sign: outcome::DeploySign) -> Self {
         match sign {
             outcome::DeploySign::Works => Self::Works,
+            outcome::DeploySign::Unknown => Self::Unknown,
             outcome::DeploySign::Risk => Self::Risk,
             outcome::DeploySign::Fails => Self::Fails,
         }
@@ -169,7 +178,7 @@ impl From<outcome::DeploySign> for Sign {
 pub(super) fn verdict_word(sign: Sign) -> &'static str {
     match sign {
         Sign::Works => "good",
-        Sign::Risk => "doubtful",
+        Sign::Unknown | Sign::Risk => "doubtful",
         _ => "bad",
     }
 }

@@ -9,6 +9,7 @@ use crate::output::CheckExtras;
 use crate::output::mark::ranked;
 use crate::output::{CheckView, Checked, escaped, place};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::is_doubt;
 use crate::secrecy::mask::stream;
 
 /// Writes the worst findings first, because GitHub shows only ten annotations of each level.
@@ -18,6 +19,10 @@ pub(super) fn write(
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
     for it in ranked(report, extras) {
+        if is_doubt(it.finding.rule, it.finding.severity) {
+            continue;
+        }
+
         let command = annotation(report, it.stack, it.finding);
         stream::allow_command(&command);
         writeln!(out, "{command}")?;

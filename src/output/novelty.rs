@@ -4,7 +4,8 @@ use swarm_plan_core::plural::count;
 
 use crate::output::text::few;
 use crate::output::{CheckView, Checked, Sign, counted};
-use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::{is_doubt, join_doubts};
 
 /// The findings that a report about a change does not list.
 #[derive(Clone, Debug, Default)]
@@ -44,48 +45,99 @@ impl Novelty {
 
     /// Returns the sign and the last sentence of a report that lists only the added findings.
     pub(super) fn verdict(&self, report: CheckView, labels: &[&str]) -> (Sign, String) {
-        let levels = || report.stacks.iter().flat_map(|it| it.diagnostics).map(|it| it.severity);
-        let added = || levels().filter(|it| *it >= report.least || report.show.info);
-        let is_named = |stack: &Checked| {
-            added().next().is_none()
-                || stack
-                    .diagnostics
-                    .iter()
-                    .any(|it| it.severity >= report.least || report.show.info)
+        let findings = report.stacks.iter().flat_map(|it| it.diagnostics);
+        let levels = findings.filter(|it| !is_doubt(it.rule, it.severity)).map(|it| it.severity);
+        let (added, mild): (Vec<_>, Vec<_>) = levels.partition(|it| is_listed(*it, report));
+        let doubts = doubts(report);
+
+        let sign = match added.iter().max() {
+            Some(Severity::Error) => Sign::Fails,
+            Some(_) => Sign::Risk,
+            None if !self.failures.is_empty() => Sign::Risk,
+            None if doubts.is_some() => Sign::Unknown,
+            None => Sign::Works,
         };
-        let stacks = labels.iter().zip(report.stacks).filter(|it| is_named(it.1));
-        let mut names: Vec<_> = stacks.map(|it| *it.0).collect();
-        names.dedup();
-        let mut parts = match (added().max(), self.failure()) {
-            (Some(_), failure) => {
-                let text = format!("the change adds {} to {}", listed(added()), few(&names));
-                [text].into_iter().chain(failure).collect()
-            }
-            (None, Some(failure)) => vec![format!("nothing new, but {failure}")],
-            (None, None) if names.is_empty() => {
-                vec!["the change touches no stack that can be checked".to_owned()]
-            }
-            (None, None) => vec![format!("nothing new in {}", few(&names))],
-        };
-        let mild = levels().count() - added().count();
-        parts.extend((mild > 0).then(|| format!("{mild} new info (--show info)")));
+
+        let mut parts = self.news(report, labels, &added, doubts);
+        if !mild.is_empty() {
+            parts.push(format!("{} new info (--show info)", mild.len()));
+        }
         if self.kept.len() > self.failures.len() {
             let verb = if self.kept.len() == 1 { "was" } else { "were" };
-            parts.push(format!(
-                "{} {verb} there before (swarm-plan check)",
-                listed(self.kept.iter().copied())
-            ));
+            let kept = listed(self.kept.iter().copied());
+            parts.push(format!("{kept} {verb} there before (swarm-plan check)"));
         }
-        parts.extend(
-            (self.repaired > 0).then(|| format!("{} repaired", count(self.repaired, "finding"))),
-        );
-        let sign = match added().max() {
-            Some(Severity::Error) => Sign::Fails,
-            None if self.failures.is_empty() => Sign::Works,
-            _ => Sign::Risk,
-        };
+        if self.repaired > 0 {
+            parts.push(format!("{} repaired", count(self.repaired, "finding")));
+        }
+
         (sign, parts.join("; "))
     }
+
+    /// Returns the clauses that explain the sign. `added` has the levels of the listed findings.
+    fn news(
+        &self,
+        report: CheckView,
+        labels: &[&str],
+        added: &[Severity],
+        doubts: Option<String>,
+    ) -> Vec<String> {
+        let names = |is_named: &dyn Fn(&str, &Checked) -> bool| {
+            let stacks =
+                labels.iter().zip(report.stacks).filter(|(label, stack)| is_named(label, stack));
+            let mut names: Vec<_> = stacks.map(|(label, _)| *label).collect();
+            names.dedup();
+            (!names.is_empty()).then(|| few(&names))
+        };
+
+        if !added.is_empty() {
+            let stacks = names(&|_, stack| {
+                stack.diagnostics.iter().any(|it| is_listed(it.severity, report))
+            });
+            let text = format!(
+                "the change adds {} to {}",
+                listed(added.iter().copied()),
+                stacks.unwrap_or_default()
+            );
+            return [text].into_iter().chain(self.failure()).chain(doubts).collect();
+        }
+        if let Some(failure) = self.failure() {
+            return [format!("nothing new, but {failure}")].into_iter().chain(doubts).collect();
+        }
+        if let Some(doubts) = doubts {
+            // A file that belongs to no stack has its path as its label.
+            let stacks = names(&|label, stack| {
+                doubts_of(stack).any(|it| stack.sources.get(it.span.source).name != label)
+            });
+            return vec![stacks.map(|it| it + ": ").unwrap_or_default() + &doubts];
+        }
+
+        match names(&|_, _| true) {
+            Some(stacks) => vec![format!("nothing new in {stacks}")],
+            None => vec!["the change touches no stack that can be checked".to_owned()],
+        }
+    }
+}
+
+fn is_listed(level: Severity, report: CheckView) -> bool {
+    level >= report.least || report.show.info
+}
+
+fn doubts_of<'a>(stack: &Checked<'a>) -> impl Iterator<Item = &'a Diagnostic> {
+    stack.diagnostics.iter().filter(|it| is_doubt(it.rule, it.severity))
+}
+
+/// Returns the sentence about the changed inputs that were not understood, if there are any.
+fn doubts(report: CheckView) -> Option<String> {
+    join_doubts(report.stacks.iter().flat_map(doubts_of).map(|it| it.message().to_string()))
+}
+
+/// Adds what was not understood to the verdict of a report that also lists the old findings.
+pub(super) fn with_doubts(report: CheckView, sign: Sign, text: String) -> (Sign, String) {
+    let Some(doubts) = doubts(report) else { return (sign, text) };
+    let sign = if sign == Sign::Works { Sign::Unknown } else { sign };
+
+    (sign, format!("{text}; {doubts}"))
 }
 
 /// Counts levels, as in `2 errors and 5 warnings`.

@@ -12,6 +12,7 @@ use crate::output::human::{causes, findings, names, sentence};
 use crate::output::mark::ranked;
 use crate::output::markdown::{Comment, block, code, folded, with_code};
 use crate::output::not_checked;
+use crate::output::novelty::with_doubts;
 use crate::output::text::few;
 use crate::output::{CheckView, Checked, Show, WIDTH, place};
 use crate::rules;
@@ -40,15 +41,11 @@ pub(super) fn write(
                 Some(_) => Sign::Risk,
                 None => Sign::Works,
             };
-            (sign, sentence(report, gaps))
+            with_doubts(report, sign, sentence(report, gaps))
         },
         |it| it.verdict(report, extras.map(|it| it.labels).unwrap_or_default()),
     );
-    let sign = match sign {
-        Sign::Fails => "❌",
-        Sign::Risk => "⚠️",
-        _ => "✅",
-    };
+    let sign = sign.emoji();
     let mut comment = Comment::default();
     comment.close(&format!("### {sign} {}\n", with_code(&verdict)));
     if reported.len() > MOST {

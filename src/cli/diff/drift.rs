@@ -177,7 +177,7 @@ fn differences(outcome: &Reviewed, extras: &mut DriftExtras) -> Differences {
         || extras.troubles.len() > before
         || extras.troubles.iter().any(|it| is_own(&it.0));
     let is_open = diff.changes().any(|it| !it.depends_on.is_empty());
-    if sign == DeploySign::Fails || sign == DeploySign::Risk && !is_told && !is_open {
+    if sign == DeploySign::Fails || sign > DeploySign::Works && !is_told && !is_open {
         extras.troubles.push((diff.name.to_owned(), format!("next deploy: {}", outcome.verdict())));
     }
     extras.sign = extras.sign.max(sign);

@@ -19,7 +19,7 @@ use crate::deploy::old_state::OldState;
 use crate::deploy::report::{Report, StackReport, Stacks};
 use crate::deploy::{Inputs, StackDeploy, Workspace};
 use crate::rules::framework::change::ChangeFacts;
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::diagnostic::Diagnostic;
 use crate::rules::framework::finding::{Finding, Origin};
 
 /// What a deploy runs into if an earlier version is what runs.
@@ -52,8 +52,7 @@ pub(crate) fn consequences(
     let scope = Scope { rules: Rules::AssumedChange, simulation };
     let judged = judge_after(inputs, parsed, old, scope, None, |_, outcome, _| {
         let found = outcome.report.findings.iter();
-        let of_change =
-            found.filter(|it| it.origin == Origin::Change && it.severity >= Severity::Warning);
+        let of_change = found.filter(|it| it.is_consequence());
         let of_nodes = outcome.concerns().into_iter().map(|it| it.finding);
         let of_nodes = of_nodes.filter(|it| it.origin == Origin::State && inputs.cluster.is_some());
         let services =

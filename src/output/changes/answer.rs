@@ -113,6 +113,11 @@ impl Answer {
 }
 
 impl Content {
+    /// Whether it is about a file that belongs to no stack.
+    pub(super) fn is_file(&self) -> bool {
+        self.problems.iter().flat_map(|it| &it.finding).any(|it| it.path == self.label)
+    }
+
     /// Returns as much as the first line needs.
     pub(super) fn summary(reviewed: &Reviewed, mask: &Mask) -> Self {
         let review = reviewed.review;

@@ -246,7 +246,8 @@ impl<'a> Document<'a> {
         let diff = it.diff;
         let builder = StepBuilder { comparison: it, mask };
         let steps = diff.steps.iter().enumerate().map(|(at, step)| builder.step(at, step));
-        let concerns = it.review.concerns.iter().map(|it| mask.concern(it));
+        let concerns =
+            it.review.concerns.iter().filter(|it| !it.is_doubt()).map(|it| mask.concern(it));
         let (findings, earlier_findings) = concerns.partition(|it| it.is_new);
         let counts = diff.counts().into_iter().map(|(outcome, count)| (outcome.word(), count));
         Self {

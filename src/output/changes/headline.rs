@@ -14,7 +14,7 @@ use crate::output::signs::Sign;
 use crate::output::text::few;
 use crate::rules::framework::diagnostic::Severity;
 
-/// The most kinds of events that the sentence names.
+/// The most kinds of events that the sentence names, besides those that scale a service.
 const MAX_CLAUSES: usize = 3;
 
 /// What a deploy does to one object.
@@ -117,7 +117,7 @@ fn names<'a>(effects: impl IntoIterator<Item = &'a &'a Effect>) -> Vec<&'a str> 
 fn clause(event: Event, effects: &[&Effect]) -> String {
     let (all, first) = (names(effects), effects[0]);
     let (subject, verb) = (few(&all), event.verb(all.len() == 1));
-    let is_alike = all.len() == 1 && effects.iter().all(|it| it.tasks == first.tasks);
+    let is_alike = are_alike(effects);
     let text = match (event, first.tasks) {
         (Event::Scales, Some((old, new))) if is_alike => {
             format!("{subject} goes from {old} to {}", count(new, "task"))
@@ -153,8 +153,8 @@ fn clause(event: Event, effects: &[&Effect]) -> String {
     }
 }
 
-/// Describes a change without a problem.
-fn of_effects(stacks: &[&Content]) -> String {
+/// Describes what a deploy does. Returns `None` if it changes nothing.
+fn of_effects(stacks: &[&Content]) -> Option<String> {
     let mut events: BTreeMap<Event, Vec<&Effect>> = BTreeMap::new();
     for effect in stacks.iter().flat_map(|it| &it.effects) {
         events.entry(effect.event).or_default().push(effect);
@@ -162,11 +162,38 @@ fn of_effects(stacks: &[&Content]) -> String {
     if events.len() > 1 {
         events.remove(&Event::OfObject);
     }
+
+    let scaled = also_scaled(&events);
+    if !scaled.is_empty() {
+        events.entry(Event::Scales).or_default().extend(scaled);
+    }
+
     let stated: IndexSet<_> = stacks.iter().filter_map(|it| it.event).collect();
-    let clauses = events.iter().map(|(event, effects)| clause(*event, effects));
-    let clauses: Vec<_> =
-        stated.into_iter().map(str::to_owned).chain(clauses).take(MAX_CLAUSES).collect();
-    if clauses.is_empty() { "no changes".to_owned() } else { clauses.join("; ") }
+    let mut clauses: Vec<_> = stated.into_iter().map(str::to_owned).collect();
+    for (event, effects) in &events {
+        let has_scaling = *event <= Event::Scales && effects.iter().any(|it| it.tasks.is_some());
+        if clauses.len() < MAX_CLAUSES || has_scaling {
+            clauses.push(clause(*event, effects));
+        }
+    }
+
+    (!clauses.is_empty()).then(|| clauses.join("; "))
+}
+
+/// Returns the services that get another number of tasks, although the clause of their event does not say so.
+fn also_scaled<'a>(events: &BTreeMap<Event, Vec<&'a Effect>>) -> Vec<&'a Effect> {
+    let silent = events.iter().filter(|(event, effects)| match event {
+        Event::Restarts => !are_alike(effects),
+        Event::MayRestart | Event::RunsAgain | Event::Updated => true,
+        _ => false,
+    });
+
+    silent.flat_map(|(_, effects)| effects).filter(|it| it.tasks.is_some()).copied().collect()
+}
+
+/// Whether all effects are on services with the same name and the same numbers of tasks.
+fn are_alike(effects: &[&Effect]) -> bool {
+    effects.iter().all(|it| it.name == effects[0].name && it.tasks == effects[0].tasks)
 }
 
 /// The first line.
@@ -184,14 +211,14 @@ impl Headline {
             .iter()
             .find_map(|it| it.fails_on)
             .map(|it| format!("; fails with --fail-on {it}"));
-        let Some((worst, others)) = problems.split_first() else {
-            let label = few(&stacks.iter().map(|it| &it.label).collect::<Vec<_>>());
-            return Self {
-                sign: Sign::Works,
-                label: Some(label),
-                text: of_effects(stacks) + &gate.unwrap_or_default(),
-            };
+        let (doubts, harms): (Vec<_>, Vec<_>) =
+            problems.iter().partition(|it| it.sign == Sign::Unknown);
+        let Some((worst, others)) = harms.split_first() else {
+            let mut line = Self::without_harm(stacks, doubts.first().copied());
+            line.text.extend(gate);
+            return line;
         };
+
         let levels = others.iter().map(|it| it.rule.map_or(Severity::Error, |(level, _)| level));
         let more =
             if others.is_empty() { String::new() } else { format!(" (and {})", counted(levels)) };
@@ -200,6 +227,23 @@ impl Headline {
             sign: worst.sign,
             label: worst.label(),
             text: format!("{}{more}{}", worst.text, gate.unwrap_or_default()),
+        }
+    }
+
+    /// Returns the line for a change in which no harm was found. `doubt` names what was not understood.
+    fn without_harm(stacks: &[&Content], doubt: Option<&ListedProblem>) -> Self {
+        let labels: Vec<_> = stacks.iter().filter(|it| !it.is_file()).map(|it| &it.label).collect();
+        let text = match (of_effects(stacks), doubt) {
+            (Some(effects), Some(doubt)) => format!("{effects}; {}", doubt.text),
+            (Some(effects), None) => effects,
+            (None, Some(doubt)) => doubt.text.clone(),
+            (None, None) => "no changes".to_owned(),
+        };
+
+        Self {
+            sign: doubt.map_or(Sign::Works, |it| it.sign),
+            label: (!labels.is_empty()).then(|| few(&labels)),
+            text,
         }
     }
 

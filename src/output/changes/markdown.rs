@@ -13,7 +13,6 @@ use crate::output::changes::problem::ListedProblem;
 use crate::output::changes::{View, left};
 use crate::output::markdown::{Comment, code, folded, plain, with_code};
 use crate::output::plan::{markdown_placement, markdown_problems};
-use crate::output::signs::Sign;
 use crate::output::{PlanFormat, escaped};
 
 /// The most lines in a cell. A longer block takes several rows, so that a full comment can end between them.
@@ -59,14 +58,14 @@ pub(super) fn body(
 ) {
     let Headline { sign: verdict, label, text } = &body.headline;
     let label = label.as_ref().map(|it| plain(it) + ": ").unwrap_or_default();
-    comment.close(&format!("### {} {label}{}\n", sign(*verdict), with_code(text)));
+    comment.close(&format!("### {} {label}{}\n", verdict.emoji(), with_code(text)));
     let first = body.problems.iter().take(1).flat_map(details).chain(remark.map(str::to_owned));
     if let Some(text) = first.reduce(|all, it| format!("{all}<br>{it}")) {
         comment.add(&format!("\n{text}\n"));
     }
     let others = body.problems.iter().skip(1).map(|it| {
         let lines = [with_code(&it.sentence(body.has_several))].into_iter().chain(details(it));
-        format!("- {} {}\n", sign(it.sign), lines.collect::<Vec<_>>().join("<br>"))
+        format!("- {} {}\n", it.sign.emoji(), lines.collect::<Vec<_>>().join("<br>"))
     });
     list("Also:", others, comment);
     for text in plans.iter().flat_map(|it| &it.problems) {
@@ -189,13 +188,4 @@ fn rows(block: &Block) -> Vec<String> {
         |all: &[String], row| all.chunks(MAX_LINES).nth(row).unwrap_or_default().join("<br>");
     let rows = 0..targets.len().max(lines.len()).div_ceil(MAX_LINES);
     rows.map(|it| format!("| {} | {} |\n", cell(&targets, it), cell(&lines, it))).collect()
-}
-
-/// Returns the emoji for a verdict.
-fn sign(sign: Sign) -> &'static str {
-    match sign {
-        Sign::Fails => "❌",
-        Sign::Risk | Sign::Unknown => "⚠️",
-        _ => "✅",
-    }
 }

@@ -19,6 +19,7 @@ use crate::output::text::{few, listed};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Harm, Stops};
 use crate::rules::framework::suppression::acceptance;
+use crate::rules::join_doubts;
 use crate::secrecy::mask::Mask;
 
 /// Something that keeps a stack from getting a tick.
@@ -146,8 +147,8 @@ pub(super) struct ListedProblem {
 impl ListedProblem {
     /// Names its stacks. Returns `None` for a file that belongs to no stack, whose path starts the text.
     pub(super) fn label(&self) -> Option<String> {
-        let is_file =
-            self.places.first().is_some_and(|it| it.starts_with(&format!("{}:", self.labels[0])));
+        let first = self.labels.first()?;
+        let is_file = self.places.first().is_some_and(|it| it.starts_with(&format!("{first}:")));
         (!is_file).then(|| few(&self.labels))
     }
 
@@ -173,12 +174,17 @@ struct Alike<'a> {
     labels: IndexSet<&'a String>,
 }
 
-/// Returns the problems of some stacks, the worst first. Each help and each note is given once.
+/// Returns the problems of some stacks, the worst first. Each help and each note is given once. All that was not
+/// understood is one problem, the last.
 pub(super) fn list(stacks: &[&Content]) -> Vec<ListedProblem> {
     let (mut groups, mut conflicts) = (IndexMap::<_, Alike>::new(), FxHashMap::default());
     for (label, first) in
         stacks.iter().flat_map(|stack| stack.problems.iter().map(|it| (&stack.label, it)))
     {
+        if first.sign == Sign::Unknown {
+            continue;
+        }
+
         let finding = first.finding.as_ref();
         let service = finding.and_then(|it| it.service.as_ref());
         // What has the name of its stack in it is still the same finding in each stack that shares the file.
@@ -211,7 +217,31 @@ pub(super) fn list(stacks: &[&Content]) -> Vec<ListedProblem> {
     }
     groups.sort_by_key(|_, it| Reverse(it.first.rank()));
     let mut said = FxHashSet::default();
-    groups.into_values().map(|it| it.listed(&mut said)).collect()
+    groups.into_values().map(|it| it.listed(&mut said)).chain(doubts(stacks)).collect()
+}
+
+/// Returns the one line about the changed inputs that were not understood.
+fn doubts(stacks: &[&Content]) -> Option<ListedProblem> {
+    let mut labels = IndexSet::new();
+    let mut messages = Vec::new();
+    for stack in stacks {
+        for problem in stack.problems.iter().filter(|it| it.sign == Sign::Unknown) {
+            messages.push(problem.text.clone());
+            if !stack.is_file() {
+                labels.insert(stack.label.clone());
+            }
+        }
+    }
+
+    Some(ListedProblem {
+        sign: Sign::Unknown,
+        labels: labels.into_iter().collect(),
+        text: join_doubts(messages)?,
+        places: Vec::new(),
+        rule: None,
+        help: None,
+        notes: Vec::new(),
+    })
 }
 
 impl Alike<'_> {

@@ -9,6 +9,7 @@ use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
 use crate::output::human::{count, files, is_brief, words};
+use crate::output::novelty::with_doubts;
 use crate::output::style::Style;
 use crate::output::{CheckView, Checked, Sign, escaped, not_checked, text};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
@@ -37,7 +38,7 @@ pub(super) fn write(
             return Style::Strong.write_line(&words::wrapped("", &text, report.text_width()), out);
         }
     };
-    with_sign(report, (sign, text), out)
+    with_sign(report, with_doubts(report, sign, text), out)
 }
 
 /// Writes a verdict after its sign.

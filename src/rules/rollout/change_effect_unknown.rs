@@ -4,6 +4,7 @@
 //!
 //! swarm-plan compares what Docker gets. It cannot do that if a program that it does not know makes a value or a stack file, or
 //! if a container reads the changed file through a mount. A variable of your shell also hides an edit of its value.
+//! The report then has the sign `?`, which fails nothing unless you raise the level of this rule.
 //!
 //! ## Example
 //!
@@ -48,6 +49,7 @@
 
 use std::collections::BTreeSet;
 
+use indexmap::IndexSet;
 use swarm_plan_core::plan::diff::{Change, Diff, Field, Outcome, Remark};
 use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::Stack;
@@ -63,7 +65,7 @@ pub(crate) const RULE: Rule = Rule {
     id: "change-effect-unknown",
     summary: "change can reach a stack, but its effect is not known",
     group: Group::Rollout,
-    severity: Severity::Warning,
+    severity: Severity::Info,
     preset: Preset::Default,
     check: Check::Change(check),
     ..Rule::USUAL
@@ -72,6 +74,13 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits { is_of_repository: true, ..Traits::STOPS_NOTHING };
 
 const BY_HAND: &str = "check by hand which services need it";
+
+/// The ends of the messages about one changed file, and about several.
+const HAS_CHANGED: &str = " has changed, and was not checked";
+const HAVE_CHANGED: &str = " have changed, and were not checked";
+
+/// The most files, and the most other reasons, that the line of a `?` names.
+const MAX_NAMED: usize = 3;
 
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     let (change, stack) = (found.change(), deployment.stack);
@@ -158,12 +167,45 @@ fn unseen(change: &Change) -> Option<&'static str> {
 
 fn has_changed(files: &[String]) -> String {
     match files {
-        [only] => format!("{} has changed, and its effect is not known", path(only)),
-        _ => format!(
-            "{} have changed, and their effect is not known",
-            together(files.iter().map(String::as_str))
-        ),
+        [only] => path(only) + HAS_CHANGED,
+        _ => together(files.iter().map(String::as_str)) + HAVE_CHANGED,
     }
+}
+
+/// Whether a finding only gives its report the sign `?`. If the settings raise its level, it is listed like any other.
+pub(crate) fn is_doubt(rule: &str, level: Severity) -> bool {
+    rule == RULE.id && level < Severity::Warning
+}
+
+/// Joins the messages of such findings into one sentence. Returns `None` if there are none.
+pub(crate) fn join_doubts(messages: impl IntoIterator<Item = String>) -> Option<String> {
+    let mut files = IndexSet::new();
+    let mut reasons = IndexSet::new();
+    for message in messages {
+        match message.strip_suffix(HAS_CHANGED) {
+            Some(file) => files.insert(file.to_owned()),
+            None => reasons.insert(message),
+        };
+    }
+
+    let mut clauses = match &shortened(files)[..] {
+        [] => Vec::new(),
+        [only] => vec![format!("{only}{HAS_CHANGED}")],
+        [most @ .., last] => vec![format!("{} and {last}{HAVE_CHANGED}", most.join(", "))],
+    };
+    clauses.extend(shortened(reasons));
+
+    (!clauses.is_empty()).then(|| clauses.join("; "))
+}
+
+/// Returns the first items, and the number of the others as a last one.
+fn shortened(items: IndexSet<String>) -> Vec<String> {
+    let others = items.len().saturating_sub(MAX_NAMED);
+    let mut named: Vec<_> = items.into_iter().take(MAX_NAMED).collect();
+    if others > 0 {
+        named.push(format!("{others} more"));
+    }
+    named
 }
 
 /// Returns the finding for a changed file that may reach a deploy whose stack is not known.

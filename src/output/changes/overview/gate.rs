@@ -98,8 +98,8 @@ impl GateReport {
         let mut findings = checked.iter().flat_map(|(_, findings, _)| findings.iter());
         self.fails |= findings.any(|it| it.severity >= self.fail_on);
         if !self.fails {
-            for problem in problems {
-                problem.sign = problem.sign.min(Sign::Risk);
+            for problem in problems.into_iter().filter(|it| it.sign == Sign::Fails) {
+                problem.sign = Sign::Risk;
             }
         }
     }

@@ -109,7 +109,7 @@ impl Overview<'_> {
                 version,
                 stacks,
                 not_checked,
-                findings: loose.flat_map(|it| &it.finding).collect(),
+                findings: loose.flat_map(|it| &it.finding).filter(|it| !it.is_doubt()).collect(),
                 undeclared,
                 standalone_services,
             },

@@ -61,7 +61,8 @@ impl Overview<'_> {
     fn described(&self, view: View) -> Vec<&StackChange> {
         let mut stacks: Vec<_> =
             self.stacks.iter().filter(|it| !it.is_unremarkable() && !it.is_brief(view)).collect();
-        stacks.sort_by_key(|it| (it.is_untouched, std::cmp::Reverse(it.sign()), it.state));
+        stacks
+            .sort_by_key(|it| (it.is_untouched, std::cmp::Reverse(it.sign().gravity()), it.state));
         stacks
     }
 

@@ -204,7 +204,12 @@ impl StackChange {
     }
 
     pub(super) fn sign(&self) -> Sign {
-        self.content.problems.iter().map(|it| it.sign).max().unwrap_or(Sign::Works)
+        self.content
+            .problems
+            .iter()
+            .map(|it| it.sign)
+            .max_by_key(|it| it.gravity())
+            .unwrap_or(Sign::Works)
     }
 
     /// Sets the label, which is the name of the stack until then.

@@ -51,7 +51,7 @@ pub(super) fn write(report: &MaintenanceReport, out: &mut dyn Write) -> io::Resu
 fn mark(sign: DeploySign) -> &'static str {
     match sign {
         DeploySign::Works => "",
-        DeploySign::Risk => "⚠️ ",
+        DeploySign::Unknown | DeploySign::Risk => "⚠️ ",
         DeploySign::Fails => "⛔ ",
     }
 }

@@ -128,7 +128,7 @@ impl<'a> MaintenanceReport<'a> {
             labels: extras.telling_labels(plan),
             verdict: match sign {
                 DeploySign::Works => "works",
-                DeploySign::Risk => "risk",
+                DeploySign::Unknown | DeploySign::Risk => "risk",
                 DeploySign::Fails => "fails",
             },
             summary: summary(swarm, &steps, deploy_fails),

@@ -82,7 +82,7 @@ pub(in crate::output::plan) fn verdict_with(
         (Some((_, text)), _) if tasks(plan) == 0 && !nowhere.is_empty() => text.clone(),
         (Some((_, text)), _) => format!("{all}, but {text}"),
         (None, _) if plan.cluster.down_nodes().next().is_some() => all,
-        (None, outcome::DeploySign::Risk) => {
+        (None, outcome::DeploySign::Unknown | outcome::DeploySign::Risk) => {
             format!("{all}, but `{}` shows a risk", diff_command(swarm))
         }
         (None, outcome::DeploySign::Works) => all,
