@@ -23,7 +23,7 @@ use crate::cli::swarm_args::Live;
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::{choose, maintenance, swarm};
 use crate::deploy::chosen::Deploys;
-use crate::deploy::{StackDeploy, lookups};
+use crate::deploy::{StackDeploy, Workspace, lookups};
 use crate::deployers::command::SwarmSelection;
 use crate::output::views::pages::Pages;
 use crate::output::views::planned::Planned;
@@ -347,7 +347,13 @@ fn prepare(
         None => None,
     };
     let mut chosen: Vec<_> = deploys.chosen().cloned().collect();
-    lookups::enable(&mut chosen, args.deploy.images, manager, global.quiet);
+    lookups::enable(
+        &mut chosen,
+        &Workspace::disk().files,
+        args.deploy.images,
+        manager,
+        global.quiet,
+    );
     deploys.all.iter_mut().filter(|it| it.1).zip(chosen).for_each(|(old, new)| old.0 = new);
     for text in &args.add {
         plan::add_nodes(&mut cluster, text).map_err(|it| Error::usage(format!("--add {it}")))?;

@@ -17,7 +17,7 @@ use crate::cli::error::Error;
 use crate::cli::terminal;
 use crate::deploy::{self, StackDeploy};
 use crate::output::{CheckFormat, CheckView, Checked};
-use crate::repository::disk::{self, ReadAhead, Remembered};
+use crate::repository::disk::{Checkout, ReadAhead, Remembered};
 use crate::repository::project::{
     self, Configuration, DeployId, Deployment, Failure, Inventories, LeftOut, Origin, Project,
     SettingsCache, SettingsFile, SkippedInventory, Tree, is_repository,
@@ -50,7 +50,7 @@ pub(super) struct Projects<'a> {
     pub named_settings: Option<PathBuf>,
     by_root: FxHashMap<OsString, Box<Project>>,
     disk: Remembered,
-    /// The disk, with the stack files that were already read.
+    /// The tree, with the stack files that were already read.
     pub texts: Arc<ReadAhead>,
     /// The settings by directory. They are cached separately, so that directories outside a
     /// repository share one search.
@@ -63,7 +63,13 @@ pub(super) struct Projects<'a> {
 }
 
 impl<'a> Projects<'a> {
+    /// Reads the work tree. Fails if the current directory does not exist.
     pub(super) fn new(global: &'a Global) -> Result<Self, Error> {
+        Self::of(Checkout::WorkTree, global)
+    }
+
+    /// Like [`Self::new`], for any tree.
+    pub(super) fn of(checkout: Checkout, global: &'a Global) -> Result<Self, Error> {
         let here = deploy::directory_of(None)?;
         let named_settings = global.settings.as_ref().map(std::path::absolute).transpose()?;
         let settings = SettingsCache::new(named_settings.clone());
@@ -72,8 +78,8 @@ impl<'a> Projects<'a> {
             here,
             named_settings,
             by_root: FxHashMap::default(),
-            texts: Arc::default(),
-            disk: Remembered::default(),
+            texts: Arc::new(ReadAhead::new(checkout.clone())),
+            disk: Remembered::new(checkout),
             settings,
             inventories: Inventories::default(),
             unreadable: Vec::new(),
@@ -116,7 +122,7 @@ impl<'a> Projects<'a> {
             let asked = asked.map(|it| it.display().to_string().replace('\\', "/"));
             let is_shallow = reach != Reach::Whole && !is_repository(&root, &self.disk);
             let (files, unreadable) =
-                if is_shallow { self.disk.beside(&root) } else { disk::stored::files(&root) };
+                if is_shallow { self.disk.beside(&root) } else { self.texts.checkout.files(&root) };
             let here = || format!("{}/", self.here.display());
             let shown = |it: String| it.strip_prefix(&here()).map(str::to_owned).unwrap_or(it);
             let unreadable: Vec<_> = unreadable.into_iter().map(shown).collect();

@@ -138,11 +138,17 @@ struct Signals {
     pending: Arc<AtomicUsize>,
 }
 
-/// Runs `work`, and delays Ctrl-C and `SIGTERM` until it is done. Files are written by one thread.
+/// Runs `work`, and delays the signals that end the process until it is done. Files are written by one thread.
 fn uninterrupted<T>(work: impl FnOnce() -> T) -> T {
     static SIGNALS: LazyLock<Signals> = LazyLock::new(|| {
         let signals = Signals { is_idle: Arc::new(AtomicBool::new(true)), pending: Arc::default() };
-        for signal in [SIGINT, SIGTERM] {
+        let endings = [
+            SIGINT,
+            SIGTERM,
+            #[cfg(unix)]
+            signal_hook::consts::SIGHUP,
+        ];
+        for signal in endings {
             // Without the handlers, a write is still atomic.
             let _ = flag::register_conditional_default(signal, signals.is_idle.clone()).and_then(
                 |_| flag::register_usize(signal, signals.pending.clone(), signal as usize),

@@ -4,19 +4,18 @@ use std::collections::BTreeSet;
 use std::sync::OnceLock;
 
 use swarm_plan_core::cluster::running::RunningService;
-use swarm_plan_core::source::Files;
 
 use crate::analysis::contents::running;
 use crate::analysis::{Context, Depth, prepare};
 use crate::deploy::inputs::SharedFiles;
 use crate::deploy::{StackDeploy, Texts, Workspace, full_path};
-use crate::repository::disk::Disk;
 
 /// The services with mounts that a stack had in a revision, and that today's files of it lack.
 #[derive(Debug)]
 pub(crate) struct Departed {
     old: StackDeploy,
     files: SharedFiles,
+    today: SharedFiles,
     kept: Option<BTreeSet<String>>,
     services: OnceLock<Vec<RunningService>>,
 }
@@ -24,30 +23,44 @@ pub(crate) struct Departed {
 impl Departed {
     /// Takes the deploy of the stack in the revision with these `files`, and the keys of the services that it has
     /// `kept`, if they are known.
-    pub(super) fn new(old: StackDeploy, files: Texts, kept: Option<BTreeSet<String>>) -> Self {
-        Self { old, files: SharedFiles(files), kept, services: OnceLock::new() }
+    pub(super) fn new(
+        old: StackDeploy,
+        files: Texts,
+        today: Texts,
+        kept: Option<BTreeSet<String>>,
+    ) -> Self {
+        Self {
+            old,
+            files: SharedFiles(files),
+            today: SharedFiles(today),
+            kept,
+            services: OnceLock::new(),
+        }
     }
 
     /// Whether a stack file of a revision with these `files` is another today.
-    pub(super) fn has_edit(old: &StackDeploy, files: &Texts) -> bool {
-        old.files.iter().any(|it| files.read(&full_path(it)).ok() != Disk.read(it).ok())
+    pub(super) fn has_edit(old: &StackDeploy, files: &Texts, today: &Texts) -> bool {
+        old.files
+            .iter()
+            .any(|it| files.read(&full_path(it)).ok() != today.read(&full_path(it)).ok())
     }
 
     /// The first call loads the stack.
     pub(super) fn services(&self) -> &[RunningService] {
         self.services.get_or_init(|| {
-            let kept = self.kept.clone().or_else(|| services_today(&self.old));
+            let kept = self.kept.clone().or_else(|| services_today(&self.old, &self.today.0));
             kept.map(|it| services(&self.old, &self.files.0, &it)).unwrap_or_default()
         })
     }
 }
 
 /// Returns the services that today's files of a stack have, or `None` if they cannot be read.
-fn services_today(old: &StackDeploy) -> Option<BTreeSet<String>> {
-    if old.files.iter().any(|it| Disk.size(it).is_err()) {
+fn services_today(old: &StackDeploy, today: &Texts) -> Option<BTreeSet<String>> {
+    if old.files.iter().any(|it| today.size(it).is_err()) {
         return Some(BTreeSet::new());
     }
-    let stack = Some(old.without_nodes().read().ok()?.load()).filter(|it| !it.is_broken())?;
+    let mut inputs = old.without_nodes().read_from(&Workspace::of(today.clone())).ok()?;
+    let stack = Some(inputs.load()).filter(|it| !it.is_broken())?;
     Some(stack.services.into_iter().map(|it| it.name.value).collect())
 }
 

@@ -11,8 +11,8 @@ use swarm_plan_core::stack::unknown::Unknown;
 
 use crate::analysis::settings::Levels;
 use crate::deploy::{Error, StackDeploy, Texts, Workspace, neighbors};
-use crate::repository::disk::history;
-use crate::repository::disk::revision::Revision;
+use crate::repository::disk::revision::{Revision, TreeSource};
+use crate::repository::disk::{Checkout, history};
 use crate::repository::project::Origin;
 use crate::repository::project::{Deployment, Inventories, Project, Tree, name_of};
 
@@ -77,14 +77,19 @@ fn git_failed(error: &std::io::Error) -> Error {
     Error::Invalid(format!("cannot run git: {error}"))
 }
 
-/// Opens a revision of the repository at `root`.
+/// Opens a tree of the repository at `root`, to compare it with the `later` one.
 ///
 /// # Errors
 ///
 /// If Git cannot run, or does not know the revision.
-pub(super) fn revision(root: &Path, name: &str) -> Result<Revision, Error> {
-    let unknown = || Error::Invalid(history::why_unknown(root, name));
-    Revision::open(root, name).map_err(|it| git_failed(&it))?.ok_or_else(unknown)
+pub(crate) fn revision(
+    later: &Checkout,
+    root: &Path,
+    source: &TreeSource,
+) -> Result<Revision, Error> {
+    let opened = Revision::before(later, root, source.clone()).map_err(|it| git_failed(&it))?;
+    let name = if let TreeSource::Commit(name) = source { name } else { "HEAD" };
+    opened.ok_or_else(|| Error::Invalid(history::why_unknown(root, name)))
 }
 
 impl EarlierProject {
@@ -95,7 +100,8 @@ impl EarlierProject {
     ///
     /// If Git cannot run, does not know the revision, or the settings cannot be read.
     pub(crate) fn open(root: &Path, name: &str, settings: Option<PathBuf>) -> Result<Self, Error> {
-        Self::of(root, Arc::new(revision(root, name)?), settings)
+        let revision = revision(&Checkout::WorkTree, root, &TreeSource::Commit(name.to_owned()))?;
+        Self::of(root, Arc::new(revision), settings)
     }
 
     /// Like [`Self::open`], for a revision that is open.

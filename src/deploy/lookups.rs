@@ -9,7 +9,7 @@ use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
 
 use crate::analysis::not_checked::Gap;
-use crate::deploy::{Inputs, StackDeploy, Workspace, is_stdin};
+use crate::deploy::{Inputs, StackDeploy, Texts, Workspace, is_stdin};
 use crate::deployers::ResolveImage;
 use crate::remote::engine::Target;
 use crate::remote::images::{self, Request};
@@ -31,10 +31,11 @@ impl Lookups {
     }
 }
 
-/// Turns on the lookups for the deploys of a command. `option` is the value of `--images`, and
+/// Turns on the lookups for deploys that read these `files`. `option` is the value of `--images`, and
 /// `manager` is the running swarm with its state.
 pub(crate) fn enable(
     deploys: &mut [StackDeploy],
+    files: &Texts,
     option: Option<bool>,
     manager: Option<(Target, Running)>,
     quiet: bool,
@@ -49,18 +50,18 @@ pub(crate) fn enable(
         };
     }
     if deploys.len() > 1 {
-        read_together(deploys, quiet);
+        read_together(deploys, files, quiet);
     }
 }
 
 /// Reads the images of all stacks in one parallel batch, instead of one batch for each stack.
-fn read_together(deploys: &[StackDeploy], quiet: bool) {
+fn read_together(deploys: &[StackDeploy], files: &Texts, quiet: bool) {
     // A pipe can be read only once.
     let is_repeatable = |deploy: &&StackDeploy| {
         let mut paths = deploy.files.iter().chain(deploy.all_env_files());
         !paths.any(|it| is_stdin(it) || disk::is_handed_over(it))
     };
-    let workspace = Workspace::disk();
+    let workspace = Workspace::of(Arc::clone(files));
     let mut names = BTreeSet::new();
     for deploy in deploys.iter().filter(|it| it.lookups.reads_registries).filter(is_repeatable) {
         if let Ok(mut inputs) = deploy.without_nodes().read_from(&workspace) {

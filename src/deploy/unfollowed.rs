@@ -35,7 +35,7 @@ impl Inputs {
             .mounted(stack, Some(old), restarts)
             .into_iter()
             .filter(|it| old.committed(it).len() <= MAX_FILES);
-        let mounted = mounted.filter_map(|it| changes_below(&it, old).next());
+        let mounted = mounted.filter_map(|it| changes_below(&it, old, &*self.disk.0).next());
         let filtered = self.needed_files(stack).into_iter().filter(|it| old.hides_change(it));
         mounted
             .chain(filtered)

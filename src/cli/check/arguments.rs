@@ -6,6 +6,7 @@ use clap::{Args, ValueEnum};
 use swarm_plan_core::value::release::Version;
 
 use crate::cli::args::{DeployWords, FindingsFormat, Global, Level, Stack};
+use crate::cli::check::hook::Judged;
 use crate::cli::choose;
 use crate::cli::error::Error;
 use crate::cli::project::Projects;
@@ -70,6 +71,8 @@ pub(in crate::cli) struct Arguments {
     /// The lowest severity that makes the command fail; by default `error`
     #[arg(long, value_name = "SEVERITY")]
     pub fail_on: Option<Level>,
+    #[arg(skip)]
+    pub judged: Judged,
 }
 
 /// The options of `check` that only the action and the GitLab job use.

@@ -1,6 +1,5 @@
 //! `check --gate`, which the action and the GitLab job run: `check` and `diff` as one report, with one verdict.
 
-use std::fs;
 use std::path::Path;
 
 use swarm_plan_core::parallel::in_parallel;
@@ -13,6 +12,7 @@ use crate::cli::check::checked_stack::CheckedStack;
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::terminal::{self, Terminal};
+use crate::cli::write;
 use crate::output::{CheckExtras, CheckFormat, CheckView, GateReport};
 use crate::rules::framework::diagnostic::Severity;
 use crate::secrecy::mask::stream;
@@ -71,7 +71,7 @@ impl<'a> Gate<'a> {
         let extras = CheckExtras { tools: &[], labels: &[], not_checked, marks, novelty: None };
         let save = |name: &str, text: &str| {
             let path = self.directory.join(name);
-            let saved = fs::write(&path, stream::for_log(text));
+            let saved = write::public(&path, stream::for_log(text).as_bytes());
             saved.map_err(|it| Error::usage(format!("cannot write {}: {it}", path.display())))
         };
         for (name, format) in [

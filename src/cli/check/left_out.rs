@@ -5,12 +5,13 @@ use std::collections::BTreeSet;
 use std::fmt::Write as _;
 use std::path::Path;
 
+use swarm_plan_core::source::{Files, decode};
+
 use crate::analysis::not_checked::{Gap, Kind, NotChecked};
 use crate::cli::args::Stack;
 use crate::cli::error::Error;
 use crate::cli::project::{Projects, Reach};
 use crate::cli::{choose, terminal};
-use crate::deploy::read_text;
 use crate::output::{About, escaped, few};
 use crate::repository::project::{LeftOut, Reason, is_retired, resembles_stack};
 
@@ -43,9 +44,9 @@ fn is_minor(file: &LeftOut) -> bool {
 }
 
 /// Whether the report of a change names a skipped file that the change edits.
-pub(in crate::cli) fn is_worth_naming(file: &LeftOut) -> bool {
-    !is_minor(file)
-        || read_text(Path::new(&file.path)).is_ok_and(|it| resembles_stack(&file.path, &it))
+pub(in crate::cli) fn is_worth_naming(file: &LeftOut, files: &dyn Files) -> bool {
+    let text = || decode(files.read(Path::new(&file.path)).ok()?).ok();
+    !is_minor(file) || text().is_some_and(|it| resembles_stack(&file.path, &it))
 }
 
 /// Returns the line that `-v` prints for a stack: its name, its files and its origin.

@@ -10,7 +10,6 @@ mod left_out;
 mod novelty;
 mod offered_fixes;
 mod patch;
-mod pre_commit;
 mod repeated_options;
 mod stack_selection;
 

@@ -15,6 +15,7 @@ use crate::deploy::StackDeploy;
 use crate::deploy::change::{Change, Consequences, Relation, Request};
 use crate::deploy::report::{Report, StackReport, Stacks};
 use crate::output::{Novelty, OldFailure, place};
+use crate::repository::disk::revision::TreeSource;
 use crate::repository::disk::{Disk, history};
 use crate::repository::project::root_of;
 use crate::rules::framework::diagnostic::Severity;
@@ -37,10 +38,10 @@ pub(super) fn open(
     let root = root_of(&directory, &Disk);
     let bases = hook::bases(args, &root)?;
     let given = hook::given(args, &root, &bases);
-    let is_staged = |it: &String| !history::Staged::since(&root, it).changed.is_empty();
+    let is_staged = |it: &String| !args.judged.checkout.since(&root, it).changed.is_empty();
     let mut request = Request {
         is_commit: given.is_some() || args.changed && bases.first().is_some_and(is_staged),
-        bases,
+        bases: bases.into_iter().map(TreeSource::Commit).collect(),
         given,
         counts_scripts: args.new.is_none(),
         directory: (!names_stacks).then(|| if args.changed { &root } else { &directory }.clone()),

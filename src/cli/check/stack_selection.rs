@@ -3,6 +3,7 @@
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 use rustc_hash::FxHashSet;
 
@@ -20,7 +21,6 @@ use crate::deploy::report::{Baseline, Options, Report, Stacks};
 use crate::deploy::{self, StackDeploy, Workspace, lookups};
 use crate::output::About;
 use crate::remote::progress::Bar;
-use crate::repository::disk::Disk;
 use crate::repository::project::{DeployId, LeftOut};
 use crate::rules::framework::diagnostic::Severity;
 
@@ -57,7 +57,7 @@ struct StackSelection {
 ///
 /// Fails if there is no stack (except with `--changed`), or if the settings or a rule id are invalid.
 pub(super) fn select(args: &Arguments, global: &Global) -> Result<Selected, Error> {
-    let mut projects = Projects::new(global)?;
+    let mut projects = Projects::of(args.judged.checkout.clone(), global)?;
     let (words, options) = if args.changed {
         (args.paths.clone(), args.stack.clone())
     } else {
@@ -81,7 +81,7 @@ pub(super) fn select(args: &Arguments, global: &Global) -> Result<Selected, Erro
     chosen.iter_mut().for_each(apply);
     let mut stacks = Stacks {
         others: projects.others(&chosen, options.nodes.as_ref()),
-        baselines: Baseline::all(args.baseline.as_deref(), &chosen, &Disk)?,
+        baselines: Baseline::all(args.baseline.as_deref(), &chosen, &args.judged.checkout)?,
         workspace: Workspace::of(projects.texts.clone()),
         chosen,
     };
@@ -108,7 +108,9 @@ pub(super) fn select(args: &Arguments, global: &Global) -> Result<Selected, Erro
             |path: &Path| stacks.chosen.iter().flat_map(|it| &it.files).any(|it| it == path);
         left_out.retain(|it| {
             let path = Path::new(&it.path);
-            change.edits(path) && left_out::is_worth_naming(it) && !is_checked(path)
+            change.edits(path)
+                && left_out::is_worth_naming(it, &args.judged.checkout)
+                && !is_checked(path)
         });
         skipped.clone_from(&change.gaps);
     }
@@ -126,7 +128,7 @@ pub(super) fn select(args: &Arguments, global: &Global) -> Result<Selected, Erro
     if !global.quiet {
         ineffective_overrides::warn_about_rules(&shown);
     }
-    lookups::enable(&mut shown, args.deploy.images, None, global.quiet);
+    lookups::enable(&mut shown, &stacks.workspace.files, args.deploy.images, None, global.quiet);
     let level = |all: &[StackDeploy]| {
         all.iter().filter_map(|it| it.settings.as_ref()?.settings.fail_on).min()
     };
@@ -238,7 +240,7 @@ fn apply_options(deploy: &mut StackDeploy, args: &Arguments, options: &Stack) {
     deploy.levels.engine = args.engine;
     deploy.requested_flags = args.deploy.flags(args.prune);
     if args.live.live {
-        deploy.read_shared_paths(&deploy::Workspace::disk());
+        deploy.read_shared_paths(&Workspace::of(Arc::new(args.judged.checkout.clone())));
         deploy.nodes = None;
     }
 }

@@ -7,6 +7,7 @@ use swarm_plan_core::value::release::Version;
 
 use crate::cli::args::{self, Global};
 use crate::cli::check;
+use crate::cli::diff::words::PathSide;
 use crate::cli::rule_selection::RuleOptions;
 use crate::cli::swarm_args::Live;
 use crate::output::views::order::OrderSections;
@@ -14,8 +15,8 @@ use crate::output::{Reviewed, View};
 
 #[derive(Debug, Args)]
 pub(in crate::cli) struct Arguments {
-    /// A Git revision, a stack, or both; or the deployed stack file and the new one. A stack is a
-    /// name, a file or a directory. After `-c`, the name of the stack
+    /// The old and the new side, each a Git revision, a directory or a stack file; or a revision, a
+    /// stack, or both. A stack is a name, a file or a directory. After `-c`, the name of the stack
     #[arg(value_names = ["OLD", "NEW"], num_args = 1..=2)]
     pub sides: Vec<PathBuf>,
     #[command(flatten)]
@@ -68,6 +69,9 @@ pub(in crate::cli) struct Arguments {
     pub engine: Option<Version>,
     #[arg(skip)]
     pub baseline: Option<PathBuf>,
+    /// The file or directory that was taken out of `sides`.
+    #[arg(skip)]
+    pub path_side: Option<PathSide>,
 }
 
 impl From<check::Arguments> for Arguments {
@@ -96,6 +100,7 @@ impl From<check::Arguments> for Arguments {
             },
             engine: check.engine,
             baseline: check.baseline,
+            path_side: None,
         }
     }
 }
@@ -154,11 +159,19 @@ impl Arguments {
         self.live.live && !is_about_one
     }
 
+    /// Whether the old side is a revision or a directory, whose stacks are all known.
+    pub(super) fn has_old_tree(&self) -> bool {
+        match &self.path_side {
+            Some(side) => matches!(side, PathSide::OldDirectory { .. }),
+            None => self.git.is_some(),
+        }
+    }
+
     /// Whether the report is text about all stacks of a revision, so that it can say why Docker refuses one.
     pub(super) fn has_overview(&self) -> bool {
         let is_named =
             self.stack.name.is_some() || !(self.sides.is_empty() && self.stack.files.is_empty());
-        self.git.is_some() && !is_named && !matches!(self.format, args::PlanFormat::Json)
+        self.has_old_tree() && !is_named && !matches!(self.format, args::PlanFormat::Json)
     }
 
     /// Returns whether the format is the one for terminals.

@@ -116,7 +116,7 @@ pub(super) fn compare<T>(
     if let Some(message) = inputs.cluster.as_ref().and_then(|_| excess()) {
         return Err(Error::usage(message));
     }
-    let mut old = old_state(old, &inputs, args, global)?;
+    let mut old = old_state(old, &inputs, &workspace, args, global)?;
     let is_sound = effect.as_ref().is_some_and(|it| !it.findings.iter().any(Finding::is_concern));
     old.effect = effect;
     if if_same == IfSame::Count && is_sound && old.skip_simulation(&inputs) {
@@ -143,7 +143,15 @@ fn for_overview<T>(
     })))
 }
 
-fn old_state(old: Old, new: &Inputs, args: &Arguments, global: &Global) -> Result<OldState, Error> {
+fn old_state(
+    old: Old,
+    new: &Inputs,
+    workspace: &Workspace,
+    args: &Arguments,
+    global: &Global,
+) -> Result<OldState, Error> {
+    // The old side runs on the same nodes, but shares no loaded stack.
+    let workspace = Workspace::of(workspace.inventories.clone());
     match old {
         Old::Live(snapshot) => of_swarm(&snapshot, &snapshot.source),
         Old::Snapshot(snapshot, path) => of_swarm(&snapshot, &path.display().to_string()),
@@ -151,24 +159,25 @@ fn old_state(old: Old, new: &Inputs, args: &Arguments, global: &Global) -> Resul
         Old::Revision { deploy: Some(mut deploy), files, name } => {
             deploy.lookups = new.deploy.lookups.clone();
             Ok(OldState::revision(
-                Loaded::read(*deploy, &Workspace::disk().with_files(files))?,
+                Loaded::read(*deploy, &workspace.with_files(files))?,
                 &name,
                 Depth::Secrets,
             ))
         }
-        Old::File(path) => of_file(path, new.clone(), args, global),
+        Old::File(path) => of_file(path, new.clone(), &workspace, args, global),
     }
 }
 
 fn of_file(
     path: PathBuf,
     mut new: Inputs,
+    workspace: &Workspace,
     args: &Arguments,
     global: &Global,
 ) -> Result<OldState, Error> {
     let name = path.display().to_string();
     let old = StackDeploy { files: vec![path], ..new.deploy.clone() };
-    let old = old.before(&new.deploy, &new.name).read()?;
+    let old = old.before(&new.deploy, &new.name).read_from(workspace)?;
     let stack = new.load();
     if !global.quiet {
         report_shared_env_files(old.clone(), &new.service_env_files(&stack));

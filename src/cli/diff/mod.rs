@@ -8,6 +8,7 @@ mod pair;
 mod revision;
 mod saved;
 mod sides;
+mod words;
 
 pub(super) use arguments::Arguments;
 
@@ -25,8 +26,7 @@ pub(super) fn run(
     global: &Global,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
-    let mut projects = Projects::new(global)?;
-    sides::take_revision(&mut args, &mut projects)?;
+    let mut projects = words::resolve(&mut args, global)?;
     let args = &args;
     let mut sides = sides(args, &mut projects, global)?;
     if !sides.one {

@@ -1,4 +1,4 @@
-//! Pairs the stacks of `diff --git` with their versions at the revision.
+//! Pairs the stacks of `diff` with their versions in a revision or a directory.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -8,27 +8,28 @@ use swarm_plan_core::value::shell;
 
 use crate::analysis::not_checked::NotChecked;
 use crate::cli::args::Global;
-use crate::cli::diff::arguments::Arguments;
+use crate::cli::diff::arguments::{Arguments, Section};
 use crate::cli::diff::pair::{Old, Pair, Remainder};
+use crate::cli::diff::words::PathSide;
 use crate::cli::error::Error;
 use crate::cli::project::{Projects, Reach};
 use crate::cli::{check, choose, terminal};
 use crate::deploy::StackDeploy;
 use crate::deploy::change::{Change, Effect, Relation, Request};
 use crate::deploy::report::{Options, Stacks};
-use crate::repository::disk::{Disk, history};
+use crate::repository::disk::revision::{Revision, TreeSource};
+use crate::repository::disk::{Checkout, Disk, history};
 use crate::repository::project::{LeftOut, Reason, root_of};
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::diagnostic::Severity;
 
-/// Pairs each of `today`'s stacks with its version at the revision `name`. Unless the user names the stacks, those
+/// Pairs each of `today`'s stacks with its version on the old side. Unless the user names the stacks, those
 /// that were removed since are added, and so are the gaps of the whole change.
 ///
 /// # Errors
 ///
 /// If the revision or its settings cannot be read.
 pub(super) fn pairs(
-    name: &str,
     mut today: Stacks,
     is_named: bool,
     (args, global): (&Arguments, &Global),
@@ -40,8 +41,16 @@ pub(super) fn pairs(
     };
     let options = choose::with_stack_name(&args.sides, &args.stack)?;
     let policies: Vec<_> = today.chosen.iter().flat_map(|it| it.levels.policy_ids()).collect();
+    let checkout = projects.texts.checkout.clone();
+    if matches!(checkout, Checkout::Side(_)) && args.show.contains(&Section::Steps) {
+        terminal::complain(
+            "the steps deploy the work tree, so check out the new side before you run them",
+        );
+    }
+    let (name, bases) = old_side(args, &root_of(&directory, &Disk), &checkout, global)?;
+
     let request = Request {
-        bases: bases(&root_of(&directory, &Disk), name, global)?,
+        bases,
         given: None,
         is_commit: false,
         counts_scripts: false,
@@ -96,13 +105,40 @@ pub(super) fn pairs(
         // "No changes" must not seem to cover the edit of a file that was taken for one of Compose.
         let is_quiet = change.relations.iter().all(|it| *it < Relation::Touched);
         let is_listed = |it: &LeftOut| {
-            check::is_worth_naming(it) || is_quiet && it.reason == Reason::Development
+            check::is_worth_naming(it, &checkout) || is_quiet && it.reason == Reason::Development
         };
         skipped.retain(|it| is_listed(it) && change.edits(Path::new(&it.path)));
         gaps = check::skipped_files(&skipped);
         gaps.extend(&change.gaps);
     }
     Ok((pairs, Remainder { gaps, findings: change.loose }))
+}
+
+/// Returns the name of the old side in reports, and its trees.
+fn old_side<'a>(
+    args: &'a Arguments,
+    root: &Path,
+    new: &Checkout,
+    global: &Global,
+) -> Result<(&'a str, Vec<TreeSource>), Error> {
+    if let Some(PathSide::OldDirectory { name, overlay }) = &args.path_side {
+        return Ok((name, vec![TreeSource::Directory(overlay.clone())]));
+    }
+
+    let name = args.git.as_deref().unwrap_or("HEAD");
+    let [start, end] = history::split_range(name);
+    let commits = match new.tree_of(root).map(Revision::commit) {
+        None => bases(root, name, global)?,
+        Some(Some(tip)) if name.contains("...") => {
+            let commit = history::commit_of(root, start)
+                .ok_or_else(|| Error::usage(history::why_unknown(root, start)))?;
+            history::shared_commits(root, &[&commit, tip]).ok_or_else(|| {
+                Error::usage(format!("`{start}` and `{end}` have no commit in common"))
+            })?
+        }
+        Some(_) => return Ok((start, vec![TreeSource::Commit(start.to_owned())])),
+    };
+    Ok((name, commits.into_iter().map(TreeSource::Commit).collect()))
 }
 
 /// Returns the commits that a revision or a range compares the work tree with. Tells the user if the comparison

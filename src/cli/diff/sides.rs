@@ -5,12 +5,12 @@ use std::sync::Arc;
 
 use swarm_plan_core::cluster::running::Running;
 use swarm_plan_core::cluster::snapshot::Snapshot;
-use swarm_plan_core::value::shell;
 
 use crate::cli::args::Global;
 use crate::cli::diff::arguments::Arguments;
 use crate::cli::diff::pair::{Old, Pair, Remainder};
 use crate::cli::diff::revision;
+use crate::cli::diff::words::{self, PathSide};
 use crate::cli::error::Error;
 use crate::cli::project::Projects;
 use crate::cli::{check, choose, live};
@@ -18,7 +18,7 @@ use crate::deploy::lookups;
 use crate::deploy::report::{Baseline, Stacks};
 use crate::deploy::{self, LiveSwarm, StackDeploy, Workspace, neighbors};
 use crate::repository::disk::Disk;
-use crate::repository::disk::history;
+use crate::repository::disk::revision::TreeSource;
 use crate::repository::disk::shown;
 use crate::repository::project::root_of;
 
@@ -30,100 +30,6 @@ pub(super) struct Sides {
     pub rest: Remainder,
 }
 
-/// Moves an argument to `--git` if it names a revision, and no file or stack.
-///
-/// # Errors
-///
-/// If the only argument names nothing at all, or if `--changed` has no revision.
-pub(super) fn take_revision(args: &mut Arguments, projects: &mut Projects) -> Result<(), Error> {
-    let has_old = args.git.is_some()
-        || args.snapshot.is_some()
-        || args.live.live
-        || !args.stack.files.is_empty();
-    let root = root_of(&projects.here, &Disk);
-    let is_known = |it: &str| history::commit_of(&root, it).is_some();
-    if !has_old && let Some(message) = misplaced_side(&args.sides, &root, projects)? {
-        return Err(Error::usage(message));
-    }
-    let words = args.sides.clone().into_iter().enumerate();
-    for (index, word) in words.filter(|it| !has_old && !it.1.exists() && !deploy::is_stdin(&it.1)) {
-        let name = word.to_string_lossy().into_owned();
-        let [start, _] = history::split_range(&name);
-        let is_revision = name.starts_with("HEAD")
-            || start != name && !name.contains("../")
-            || is_known(&name)
-            || is_known(&format!("refs/remotes/origin/{name}"));
-        let is_alone = args.sides.len() == 1 && !choose::is_file(&word);
-        if !(is_revision || is_alone) || !choose::named(&word, projects)?.is_empty() {
-            continue;
-        }
-        if is_revision {
-            args.git = Some(name);
-            args.sides.remove(index);
-            break;
-        } else if is_known("HEAD") {
-            let help = history::similar_branch(&root, &name).map_or_else(
-                || "pass the files of a stack with `-c FILE`".to_owned(),
-                |it| format!("did you mean `{it}`?"),
-            );
-            return Err(Error::usage(format!(
-                "no stack `{name}` found, and Git has no such revision; {help}"
-            )));
-        }
-    }
-    if (args.changed || args.new) && args.git.is_none() {
-        let option = if args.changed { "--changed" } else { "--new" };
-        return Err(Error::usage(format!("`{option}` needs `--git REVISION`")));
-    }
-    Ok(())
-}
-
-/// Explains arguments that name a side in a way that `diff` does not take: a snapshot, `REVISION:FILE`, or two revisions.
-fn misplaced_side(
-    words: &[PathBuf],
-    root: &Path,
-    projects: &mut Projects,
-) -> Result<Option<String>, Error> {
-    let is_known = |it: &str| history::commit_of(root, it).is_some();
-    let mut absent = Vec::new();
-    for word in words {
-        let name = word.to_string_lossy();
-        if word.exists() {
-            let is_json = word.is_file() && word.extension().is_some_and(|it| it == "json");
-            if is_json && deploy::read_text(word).is_ok_and(|it| Snapshot::read(&it).is_ok()) {
-                return Ok(Some(format!(
-                    "{name} is a snapshot; compare with it by `--snapshot {}`",
-                    shell::word(&name)
-                )));
-            }
-        } else if let Some((revision, _)) = name.split_once(':')
-            && is_known(revision)
-        {
-            let revision = shell::word(revision);
-            return Ok(Some(format!(
-                "there is no file `{name}`; name only the revision, as in `swarm-plan diff {revision}`"
-            )));
-        } else {
-            absent.push(name);
-        }
-    }
-    if let [old, new] = &absent[..]
-        && is_known(old)
-        && is_known(new)
-    {
-        for word in words {
-            if !choose::named(word, projects)?.is_empty() {
-                return Ok(None);
-            }
-        }
-        let old = shell::word(old);
-        return Ok(Some(format!(
-            "the new side is always the work tree, so check out `{new}`, and run `swarm-plan diff {old}`"
-        )));
-    }
-    Ok(None)
-}
-
 /// Finds the sides. Without a stack on the command line, all stacks below the current directory
 /// are compared.
 pub(super) fn sides(
@@ -132,41 +38,67 @@ pub(super) fn sides(
     global: &Global,
 ) -> Result<Sides, Error> {
     let (old_file, words) = split_words(args)?;
-    let mut deploys = match old_file {
-        Some(_) => vec![choose::one(words, &args.stack, projects)?],
-        None => choose::all(words, &args.stack, projects)?,
+    let workspace = Workspace::of(projects.texts.clone());
+    let mut old = old_file.map(|path| Old::File(path.to_owned()));
+    let mut deploys = match (&args.git, &args.path_side) {
+        (Some(name), Some(PathSide::NewFile(path))) => {
+            let root = root_of(&projects.here, &Disk);
+            let mut earlier = words::open(&root, &TreeSource::Commit(name.clone()), args, global)?;
+            let deploy = choose::one(&[], &args.stack, &mut earlier)?;
+            let new = StackDeploy {
+                files: vec![path.clone()],
+                name: Some(deploy.stack_name()),
+                ..deploy.clone()
+            };
+            old = Some(Old::Revision {
+                deploy: Some(Box::new(deploy)),
+                files: earlier.texts,
+                name: name.clone(),
+            });
+            vec![new]
+        }
+        _ if old.is_some() => vec![choose::one(words, &args.stack, projects)?],
+        _ => choose::all(words, &args.stack, projects)?,
     };
+
     for deploy in &mut deploys {
         deploy.requested_flags = args.deploy.flags(args.prune);
         deploy.levels.engine = args.engine;
     }
     args.rules.apply(&mut deploys)?;
-    lookups::enable(&mut deploys, args.deploy.images, None, global.quiet);
-    if let Some(path) = old_file {
-        let pair = Pair::new(Old::File(path.to_owned()), deploys.pop());
+    lookups::enable(&mut deploys, &workspace.files, args.deploy.images, None, global.quiet);
+    if let Some(old) = old {
+        let pair = Pair { workspace, ..Pair::new(old, deploys.pop()) };
         return Ok(Sides { pairs: vec![pair], one: true, rest: Remainder::default() });
     }
+
     let others = projects.others(&deploys, args.stack.nodes.as_ref());
-    let workspace = Workspace::of(projects.texts.clone());
     let is_named = !(words.is_empty() && args.stack.files.is_empty() && args.stack.name.is_none());
-    if let Some(revision) = &args.git {
+    if args.has_old_tree() {
         // `check` reports a baseline that cannot be read.
-        let baselines =
-            Baseline::all(args.baseline.as_deref(), &deploys, &Disk).unwrap_or_default();
+        let baselines = Baseline::all(args.baseline.as_deref(), &deploys, &projects.texts.checkout)
+            .unwrap_or_default();
         let today = Stacks { chosen: deploys, others, baselines, workspace };
-        let (pairs, rest) = revision::pairs(revision, today, is_named, (args, global), projects)?;
+        let (pairs, rest) = revision::pairs(today, is_named, (args, global), projects)?;
         if pairs.is_empty() {
             return Err(check::no_stacks(&args.stack, projects));
         }
         return Ok(Sides { one: is_named && pairs.len() == 1, pairs, rest });
     }
+
     if deploys.is_empty() {
         return Err(check::no_stacks(&args.stack, projects));
     }
     let old = swarm(&mut deploys, args, global)?;
     if let Old::Live(snapshot) = &old {
         let manager = (args.live.engine.target()?, Running::of_snapshot(snapshot));
-        lookups::enable(&mut deploys, args.deploy.images, Some(manager), global.quiet);
+        lookups::enable(
+            &mut deploys,
+            &workspace.files,
+            args.deploy.images,
+            Some(manager),
+            global.quiet,
+        );
     }
     neighbors::link(&mut deploys, &others, &workspace);
     let is_overview = args.is_whole() && args.is_for_people();
@@ -177,7 +109,11 @@ pub(super) fn sides(
 
 /// Splits the arguments into the old stack file, if there is one, and the words for the new side.
 fn split_words(args: &Arguments) -> Result<(Option<&Path>, &[PathBuf]), Error> {
-    let has_old = args.git.is_some() || args.snapshot.is_some();
+    if let Some(PathSide::OldFile(path)) = &args.path_side {
+        return Ok((Some(path), &[]));
+    }
+
+    let has_old = args.has_old_tree() || args.snapshot.is_some();
     if has_old && args.live.live {
         return Err(Error::usage("`--live` cannot be used together with `--git` or `--snapshot`"));
     }

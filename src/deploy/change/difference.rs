@@ -8,11 +8,11 @@ use rustc_hash::FxHashSet;
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::settings::Levels;
 use crate::analysis::tally::{Entry, Tally, is_of_leaks};
+use crate::deploy::Error;
 use crate::deploy::change::base::{Base, Past};
 use crate::deploy::change::{Change, Relation, destination, lost};
 use crate::deploy::departed::Departed;
 use crate::deploy::report::{Options, Report, StackReport, Stacks};
-use crate::deploy::{Error, StackDeploy};
 use crate::repository::disk::ReadAhead;
 use crate::rules;
 use crate::rules::framework::change::{ChangeFacts, LostInput};
@@ -77,7 +77,7 @@ impl Change {
                 base.drop_unread(&earlier, report, &mut gone);
                 difference.repaired = repaired(&gone, report);
                 base.share_earlier_stacks(today, relations);
-                base.add_departed(&earlier, report, &mut today.chosen);
+                base.add_departed(&earlier, report, today);
                 for (index, routes) in base.routes(&earlier, today, report, relations) {
                     difference.facts.entry(index).or_default().routes = routes;
                 }
@@ -89,7 +89,8 @@ impl Change {
                 && self.paths.is_commit
                 && self.has_base()
             {
-                let untracked = lost::untracked_files(stack, &self.paths.root);
+                let untracked =
+                    lost::untracked_files(stack, &self.paths.searched.checkout, &self.paths.root);
                 difference.facts.entry(stack.index).or_default().lost.extend(untracked);
             }
             for it in stack.findings.iter_mut().filter(|_| relations[stack.index] < Relation::Named)
@@ -251,7 +252,7 @@ impl Base {
     }
 
     /// Tells each of today's deploys which services have left the other stacks of its swarm.
-    fn add_departed(&self, earlier: &Report, report: &Report, deploys: &mut [StackDeploy]) {
+    fn add_departed(&self, earlier: &Report, report: &Report, today: &mut Stacks) {
         let own = self.pairs(earlier, report).filter(|it| self.version(it.1.index).is_some());
         let shrunk = own.filter_map(|(old, new)| {
             let (before, after) = old.services.as_ref().zip(new.services.as_ref())?;
@@ -261,16 +262,25 @@ impl Base {
         let removed =
             self.removed.iter().map(|it| (&self.stacks.chosen[it.0], Some(BTreeSet::new())));
         let files = &self.stacks.workspace.files;
+        let new_files = &today.workspace.files;
         let paired: BTreeSet<usize> = self.pairs(earlier, report).map(|it| it.0.index).collect();
         let unjudged = self.pasts.iter().filter_map(|it| match it {
             Past::Own(index) if !paired.contains(index) => Some(&self.stacks.chosen[*index]),
             _ => None,
         });
-        let others = unjudged.chain(&self.stacks.others).filter(|it| Departed::has_edit(it, files));
+        let others = unjudged
+            .chain(&self.stacks.others)
+            .filter(|it| Departed::has_edit(it, files, new_files));
         for (old, kept) in shrunk.chain(removed).chain(others.map(|it| (it, None))) {
             let name = old.stack_name();
-            let departed = Arc::new(Departed::new(old.clone(), Arc::clone(files), kept));
-            for other in deploys
+            let departed = Arc::new(Departed::new(
+                old.clone(),
+                Arc::clone(files),
+                Arc::clone(new_files),
+                kept,
+            ));
+            for other in today
+                .chosen
                 .iter_mut()
                 .filter(|it| it.stack_name() != name && !it.site().is_apart_from(old.site()))
             {

@@ -10,7 +10,6 @@ use crate::deploy::change::lost::BrokenCommand;
 use crate::deploy::change::{Change, Request};
 use crate::deploy::report::StackReport;
 use crate::deploy::{StackDeploy, full_path, relative};
-use crate::repository::disk::Disk;
 use crate::repository::project::{Inventories, Project};
 use crate::rules;
 use crate::rules::framework::diagnostic::Diagnostic;
@@ -83,11 +82,12 @@ impl Draft {
     fn decide(mut self, request: &Request, project: &mut Project) -> Option<LooseFinding> {
         let (name, path) = (self.file.display().to_string(), full_path(&self.file));
         let label = self.stack.unwrap_or_else(|| name.clone());
-        let text = Disk.read(&path).ok().and_then(|it| decode(it).ok()).unwrap_or_default();
+        let files = &request.searched.checkout;
+        let text = files.read(&path).ok().and_then(|it| decode(it).ok()).unwrap_or_default();
         let bare =
             StackDeploy { files: vec![path], name: Some(label.clone()), ..StackDeploy::default() };
         let mut deploy =
-            bare.clone().configured_in(project, &mut Inventories::default(), &Disk).unwrap_or(bare);
+            bare.clone().configured_in(project, &mut Inventories::default(), files).unwrap_or(bare);
         (request.apply_options)(&mut deploy);
 
         let mut sources = Sources::default();

@@ -13,7 +13,7 @@ use crate::deploy::earlier::EarlierProject;
 use crate::deploy::report::StackReport;
 use crate::deploy::{StackDeploy, full_path, relative};
 use crate::repository::disk::revision::Revision;
-use crate::repository::disk::{Disk, ReadAhead, is_in_index, stored};
+use crate::repository::disk::{Checkout, ReadAhead};
 use crate::repository::project::{AbsentFile, Project};
 use crate::rules::framework::change::LostInput;
 
@@ -22,21 +22,26 @@ fn shown(path: &Path) -> String {
 }
 
 /// Whether a file of the repository at `root` is missing, and not left out of Git on purpose.
-fn is_missing(root: &Path, path: &Path) -> bool {
+fn is_missing(checkout: &Checkout, root: &Path, path: &Path) -> bool {
     path.starts_with(root)
         && !path.starts_with(root.join("~"))
-        && !stored::has(path)
-        && !Disk.is_ignored(path)
+        && !checkout.has(path)
+        && !checkout.is_ignored(path)
 }
 
 /// Returns the files that a stack needs, and that Git neither has nor ignores. No clone can deploy it.
-pub(super) fn untracked_files(stack: &StackReport, root: &Path) -> Vec<LostInput> {
-    let files = stack.files.iter().filter(|it| it.starts_with(root) && Disk.size(it).is_ok());
-    let (added, others): (Vec<_>, Vec<_>) =
-        files.partition(|it| is_in_index(it) || it.canonicalize().is_ok_and(|it| is_in_index(&it)));
+pub(super) fn untracked_files(
+    stack: &StackReport,
+    checkout: &Checkout,
+    root: &Path,
+) -> Vec<LostInput> {
+    let files = stack.files.iter().filter(|it| it.starts_with(root) && checkout.size(it).is_ok());
+    let (added, others): (Vec<_>, Vec<_>) = files.partition(|it| {
+        checkout.is_in_git(it) || it.canonicalize().is_ok_and(|it| checkout.is_in_git(&it))
+    });
     // A stack without a tracked file is part of the commit only if it was found there.
-    let is_part = !added.is_empty() || stored::tree_of(root).is_some();
-    let others = others.into_iter().filter(|it| is_part && !Disk.is_ignored(it));
+    let is_part = !added.is_empty() || checkout.tree_of(root).is_some();
+    let others = others.into_iter().filter(|it| is_part && !checkout.is_ignored(it));
     others.map(|it| LostInput::Untracked(shown(it))).collect()
 }
 
@@ -72,7 +77,7 @@ pub(super) fn broken_commands(
             None => return None,
         };
         let renamed = || base.staged().renamed.iter().find(|(_, old)| *old == file);
-        is_missing(&today.root, &today.path(file)).then(|| BrokenCommand {
+        is_missing(base.later(), &today.root, &today.path(file)).then(|| BrokenCommand {
             script: shown(&today.path(&command.script)),
             line: command.line,
             file: shown(&today.path(file)),
@@ -115,6 +120,7 @@ pub(super) fn inputs(
     searched: &ReadAhead,
 ) -> Vec<LostInput> {
     let root = &new.root;
+    let checkout = &searched.checkout;
     let absent = |it: &StackDeploy| -> BTreeSet<_> {
         let of_compose = it.method.pipeline.iter().flat_map(|it| &it.absent_env_files);
         of_compose.chain(&it.method.absent_env_files).map(|it| root.join(it)).collect()
@@ -128,16 +134,16 @@ pub(super) fn inputs(
     // A caller can still name the script that is gone, and the script its env file.
     let is_named = |path: &Path, by: &Path| {
         let name = path.strip_prefix(root).unwrap_or(path).to_string_lossy();
-        Disk.read(by).is_ok_and(|text| names(&text, &name))
+        checkout.read(by).is_ok_and(|text| names(&text, &name))
     };
-    let script = old.script().map(|it| root.join(it)).filter(|it| !stored::has(it));
+    let script = old.script().map(|it| root.join(it)).filter(|it| !checkout.has(it));
     files.extend(
         script.filter(|it| searched.paths().iter().any(|by| !is_document(by) && is_named(it, by))),
     );
-    let env_files = old.all_env_files().map(|it| full_path(it)).filter(|it| !stored::has(it));
+    let env_files = old.all_env_files().map(|it| full_path(it)).filter(|it| !checkout.has(it));
     files
         .extend(env_files.filter(|it| new.script().is_some_and(|by| is_named(it, &root.join(by)))));
-    files.retain(|it| is_missing(root, it));
+    files.retain(|it| is_missing(checkout, root, it));
 
     // Each of these is the cause of those after it.
     if !files.is_empty() {

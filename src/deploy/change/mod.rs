@@ -33,12 +33,13 @@ use crate::deploy::earlier::{self, EarlierProject};
 use crate::deploy::report::Stacks;
 use crate::deploy::{Error, Memory, StackDeploy, Texts, relative};
 use crate::repository::disk::ReadAhead;
+use crate::repository::disk::revision::TreeSource;
 use crate::repository::project::Project;
 
 /// What a command wants to compare. All paths are absolute, unless they are as the user typed them.
 pub(crate) struct Request<'a> {
-    /// The commits that the change starts from: none without Git, and several in a merge.
-    pub bases: Vec<String>,
+    /// The trees that the change starts from: none without Git, and several in a merge.
+    pub bases: Vec<TreeSource>,
     /// With `--changed PATH…`, the paths that count as changed. Otherwise Git decides.
     pub given: Option<BTreeSet<PathBuf>>,
     /// Whether the change is a commit, of which untracked files are no part.
@@ -72,7 +73,7 @@ pub(crate) enum Relation {
     Named,
 }
 
-/// The difference between the bases and the work tree.
+/// The difference between the bases and today's tree.
 pub(crate) struct Change {
     paths: ChangedPaths,
     /// Empty if there is no base, or nothing to compare.
@@ -117,8 +118,8 @@ impl Change {
     ) -> Result<Self, Error> {
         let unversioned = paths::unversioned(request, today);
         let mut revisions = Vec::new();
-        for name in &request.bases {
-            let revision = earlier::revision(&project.root, name)?;
+        for source in &request.bases {
+            let revision = earlier::revision(&request.searched.checkout, &project.root, source)?;
             revisions.push(Arc::new(revision.with_unversioned(unversioned.clone())));
         }
         let paths = ChangedPaths::new(request, &project.root, revisions.first().cloned());

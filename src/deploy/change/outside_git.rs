@@ -22,7 +22,10 @@ impl Inputs {
     /// Returns the variables that the repository sets, without those of the shell and of untracked env files.
     fn committed_variables(&self) -> Environment {
         let mut deploy = self.deploy.clone();
-        deploy.env_files.retain(|it| is_in_index(&full_path(it)));
+        deploy.env_files.retain(|file| {
+            let path = full_path(file);
+            self.disk.0.is_tracked(&path) || is_in_index(&path)
+        });
         let variables = Environment::default();
         let workspace = Workspace { variables, ..Workspace::of(Arc::clone(&self.disk.0)) };
         let read = variables::of_deploy(&deploy, &self.name, &workspace);

@@ -13,8 +13,7 @@ use crate::deploy::reach::Reach;
 use crate::deploy::report::{Reads, Stacks};
 use crate::deploy::{Inputs, StackDeploy, Workspace, full_path};
 use crate::repository::disk::revision::Revision;
-use crate::repository::disk::touched;
-use crate::repository::disk::{Disk, Question, ReadAhead, is_in_index, stored};
+use crate::repository::disk::{Question, ReadAhead};
 use crate::repository::project::{Origin, Project};
 
 /// The paths that differ from a base, or those that the user gives in their place.
@@ -41,7 +40,8 @@ pub(super) fn unversioned(request: &Request, today: &Stacks) -> BTreeSet<PathBuf
     let all = found.flat_map(StackDeploy::configuration_files).chain(named.cloned());
     let mut all: BTreeSet<_> = all.map(|it| full_path(&it)).collect();
     all.retain(|it| {
-        !request.given.as_ref().is_some_and(|all| all.contains(it)) && !is_in_index(it)
+        !request.given.as_ref().is_some_and(|all| all.contains(it))
+            && !request.searched.checkout.is_in_git(it)
     });
     all
 }
@@ -59,7 +59,8 @@ impl ChangedPaths {
             let (Some(base), Ok(inside)) = (&base, path.strip_prefix(root)) else { return false };
             let old = || base.show(&inside.to_string_lossy().replace('\\', "/")).ok();
             let is_same = |(old, new): (Vec<u8>, Vec<u8>)| prose::has_same_commands(&old, &new);
-            prose::is_document(inside) && old().zip(Disk.read(path).ok()).is_some_and(is_same)
+            prose::is_document(inside)
+                && old().zip(base.later().read(path).ok()).is_some_and(is_same)
         };
         Self {
             prose: given.iter().flatten().filter(is_prose).cloned().collect(),
@@ -109,7 +110,7 @@ impl ChangedPaths {
             Some(given) if !given.iter().any(|it| it.is_dir()) => changed.extend(
                 given.iter().filter(|it| it.starts_with(&self.root)).map(|it| project.relative(it)),
             ),
-            _ => changed.extend(touched::since_index(&self.root, &project.overview.files)),
+            _ => changed.extend(base.unstaged(&project.overview.files)),
         }
         changed.retain(|it| self.given.is_none() || self.has(&project.path(it)));
         let reach = Reach::new(project, deploys, base, changed).map(Arc::new);
@@ -136,7 +137,7 @@ impl ChangedPaths {
     pub(super) fn may_alter_search(&self) -> bool {
         let Some(base) = &self.base else { return false };
         let alters = |it: &PathBuf| {
-            !stored::has(it)
+            !base.later().has(it)
                 || it.is_dir()
                 || !base.is_tracked(it)
                 || self.searched.has_read(it) && self.differs(it)
@@ -146,8 +147,10 @@ impl ChangedPaths {
 
     /// Whether a stack is no part of the commit: nothing deploys it, and Git does not know its files.
     pub(super) fn leave_out(&self, deploy: &StackDeploy) -> bool {
-        let is_outside =
-            |it: &PathBuf| !(is_in_index(&full_path(it)) || self.given.is_some() && self.has(it));
+        let is_outside = |it: &PathBuf| {
+            !(self.searched.checkout.is_in_git(&full_path(it))
+                || self.given.is_some() && self.has(it))
+        };
         self.is_commit && deploy.script().is_none() && deploy.files.iter().all(is_outside)
     }
 
@@ -185,7 +188,7 @@ impl ChangedPaths {
             }
             Question::Names => {
                 let old = self.base.iter().flat_map(|it| it.file_names(path));
-                let mut names = Disk.file_names(path).into_iter().chain(old);
+                let mut names = self.searched.file_names(path).into_iter().chain(old);
                 names.any(|it| self.has(&path.join(it))).then_some(Relation::Touched)
             }
             Question::Content | Question::Size | Question::IsTracked => {

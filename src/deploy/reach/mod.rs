@@ -23,7 +23,6 @@ use crate::deploy::reach::names::references;
 use crate::deploy::reach::purpose::{is_content, is_illustration};
 use crate::deploy::reach::versions::Versions;
 use crate::deploy::reach::way::{Call, Way};
-use crate::repository::disk::Disk;
 use crate::repository::disk::revision::Revision;
 use crate::repository::project::kind::{Kind, kind};
 use crate::repository::project::{
@@ -145,10 +144,10 @@ impl Reach {
         let is_template = |file: &str| match reason(file) {
             Some(Reason::MadeBase(_)) => true,
             Some(Reason::Template | Reason::Unreadable) => {
-                resembles_stack(file, &self.text(&Disk, file))
+                resembles_stack(file, &self.text(self.base.later(), file))
             }
             None if kind(file).is_none() && !is_content(file) => {
-                let text = self.text(&Disk, file);
+                let text = self.text(self.base.later(), file);
                 text.lines().any(|it| it.starts_with("services:")) && resembles_stack(file, &text)
             }
             _ => false,
@@ -168,7 +167,7 @@ impl Reach {
         let texts: Vec<_> = gap
             .reads
             .iter()
-            .map(|it| self.text(&Disk, it))
+            .map(|it| self.text(self.base.later(), it))
             .filter(|it| it.contains("image:"))
             .collect();
         Unknowns {
@@ -228,7 +227,7 @@ impl Reach {
 
     fn text(&self, files: &dyn Files, file: &str) -> String {
         let path = self.root.join(file);
-        if Disk.size(&path).is_ok_and(|it| it > MAX_BYTES) {
+        if self.base.later().size(&path).is_ok_and(|it| it > MAX_BYTES) {
             return String::new();
         }
         let bytes = files
@@ -246,7 +245,7 @@ impl Reach {
             let is_changed =
                 self.changed.contains(file) && self.base.differs(&self.root.join(file));
             let old = is_changed.then(|| self.text(&*self.base, file));
-            Arc::new(Versions::new(file, old, self.text(&Disk, file)))
+            Arc::new(Versions::new(file, old, self.text(self.base.later(), file)))
         })
     }
 }

@@ -9,24 +9,29 @@ use memchr::memmem;
 use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::source::Files;
 
-use crate::repository::disk::{Disk, absolute, is_yaml};
+use crate::repository::disk::{Checkout, absolute, is_yaml};
 
 /// The size in bytes of the largest file that is kept. A larger one is read again instead of copied.
 const MAX_KEPT: usize = 1 << 20;
 
-/// The disk, with the cached content of some files by absolute path.
+/// A tree, with the cached content of some files by absolute path.
 #[derive(Debug, Default)]
 pub(crate) struct ReadAhead {
+    pub checkout: Checkout,
     kept: Mutex<FxHashMap<OsString, Vec<u8>>>,
     /// The paths of all files that were read.
     read: Mutex<FxHashSet<OsString>>,
 }
 
 impl ReadAhead {
+    pub(crate) fn new(checkout: Checkout) -> Self {
+        Self { checkout, ..Self::default() }
+    }
+
     /// Reads a regular file and returns its absolute path. For anything else, a later `read` gives the error.
     pub(crate) fn add(&self, path: &Path) -> Option<PathBuf> {
         let absolute = absolute(path).ok()?;
-        self.keep(&absolute, &Disk.read(path).ok()?);
+        self.keep(&absolute, &self.checkout.read(path).ok()?);
         Some(absolute)
     }
 
@@ -58,14 +63,14 @@ impl ReadAhead {
 
 impl Files for ReadAhead {
     fn file_names(&self, directory: &Path) -> Vec<String> {
-        Disk.file_names(directory)
+        self.checkout.file_names(directory)
     }
 
     fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
         if let Some(content) = self.kept().get(path.as_os_str()) {
             return Ok(content.clone());
         }
-        let content = Disk.read(path)?;
+        let content = self.checkout.read(path)?;
         let is_first = self.read.lock().unwrap_or_else(PoisonError::into_inner).insert(path.into());
         let has = |key: &str| memmem::find(&content, key.as_bytes()).is_some();
         if !is_first || is_yaml(path) && (has("services") || has("nodes")) {
@@ -74,16 +79,20 @@ impl Files for ReadAhead {
         Ok(content)
     }
 
+    fn read_hint(&self, path: &Path) -> io::Result<Vec<u8>> {
+        self.checkout.read(path)
+    }
+
     fn size(&self, path: &Path) -> io::Result<u64> {
         let size = self.kept().get(path.as_os_str()).map(|it| it.len() as u64);
-        size.map_or_else(|| Disk.size(path), Ok)
+        size.map_or_else(|| self.checkout.size(path), Ok)
     }
 
     fn is_tracked(&self, path: &Path) -> bool {
-        Disk.is_tracked(path)
+        self.checkout.is_tracked(path)
     }
 
     fn is_ignored(&self, path: &Path) -> bool {
-        Disk.is_ignored(path)
+        self.checkout.is_ignored(path)
     }
 }

@@ -10,7 +10,7 @@ use std::{env, fs};
 
 use rustc_hash::FxHashMap;
 
-use crate::repository::disk::{clean, read_regular, stored};
+use crate::repository::disk::{absolute, clean, read_regular};
 
 /// A part of the files that a repository tracks.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
@@ -36,13 +36,10 @@ type Stamp = Option<(SystemTime, u64)>;
 static TRACKED: LazyLock<Mutex<FxHashMap<(OsString, Part), Tracked>>> =
     LazyLock::new(Mutex::default);
 
-/// Returns whether the repository around a file tracks it. A file that a Git filter may encrypt does not
-/// count. Returns false if Git is not installed or refuses the repository.
-pub(super) fn is_tracked(path: &Path) -> bool {
+/// Returns whether Git stores a tracked file through a filter other than Git LFS.
+pub(super) fn may_be_encrypted(path: &Path) -> bool {
     let path = clean(path);
-    let may_be_filtered = || path.ancestors().skip(1).any(has_filter);
-    let is_plain = || stored::holder(&path).is_some_and(|(tree, it)| tree.adds_verbatim(&it));
-    lists(&path, Part::All) && (!(may_be_filtered() && lists(&path, Part::Filtered)) || is_plain())
+    path.ancestors().skip(1).any(has_filter) && lists(&path, Part::Filtered)
 }
 
 /// Returns the root of the repository that contains a directory.
@@ -77,7 +74,17 @@ fn has_filter(directory: &Path) -> bool {
 fn lists(path: &Path, part: Part) -> bool {
     let Some(root) = path.parent().and_then(root_of) else { return false };
     let Some(name) = path.strip_prefix(root).ok().and_then(slashed) else { return false };
-    with_part(root, part, |paths| paths.binary_search(&name.into_bytes()).is_ok())
+    let name = name.into_bytes();
+    with_part(root, part, |paths| {
+        let has_other_case = || paths.iter().any(|it| it.eq_ignore_ascii_case(&name));
+        paths.binary_search(&name).is_ok()
+            || path.is_file() && has_other_case() && ignores_case(root)
+    })
+}
+
+/// Returns whether Git has found that the disk ignores the letter case of names.
+pub(super) fn ignores_case(root: &Path) -> bool {
+    answer(root, &["config", "--bool", "core.ignorecase"]).is_some_and(|it| it == "true")
 }
 
 /// Calls `read` with the sorted paths that a repository tracks. Returns the default if `root` is not
@@ -102,8 +109,52 @@ fn with_part<T: Default>(root: &Path, part: Part, read: impl FnOnce(&[Vec<u8>]) 
 /// `GIT_INDEX_FILE` names. The variable does not apply to other repositories, such as submodules.
 fn index(root: &Path) -> Option<PathBuf> {
     let git = clean(&folder(root)?);
-    let of_hook = env::var_os("GIT_INDEX_FILE").map(PathBuf::from);
-    Some(of_hook.filter(|it| it.parent() == Some(&git)).unwrap_or_else(|| git.join("index")))
+    let named = env::var_os("GIT_INDEX_FILE").map(|it| root.join(it));
+    Some(named.filter(|it| is_index_of(it, root, &git)).unwrap_or_else(|| git.join("index")))
+}
+
+/// Returns whether an index belongs to the repository with this `root` and this `git` directory.
+fn is_index_of(index: &Path, root: &Path, git: &Path) -> bool {
+    let Some(directory) = index.parent() else { return false };
+    if directory.join("HEAD").is_file() {
+        // Git builds the path from `$PWD`, which can lead through a link.
+        return directory == git || directory.canonicalize().ok() == git.canonicalize().ok();
+    }
+
+    // An index outside any Git directory is that of the repository in which Git runs the hook.
+    index.is_file() && absolute(Path::new(".")).is_ok_and(|here| root_of(&here) == Some(root))
+}
+
+/// Returns the paths of `git add --intent-to-add`. The index lists them as empty files, but no commit gets them.
+pub(super) fn only_announced(root: &Path) -> Vec<String> {
+    const INTENT_TO_ADD: u32 = 1 << 29;
+
+    // The usual version of the index, 2, has no room for that flag.
+    if index(root).is_none_or(|it| !it.is_file() || starts_with(&it, b"DIRC\0\0\0\x02")) {
+        return Vec::new();
+    }
+
+    let listing = answer(root, &["ls-files", "--debug", "-z"]).unwrap_or_default();
+    let announced = cached_facts(&listing).filter_map(|(path, facts)| {
+        let (_, flags) = facts.trim_end().rsplit_once("flags: ")?;
+        (u32::from_str_radix(flags, 16).ok()? & INTENT_TO_ADD != 0).then(|| path.to_owned())
+    });
+    announced.collect()
+}
+
+/// Splits the output of `git ls-files --debug -z` into paths, each with the five lines that follow it.
+pub(super) fn cached_facts(mut listing: &str) -> impl Iterator<Item = (&str, &str)> {
+    std::iter::from_fn(move || {
+        let (path, after) = listing.split_once('\0')?;
+        listing = after.splitn(6, '\n').nth(5).unwrap_or_default();
+        Some((path, &after[..after.len() - listing.len()]))
+    })
+}
+
+/// Returns whether a regular file starts with these bytes.
+fn starts_with(path: &Path, expected: &[u8]) -> bool {
+    let mut start = vec![0; expected.len()];
+    fs::File::open(path).and_then(|mut it| it.read_exact(&mut start)).is_ok() && start == expected
 }
 
 /// Returns a command that runs Git in the repository at `root`, without input or error output.
@@ -125,6 +176,26 @@ pub(super) fn command(root: &Path) -> Command {
 pub(crate) fn answer(root: &Path, args: &[&str]) -> Option<String> {
     let output = command(root).args(args).output().ok().filter(|it| it.status.success())?;
     Some(String::from_utf8_lossy(&output.stdout).trim_end_matches('\n').to_owned())
+}
+
+/// Runs a Git command for its effect.
+///
+/// # Errors
+///
+/// If it fails. The message is Git's reason, on one line.
+pub(crate) fn run(root: &Path, args: &[&str]) -> Result<(), String> {
+    let mut git = command(root);
+    git.args(args).env("LC_ALL", "C").env("GIT_TERMINAL_PROMPT", "0").stderr(Stdio::piped());
+    let output = git.output().map_err(|error| format!("cannot run git: {error}"))?;
+    if output.status.success() {
+        return Ok(());
+    }
+
+    let errors = String::from_utf8_lossy(&output.stderr);
+    let lines = errors.lines().take_while(|it| !it.is_empty()).take(3);
+    let reasons: Vec<_> =
+        lines.map(|it| it.trim_start_matches("fatal: ").trim_end_matches('.')).collect();
+    Err(reasons.join("; "))
 }
 
 /// Returns whether the index of the repository around a file has it, also if a filter stores it.
@@ -164,12 +235,7 @@ pub(super) const LOCKED: &[u8] = b"\0GITCRYPT\0";
 
 /// Returns whether this checkout lacks the content of a committed file: it is locked, or outside a sparse checkout.
 pub(super) fn is_withheld(path: &Path) -> bool {
-    if path.is_file() {
-        let mut start = [0; LOCKED.len()];
-        return fs::File::open(path).and_then(|mut it| it.read_exact(&mut start)).is_ok()
-            && start == LOCKED;
-    }
-    is_left_out(path)
+    if path.is_file() { starts_with(path, LOCKED) } else { is_left_out(path) }
 }
 
 /// Returns whether a sparse checkout leaves out the file at an absolute path.
@@ -190,11 +256,10 @@ pub(super) fn is_of_linked_work_tree(git: &Path) -> bool {
 fn ls_files(root: &Path, part: Part) -> Vec<Vec<u8>> {
     const UNFILTERED: [&str; 3] =
         [":(exclude,attr:!filter)", ":(exclude,attr:-filter)", ":(exclude,attr:filter=lfs)"];
-    let (args, tag): (&[&str], &[u8]) = match (part, stored::tree_of(root)) {
-        (Part::All, Some(tree)) => return tree.paths().map(|it| it.as_bytes().to_vec()).collect(),
-        (Part::All, None) => (&[], b""),
-        (Part::Filtered, _) => (&UNFILTERED, b""),
-        (Part::Skipped, _) => (&["-t"], b"S "),
+    let (args, tag): (&[&str], &[u8]) = match part {
+        Part::All => (&[], b""),
+        Part::Filtered => (&UNFILTERED, b""),
+        Part::Skipped => (&["-t"], b"S "),
     };
     let output = command(root).args(["ls-files", "-z"]).args(args).output();
     let lines = output.iter().flat_map(|it| it.stdout.split(|it| *it == 0));

@@ -1,62 +1,14 @@
-//! Asks Git about commits: where a branch starts, why a revision is unknown, and which paths have changed.
+//! Asks Git about commits: where a branch starts, and why a revision is unknown.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::path::Path;
 use std::process::Stdio;
 
 use swarm_plan_core::value::shell;
 
 use crate::repository::disk::git::{answer, command, folder};
-use crate::repository::disk::{read_regular, stored};
+use crate::repository::disk::read_regular;
 use crate::rules;
-
-/// The differences between a commit and the index. Paths start at the root of the repository.
-#[derive(Debug, Default)]
-pub(crate) struct Staged {
-    /// All paths that differ, with both names of a renamed file.
-    pub changed: BTreeSet<String>,
-    /// The changed paths that pre-commit does not pass to a hook: deleted files, links and submodules.
-    pub unpassed: BTreeSet<String>,
-    /// The old path of each renamed file, by its new one.
-    pub renamed: BTreeMap<String, String>,
-}
-
-impl Staged {
-    /// Compares the index, or the tree of a hook, with a commit. This runs no filter.
-    pub(crate) fn since(root: &Path, commit: &str) -> Self {
-        // Git would wait forever for a named pipe.
-        let is_special = |it: &&str| root.join(it).metadata().is_ok_and(|it| !it.is_file());
-        if [".git/info/exclude", ".git/info/attributes", ".gitattributes", ".gitignore"]
-            .iter()
-            .any(is_special)
-        {
-            return Self::default();
-        }
-        let sides = match stored::tree_of(root) {
-            Some(tree) => ["diff-tree", commit, &tree.commit],
-            None => ["diff-index", "--cached", commit],
-        };
-        let compare = |how| answer(root, &[&sides[..], &["-r", "-z", how, "--"]].concat());
-        // A partial clone may lack the content that shows a rename.
-        let output = compare("-M").or_else(|| compare("--no-renames")).unwrap_or_default();
-        let (mut fields, mut staged) = (output.split('\0'), Self::default());
-        // `:100644 100644 <hash> <hash> M`, the path, and the new path of a renamed file.
-        while let Some((head, path)) = fields.next().zip(fields.next()) {
-            let words: Vec<&str> = head.split(' ').collect();
-            let [_, mode, _, _, status] = words[..] else { break };
-            let new = if status.starts_with('R') { fields.next().unwrap_or(path) } else { path };
-            staged.changed.extend([path, new].map(str::to_owned));
-            if new != path {
-                staged.renamed.insert(new.to_owned(), path.to_owned());
-                staged.unpassed.insert(path.to_owned());
-            }
-            if !mode.starts_with("100") {
-                staged.unpassed.insert(new.to_owned());
-            }
-        }
-        staged
-    }
-}
 
 /// Returns the hash of the commit that a revision names, if there is one.
 pub(crate) fn commit_of(root: &Path, name: &str) -> Option<String> {
@@ -107,7 +59,10 @@ pub(crate) fn start_of_range<'a>(root: &Path, name: &'a str) -> Result<&'a str, 
     if commit_of(root, "HEAD") == Some(commit) {
         return Ok(start);
     }
-    Err(format!("the new side is always the work tree, so check out `{end}` first"))
+    Err(format!(
+        "`check` reads the work tree, so check out `{end}` first, or run `swarm-plan diff {}`",
+        shell::word(name)
+    ))
 }
 
 /// Returns the number of commits that a revision has and the next commit lacks, if there are any.

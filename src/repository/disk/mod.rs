@@ -5,6 +5,7 @@ mod ahead;
 pub mod base;
 pub(crate) mod boundary;
 pub(crate) mod changes;
+mod checkout;
 pub mod clock;
 pub mod decode;
 pub mod discover;
@@ -13,11 +14,13 @@ mod git;
 mod head;
 pub(crate) mod history;
 mod ignores;
+mod listing;
+mod objects;
+mod overlay;
 mod path;
 mod recorded;
 mod remembered;
 pub mod revision;
-pub(crate) mod stored;
 pub(crate) mod touched;
 pub mod walk;
 
@@ -29,16 +32,19 @@ use swarm_plan_core::source::Files;
 
 use crate::secrecy::escape::escaped;
 pub(crate) use ahead::ReadAhead;
+pub(crate) use checkout::Checkout;
 pub(crate) use git::{
     answer as ask_git, has_many_files, is_in_index, is_left_out, is_stored_with_cr, regular_files,
+    run as run_git,
 };
 pub use head::Head;
+pub(crate) use overlay::Overlay;
 pub(crate) use path::{absolute, below, is_tidy};
 pub(crate) use recorded::{Question, Record, Recorded};
 pub use remembered::Remembered;
 pub use swarm_plan_core::source::clean;
 
-/// Reads files from the real file system. In the hook of the program, tracked files are as the commit has them.
+/// Reads files from the real file system.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Disk;
 
@@ -53,63 +59,49 @@ const MAX_LISTED: usize = 10_000;
 
 impl Files for Disk {
     fn file_names(&self, directory: &Path) -> Vec<String> {
-        let tree = git::root_of(directory).and_then(stored::tree_of);
-        tree.map_or_else(|| present_names(directory), |it| it.file_names(directory))
+        let entries = fs::read_dir(directory).into_iter().flatten().flatten().take(MAX_LISTED);
+        let name = |entry: fs::DirEntry| {
+            let name = entry.file_name().into_string().ok()?;
+            if entry.file_type().ok()?.is_dir() {
+                Some(name + "/")
+            } else {
+                entry.path().is_file().then_some(name)
+            }
+        };
+        let mut names: Vec<String> = entries.filter_map(name).collect();
+        names.sort_unstable();
+        names
     }
 
     fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
-        stored::holder(path).map_or_else(|| read_present(path), |(tree, path)| tree.read(&path))
+        let content = read_regular(path)?;
+        if content.starts_with(git::LOCKED) {
+            let text = "git-crypt has locked it; run `git-crypt unlock`";
+            return Err(io::Error::new(ErrorKind::NotFound, text));
+        }
+        boundary::observe(path, &content);
+        Ok(content)
     }
 
     fn size(&self, path: &Path) -> io::Result<u64> {
-        stored::holder(path).map_or_else(|| present_size(path), |(tree, path)| tree.size(&path))
+        let metadata = fs::metadata(path)?;
+        if metadata.is_dir() {
+            return Err(ErrorKind::IsADirectory.into());
+        }
+        if !metadata.is_file() && path != Path::new(DEV_NULL) {
+            // Opening a named pipe blocks until it has a writer.
+            return Err(io::Error::new(ErrorKind::Unsupported, "not a regular file"));
+        }
+        Ok(metadata.len())
     }
 
     fn is_tracked(&self, path: &Path) -> bool {
-        git::is_tracked(path) && !git::is_withheld(path)
+        is_in_index(&clean(path)) && !git::may_be_encrypted(path) && !git::is_withheld(path)
     }
 
     fn is_ignored(&self, path: &Path) -> bool {
         ignores::is_ignored(path) || git::is_withheld(path)
     }
-}
-
-/// Like [`Disk::file_names`], but always for the work tree.
-fn present_names(directory: &Path) -> Vec<String> {
-    let entries = fs::read_dir(directory).into_iter().flatten().flatten().take(MAX_LISTED);
-    let name = |entry: fs::DirEntry| {
-        let name = entry.file_name().into_string().ok()?;
-        if entry.file_type().ok()?.is_dir() {
-            Some(name + "/")
-        } else {
-            entry.path().is_file().then_some(name)
-        }
-    };
-    let mut names: Vec<String> = entries.filter_map(name).collect();
-    names.sort_unstable();
-    names
-}
-
-fn read_present(path: &Path) -> io::Result<Vec<u8>> {
-    let content = read_regular(path)?;
-    if content.starts_with(git::LOCKED) {
-        let text = "git-crypt has locked it; run `git-crypt unlock`";
-        return Err(io::Error::new(ErrorKind::NotFound, text));
-    }
-    boundary::observe(path, &content);
-    Ok(content)
-}
-
-fn present_size(path: &Path) -> io::Result<u64> {
-    let metadata = fs::metadata(path)?;
-    if metadata.is_dir() {
-        return Err(ErrorKind::IsADirectory.into());
-    }
-    if !metadata.is_file() && path != Path::new(DEV_NULL) {
-        // Opening a named pipe blocks until it has a writer.
-        return Err(io::Error::new(ErrorKind::Unsupported, "not a regular file"));
-    }
-    Ok(metadata.len())
 }
 
 /// Returns whether a path has the extension of a YAML file.
@@ -119,7 +111,7 @@ pub(crate) fn is_yaml(path: &Path) -> bool {
 
 /// Reads a regular file of at most [`LARGEST`] bytes. Use it directly only for content that is never printed.
 fn read_regular(path: &Path) -> io::Result<Vec<u8>> {
-    let size = present_size(path)?;
+    let size = Disk.size(path)?;
     if path == Path::new(DEV_NULL) {
         return Ok(Vec::new());
     }
@@ -149,16 +141,18 @@ pub fn read_pipe(path: &Path) -> io::Result<Vec<u8>> {
 /// Reads to the end of the input, and fails after [`LARGEST`] bytes. `size` is the expected size,
 /// or 0 if it is unknown.
 pub fn read_all(from: impl Read, size: u64) -> io::Result<Vec<u8>> {
-    let too_large = || {
-        let text = format!("larger than the {} MiB that are read", LARGEST >> 20);
-        io::Error::new(ErrorKind::FileTooLarge, text)
-    };
     if size > LARGEST {
         return Err(too_large());
     }
     let mut bytes = Vec::with_capacity(size as usize);
     from.take(LARGEST + 1).read_to_end(&mut bytes)?;
     if bytes.len() as u64 > LARGEST { Err(too_large()) } else { Ok(bytes) }
+}
+
+/// Returns the error for a file of more than [`LARGEST`] bytes.
+fn too_large() -> io::Error {
+    let text = format!("larger than the {} MiB that are read", LARGEST >> 20);
+    io::Error::new(ErrorKind::FileTooLarge, text)
 }
 
 /// Formats a path on one line, by escaping control characters such as line breaks. If it is really a

@@ -10,7 +10,7 @@ use std::path::Path;
 use rustc_hash::FxHashMap;
 use swarm_plan_core::source::Files;
 
-use crate::repository::disk::{Disk, walk};
+use crate::repository::disk::{Checkout, walk};
 
 /// The maximum size of a cached directory listing. In larger directories, looking up a few names is
 /// faster than listing all of them.
@@ -19,6 +19,7 @@ const MAX_ENTRIES: usize = 32;
 /// The disk, with a cache of file sizes, lookup errors and directory listings.
 #[derive(Debug, Default)]
 pub struct Remembered {
+    checkout: Checkout,
     sizes: RefCell<FxHashMap<OsString, Result<u64, ErrorKind>>>,
     /// The entries of each directory, or `None` if it is too large or cannot be listed.
     folders: FxHashMap<OsString, Option<Vec<Entry>>>,
@@ -32,6 +33,11 @@ struct Entry {
 }
 
 impl Remembered {
+    /// Returns an empty cache for a tree.
+    pub(crate) fn new(checkout: Checkout) -> Self {
+        Self { checkout, ..Self::default() }
+    }
+
     /// Caches the entries of a small directory, so that looking up a missing file there needs no
     /// system call.
     pub(crate) fn list(&mut self, folder: &Path) {
@@ -79,11 +85,11 @@ fn entries(folder: &Path) -> Option<Vec<Entry>> {
 
 impl Files for Remembered {
     fn file_names(&self, directory: &Path) -> Vec<String> {
-        Disk.file_names(directory)
+        self.checkout.file_names(directory)
     }
 
     fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
-        Disk.read(path)
+        self.checkout.read(path)
     }
 
     fn size(&self, path: &Path) -> io::Result<u64> {
@@ -94,7 +100,7 @@ impl Files for Remembered {
         if let Some(&known) = known.get(path.as_os_str()) {
             return known.map_err(io::Error::from);
         }
-        let found = Disk.size(path);
+        let found = self.checkout.size(path);
         let answer = match &found {
             Ok(size) => Ok(*size),
             Err(error) => Err(error.kind()),
@@ -104,11 +110,11 @@ impl Files for Remembered {
     }
 
     fn is_tracked(&self, path: &Path) -> bool {
-        Disk.is_tracked(path)
+        self.checkout.is_tracked(path)
     }
 
     fn is_ignored(&self, path: &Path) -> bool {
-        Disk.is_ignored(path)
+        self.checkout.is_ignored(path)
     }
 }
 
@@ -135,7 +141,7 @@ mod tests {
             assert_eq!(disk.beside(folder), walk::beside(folder));
             for it in ["b.yml", "nodes.yml", "link.yml", ".git", "absent", "", ".", ".."] {
                 let size = |disk: &dyn Files| disk.size(&folder.join(it)).map_err(|it| it.kind());
-                assert_eq!(size(&disk), size(&Disk), "{it}");
+                assert_eq!(size(&disk), size(&Checkout::WorkTree), "{it}");
             }
         }
     }

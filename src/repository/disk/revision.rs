@@ -2,20 +2,18 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
-use std::io::{self, BufRead, BufReader, ErrorKind, Read, Write};
+use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
-use std::process::{Child, ChildStdin, ChildStdout, Stdio};
 use std::sync::atomic::{AtomicUsize, Ordering};
-use std::sync::{Mutex, MutexGuard, OnceLock, PoisonError};
+use std::sync::{Arc, Mutex, OnceLock};
 
-use ring::digest::{Context, SHA256};
 use rustc_hash::FxHashMap;
-use sha1::{Digest, Sha1};
 use swarm_plan_core::source::Files;
 
 use crate::repository::disk::git::{self, command as git};
-use crate::repository::disk::history::Staged;
-use crate::repository::disk::{Disk, clean, ignores, present_names, read_present, read_regular};
+use crate::repository::disk::listing::{self, Entry, EntryKind, Listing, Staged};
+use crate::repository::disk::objects::{Conversion, Objects, has_hash, locked};
+use crate::repository::disk::{Checkout, Disk, Overlay, clean, ignores, read_regular, touched};
 
 /// The most symbolic links that one path can lead through, as on Linux.
 const MAX_LINKS: usize = 40;
@@ -24,47 +22,53 @@ const MAX_LINKS: usize = 40;
 const MAX_KEPT: usize = 1 << 18;
 const MAX_KEPT_IN_TOTAL: usize = 64 << 20;
 
+/// Where a version of the files of a repository is stored.
+#[derive(Clone, Debug)]
+pub(crate) enum TreeSource {
+    /// Holds the name of a revision. In an open [`Revision`], that is the full hash.
+    Commit(String),
+    Index,
+    Directory(Overlay),
+}
+
 /// A revision of a repository.
 pub struct Revision {
     /// The absolute path of the root of the repository.
     pub(super) root: PathBuf,
-    /// The full hash of the commit, or of the tree that is being committed.
-    pub(super) commit: String,
-    /// Whether [`Disk`] shows it in place of the work tree.
+    source: TreeSource,
+    /// Whether a [`Checkout`] shows it instead of the work tree.
     is_shown: bool,
+    /// The tree that it is compared with. That also provides the files that Git does not store.
+    later: Checkout,
+    objects: Arc<Objects>,
     /// The path of the first file that matters, and whose content Git could not give.
     pub(crate) lost: OnceLock<String>,
-    /// The entries of the commit, by their paths from the root. Listed on first use.
-    entries: OnceLock<BTreeMap<String, Entry>>,
-    /// The content of files that were read and are the same on disk, by their paths from the root.
+    /// Listed on first use.
+    entries: OnceLock<Listing>,
+    /// The paths of the entries, by their forms in lower case.
+    folded_paths: OnceLock<FxHashMap<String, String>>,
+    /// The submodules that are checked out, by their paths from the root.
+    submodules: OnceLock<BTreeMap<String, Revision>>,
+    /// The content of files that were read and are the same in `later`, by their paths from the root.
     unchanged: Mutex<FxHashMap<String, Vec<u8>>>,
     /// The stored content of the other files that were read, and what a checkout does to it.
     changed: Mutex<FxHashMap<String, (Vec<u8>, Conversion)>>,
     /// The size of the content in `unchanged` and `changed`.
     kept_bytes: AtomicUsize,
-    /// `git cat-file --batch`.
-    blobs: Mutex<Git>,
-    /// `git check-attr --stdin`, started on first use.
-    attributes: OnceLock<Option<Mutex<Git>>>,
-    /// The differences to the index, listed on first use.
-    staged: OnceLock<Staged>,
+    /// The differences to `later`, listed on first use.
+    staged: OnceLock<Arc<Staged>>,
+    /// The differences since earlier commits, by their hashes.
+    differences: Mutex<FxHashMap<String, Arc<Staged>>>,
     /// The absolute paths of the untracked files that count as they are today, like ignored ones.
     unversioned: BTreeSet<PathBuf>,
-}
-
-#[derive(Debug)]
-enum Entry {
-    /// Holds the hash of its content, in hexadecimal.
-    File(String),
-    Link,
-    /// Holds the hash of its commit, and that revision once it has been opened.
-    Submodule(String, OnceLock<Option<Box<Revision>>>),
 }
 
 /// Where a checkout gets a file from.
 enum Origin<'a> {
     /// The file of the commit with this path from the root.
     Commit(String),
+    /// The tree is a directory, which has the file at this absolute path.
+    Directory(PathBuf),
     /// The commit does not have the content, so only today's file at this absolute path is known.
     Disk(PathBuf),
     /// A submodule has the file with this absolute path.
@@ -72,75 +76,17 @@ enum Origin<'a> {
     Missing,
 }
 
-/// What Git does to a file when it checks it out.
-#[derive(Clone, Copy, Debug, Default)]
-struct Conversion {
-    /// Whether a program, such as git-crypt or Git LFS, makes the content.
-    is_filtered: bool,
-    /// Whether its attributes change its line ends or its encoding.
-    is_converted: bool,
-    /// Whether its attributes make Git store LF for CRLF, or forbid that. `None` leaves it to `core.autocrlf`.
-    normalizes: Option<bool>,
-    /// Whether its attributes cannot be read.
-    is_unknown: bool,
-}
-
-/// A Git process that answers requests on its standard input.
-struct Git {
-    child: Child,
-    requests: ChildStdin,
-    responses: BufReader<ChildStdout>,
-}
-
-impl Git {
-    fn start(root: &Path, args: &[&str]) -> io::Result<Mutex<Self>> {
-        let mut child =
-            git(root).args(args).stdin(Stdio::piped()).stdout(Stdio::piped()).spawn()?;
-        let (requests, responses) =
-            child.stdin.take().zip(child.stdout.take()).ok_or(ErrorKind::BrokenPipe)?;
-        Ok(Mutex::new(Self { child, requests, responses: BufReader::new(responses) }))
-    }
-
-    /// Asks `git cat-file --batch` for the object with this name.
-    fn object(&mut self, name: &str) -> io::Result<Object> {
-        if name.contains('\n') {
-            return Err(ErrorKind::NotFound.into());
-        }
-        self.requests.write_all(format!("{name}\n").as_bytes())?;
-        let mut line = String::new();
-        self.responses.read_line(&mut line)?;
-        // The response is `<hash> <type> <size>`, or the request followed by `missing`.
-        let words: Vec<&str> = line.trim_end().split(' ').collect();
-        let [hash, kind, size] = words[..] else { return Err(ErrorKind::NotFound.into()) };
-        let size: usize = size.parse().map_err(|_| ErrorKind::NotFound)?;
-        let mut content = vec![0; size + 1];
-        self.responses.read_exact(&mut content)?;
-        content.pop();
-        Ok(Object { hash: hash.to_owned(), is_blob: kind == "blob", content })
-    }
-}
-
 impl Drop for Revision {
     fn drop(&mut self) {
-        for git in self.attributes.get_mut().into_iter().flatten().chain([&mut self.blobs]) {
-            let child = &mut git.get_mut().unwrap_or_else(PoisonError::into_inner).child;
-            // Killing the process is safe, because it only reads.
-            let _ = child.kill().and_then(|()| child.wait());
+        if let Some(objects) = Arc::get_mut(&mut self.objects) {
+            objects.stop();
         }
     }
-}
-
-/// An object in the database of Git.
-struct Object {
-    /// In hexadecimal.
-    hash: String,
-    is_blob: bool,
-    content: Vec<u8>,
 }
 
 impl fmt::Debug for Revision {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "Revision({})", self.commit)
+        write!(f, "Revision({})", self.commit().unwrap_or("uncommitted"))
     }
 }
 
@@ -151,60 +97,114 @@ impl Revision {
     ///
     /// Git cannot be run.
     pub fn open(root: &Path, name: &str) -> io::Result<Option<Self>> {
-        let mut revision = Self::start(root, String::new(), false)?;
-        let git = revision.blobs.get_mut().unwrap_or_else(PoisonError::into_inner);
-        // Git exits at once if it refuses the repository.
-        let Ok(commit) = git.object(&format!("{name}^{{commit}}")) else { return Ok(None) };
-        revision.commit = commit.hash;
-        Ok(Some(revision))
+        Self::before(&Checkout::WorkTree, root, TreeSource::Commit(name.to_owned()))
     }
 
-    /// Opens the commit or tree with this hash for [`Disk`] to show. Fails if Git cannot list it.
-    pub(super) fn as_work_tree(root: &Path, hash: String) -> io::Result<Self> {
-        let tree = Self::start(root, hash, true)?;
-        tree.entries()?;
-        Ok(tree)
-    }
-
-    fn start(root: &Path, commit: String, is_shown: bool) -> io::Result<Self> {
-        Ok(Self {
+    /// Like [`Self::open`], for any tree, which is then compared with the `later` one.
+    pub(crate) fn before(
+        later: &Checkout,
+        root: &Path,
+        source: TreeSource,
+    ) -> io::Result<Option<Self>> {
+        let objects = match later.tree_of(root) {
+            Some(tree) => Arc::clone(&tree.objects),
+            None => Arc::new(Objects::new(root)),
+        };
+        let mut revision = Self {
             root: root.to_owned(),
-            commit,
-            is_shown,
+            source,
+            is_shown: false,
+            later: later.clone(),
+            objects,
             lost: OnceLock::new(),
             entries: OnceLock::new(),
+            folded_paths: OnceLock::new(),
+            submodules: OnceLock::new(),
             unchanged: Mutex::default(),
             changed: Mutex::default(),
             kept_bytes: AtomicUsize::new(0),
-            blobs: Git::start(root, &["cat-file", "--batch"])?,
-            attributes: OnceLock::new(),
             staged: OnceLock::new(),
+            differences: Mutex::default(),
             unversioned: BTreeSet::new(),
+        };
+
+        if let TreeSource::Commit(name) = &mut revision.source {
+            let Some(hash) = revision.objects.commit(name)? else { return Ok(None) };
+            *name = hash;
+        }
+        Ok(Some(revision))
+    }
+
+    /// Prepares the tree for a [`Checkout`] to show. Fails if it cannot be listed.
+    pub(crate) fn into_shown(mut self) -> io::Result<Arc<Self>> {
+        self.is_shown = true;
+        self.entries()?;
+        Ok(Arc::new(self))
+    }
+
+    /// Returns the full hash of the commit, if the tree is one.
+    pub(crate) fn commit(&self) -> Option<&str> {
+        match &self.source {
+            TreeSource::Commit(hash) => Some(hash),
+            TreeSource::Index | TreeSource::Directory(_) => None,
+        }
+    }
+
+    /// Returns the tree that this one is compared with.
+    pub(crate) fn later(&self) -> &Checkout {
+        &self.later
+    }
+
+    /// Returns an absolute path as Git names it, or `None` if it is outside the repository.
+    fn name_of(&self, path: &Path) -> Option<String> {
+        git::slashed(clean(path).strip_prefix(&self.root).ok()?)
+    }
+
+    fn entry(&self, name: &str) -> Option<&Entry> {
+        self.entries().ok()?.get(name)
+    }
+
+    /// Whether there is an entry at an absolute path. Links are not followed.
+    pub(super) fn lists(&self, path: &Path) -> bool {
+        self.name_of(path)
+            .is_some_and(|it| self.entry(&it).is_some() || self.in_other_case(&it).is_some())
+    }
+
+    /// Whether an absolute path leads to a file of this tree.
+    pub(super) fn has_file(&self, path: &Path) -> bool {
+        match self.origin(path) {
+            Ok(Origin::Submodule(submodule, path)) => submodule.has_file(&path),
+            origin => matches!(origin, Ok(Origin::Commit(_) | Origin::Directory(_))),
+        }
+    }
+
+    /// Whether there is an entry below an absolute path.
+    pub(super) fn has_directory(&self, path: &Path) -> bool {
+        let (Some(name), Ok(entries)) = (self.name_of(path), self.entries()) else { return false };
+        let prefix = name + "/";
+        entries.range(prefix.clone()..).next().is_some_and(|(it, _)| it.starts_with(&prefix))
+    }
+
+    /// Whether the `.gitignore` files of this tree match an absolute path.
+    pub(super) fn has_pattern_for(&self, path: &Path) -> bool {
+        ignores::is_ignored_by(path, &|list| match self.origin(list) {
+            Ok(Origin::Commit(name)) => self.check_out(&name).ok(),
+            Ok(Origin::Directory(list)) => read_regular(&list).ok(),
+            _ => read_regular(list).ok(),
         })
-    }
-
-    /// Reads a file as it is today. The tree that [`Disk`] shows cannot ask that.
-    fn today(&self, path: &Path) -> io::Result<Vec<u8>> {
-        if self.is_shown { read_present(path) } else { Disk.read(path) }
-    }
-
-    /// Returns the sorted paths of the files, links and submodules.
-    pub(super) fn paths(&self) -> impl Iterator<Item = &String> {
-        self.entries().into_iter().flat_map(BTreeMap::keys)
     }
 
     /// Whether the shown tree lacks a file that `HEAD` and the work tree have, without ignoring it.
     pub(super) fn removes(&self, path: &Path) -> bool {
-        let name = clean(path).strip_prefix(&self.root).ok().and_then(git::slashed);
         path.is_file()
-            && name.is_some_and(|it| self.staged().changed.contains(&it))
+            && self.name_of(path).is_some_and(|it| self.staged().changed.contains(&it))
             && matches!(self.origin(path), Ok(Origin::Missing))
     }
 
     /// Whether the shown tree changes a file, and stores it as it is on disk. Its filter, if any, is not set up.
     pub(super) fn adds_verbatim(&self, path: &Path) -> bool {
         let Ok(Origin::Commit(name)) = self.origin(path) else { return false };
-        self.staged().changed.contains(&name) && self.show(&name).ok() == read_present(path).ok()
+        self.staged().changed.contains(&name) && self.show(&name).ok() == Disk.read(path).ok()
     }
 
     /// Takes the files at these absolute paths from the disk if the commit lacks them.
@@ -220,7 +220,7 @@ impl Revision {
     ///
     /// Git cannot be run.
     pub fn files(&self) -> io::Result<Vec<String>> {
-        let files = self.entries()?.iter().filter(|it| matches!(it.1, Entry::File(_)));
+        let files = self.entries()?.iter().filter(|it| it.1.kind == EntryKind::File);
         Ok(files.map(|it| it.0.clone()).collect())
     }
 
@@ -230,148 +230,213 @@ impl Revision {
         if git::is_sparse(&self.root) {
             files.retain(|it| !git::is_withheld(&self.root.join(it)));
         }
-        for (path, entry) in self.entries()? {
-            let inner = self.submodule(path, entry).map(Self::files_with_submodules).transpose()?;
-            files.extend(inner.into_iter().flatten().map(|it| format!("{path}/{it}")));
+        for (path, submodule) in self.submodules() {
+            files
+                .extend(submodule.files_with_submodules()?.iter().map(|it| format!("{path}/{it}")));
         }
         files.sort_unstable();
         Ok(files)
     }
 
-    /// Opens the commit that an entry names, if it is a submodule that is checked out.
-    fn submodule<'a>(&self, path: &str, entry: &'a Entry) -> Option<&'a Self> {
-        let Entry::Submodule(commit, opened) = entry else { return None };
-        let open = || {
-            let root = self.root.join(path);
-            git::folder(&root)?;
-            let mut submodule = Box::new(Self::open(&root, commit).ok()??);
-            submodule.is_shown = self.is_shown;
-            Some(submodule)
-        };
-        opened.get_or_init(open).as_deref()
+    fn submodules(&self) -> &BTreeMap<String, Self> {
+        self.submodules.get_or_init(|| {
+            let entries = self.entries().into_iter().flatten();
+            entries
+                .filter(|(_, entry)| entry.kind == EntryKind::Submodule)
+                .filter_map(|(path, entry)| Some((path.clone(), self.open_submodule(path, entry)?)))
+                .collect()
+        })
     }
 
-    /// Returns the differences between this revision and the index, or between `HEAD` and the shown tree.
+    /// Opens the commit that an entry names, if its submodule is checked out.
+    fn open_submodule(&self, path: &str, entry: &Entry) -> Option<Self> {
+        let root = self.root.join(path);
+        git::folder(&root)?;
+        let mut submodule =
+            Self::before(&self.later, &root, TreeSource::Commit(entry.hash.clone())).ok()??;
+        submodule.is_shown = self.is_shown;
+        Some(submodule)
+    }
+
+    /// Whether Git has both this tree and the later one, so that it can compare them.
+    fn is_compared_by_git(&self) -> bool {
+        let is_directory = |tree: &Self| matches!(tree.source, TreeSource::Directory(_));
+        !is_directory(self) && !self.later.tree_of(&self.root).is_some_and(is_directory)
+    }
+
+    /// Returns the differences between this tree and the later one, or between `HEAD` and a shown tree. The index
+    /// stands for the work tree.
     pub(crate) fn staged(&self) -> &Staged {
-        let base = if self.is_shown { "HEAD" } else { &self.commit };
-        self.staged.get_or_init(|| Staged::since(&self.root, base))
+        self.staged.get_or_init(|| {
+            if self.is_shown {
+                return self.since("HEAD");
+            }
+            if let Some(commit) = self.commit()
+                && self.is_compared_by_git()
+            {
+                return self.later.since(&self.root, commit);
+            }
+
+            let (later_paths, _) = self.later.files(&self.root);
+            let paths = self.files().into_iter().flatten().chain(later_paths).collect();
+            Arc::new(Staged::of_contents(&self.root, paths, self, &self.later))
+        })
     }
 
-    /// Whether the file at an absolute path has another content in the work tree, or only one side has it.
+    /// Returns the paths that may differ in the later tree, which has these `files`, although [`Self::staged`] lacks
+    /// them.
+    pub(crate) fn unstaged(&self, files: &[String]) -> Vec<String> {
+        if !self.is_compared_by_git() {
+            return Vec::new();
+        }
+        match self.later.tree_of(&self.root) {
+            // These are in submodules.
+            Some(tree) => files.iter().filter(|it| tree.entry(it).is_none()).cloned().collect(),
+            None => touched::since_index(&self.root, files),
+        }
+    }
+
+    /// Returns the differences between a revision and this tree, and asks Git only once for them.
+    pub(super) fn since(&self, revision: &str) -> Arc<Staged> {
+        let Ok(Some(base)) = self.objects.commit(revision) else { return Arc::default() };
+        let command = match &self.source {
+            TreeSource::Commit(own) => vec!["diff-tree", &base, own],
+            TreeSource::Index => vec!["diff-index", "--cached", "--ita-invisible-in-index", &base],
+            TreeSource::Directory(_) => return Arc::default(),
+        };
+        let compare = || Arc::new(Staged::of_git(&self.root, &command));
+        Arc::clone(locked(&self.differences).entry(base.clone()).or_insert_with(compare))
+    }
+
+    /// Whether the file at an absolute path has another content in the later tree, or only one side has it.
     pub(crate) fn differs(&self, path: &Path) -> bool {
-        self.read(path).ok() != Disk.read(path).ok() || self.hides_change(path)
+        if self.name_of(path).is_some_and(|it| self.is_known_unchanged(&it)) {
+            return false;
+        }
+        self.read(path).ok() != self.later.read(path).ok() || self.hides_change(path)
     }
 
-    fn entries(&self) -> io::Result<&BTreeMap<String, Entry>> {
+    fn entries(&self) -> io::Result<&Listing> {
         if let Some(entries) = self.entries.get() {
             return Ok(entries);
         }
-        let output =
-            git(&self.root).args(["ls-tree", "-r", "-z", "--full-tree", &self.commit]).output()?;
-        if !output.status.success() {
-            return Err(self.lacks("the list of files"));
-        }
-        let lines = output.stdout.split(|it| *it == 0).filter_map(|it| str::from_utf8(it).ok());
-        // `100644 blob <hash>\tpath`
-        let entries = lines.filter_map(|line| {
-            let (head, path) = line.split_once('\t')?;
-            let entry = match head.get(..2)? {
-                "12" => Entry::Link,
-                "16" => Entry::Submodule(head.rsplit(' ').next()?.to_owned(), OnceLock::new()),
-                _ => Entry::File(head.rsplit(' ').next()?.to_owned()),
-            };
-            Some((path.to_owned(), entry))
-        });
-        Ok(self.entries.get_or_init(|| entries.collect()))
+
+        let entries = match &self.source {
+            TreeSource::Commit(hash) => {
+                let later = self.later.tree_of(&self.root);
+                let derived = later.and_then(|tree| tree.since(hash).undo(tree.entries().ok()?));
+                derived.or_else(|| listing::of_commit(&self.root, hash))
+            }
+            TreeSource::Index => listing::of_index(&self.root),
+            TreeSource::Directory(overlay) => {
+                let (files, unreadable) = overlay.files(&self.root);
+                if let Some(reason) = unreadable.first() {
+                    return Err(io::Error::other(format!("cannot read {reason}")));
+                }
+                let entry = Entry { kind: EntryKind::File, hash: String::new() };
+                Some(files.into_iter().map(|path| (path, entry.clone())).collect())
+            }
+        };
+        let entries = entries.ok_or_else(|| self.lacks("the list of files"))?;
+        Ok(self.entries.get_or_init(|| entries))
     }
 
-    /// Returns the error for something that the commit has, and that Git cannot give.
+    /// Returns the error for something that the tree has, and that Git cannot give.
     pub(crate) fn lacks(&self, what: &str) -> io::Error {
-        let advice = "in a partial clone, the remote must be reachable";
-        io::Error::other(format!("git cannot read {what} of {:.8}; {advice}", self.commit))
+        io::Error::other(match self.commit() {
+            Some(hash) => format!(
+                "git cannot read {what} of {hash:.8}; in a partial clone, the remote must be reachable"
+            ),
+            None => format!("git cannot read {what} of the index"),
+        })
     }
 
-    /// Follows the symbolic links of the commit in an absolute path.
+    /// Follows the symbolic links of the tree in an absolute path.
     fn origin(&self, path: &Path) -> io::Result<Origin<'_>> {
-        let (entries, mut path) = (self.entries()?, clean(path));
+        let mut path = clean(path);
+        if let TreeSource::Directory(overlay) = &self.source {
+            let source = overlay.source_of(&path).unwrap_or_else(|| path.clone());
+            if source.exists() && !self.unversioned.contains(&path) {
+                return Ok(Origin::Directory(source));
+            }
+            return Ok(self.origin_of_unlisted(path));
+        }
+
+        let entries = self.entries()?;
         for _ in 0..MAX_LINKS {
             // Files outside the repository have no history.
             let Ok(inside) = path.strip_prefix(&self.root) else { return Ok(Origin::Disk(path)) };
             let text = inside.to_str().ok_or(ErrorKind::NotFound)?;
             let text = if cfg!(windows) { text.replace('\\', "/") } else { text.to_owned() };
+
             let mut ends = text.match_indices('/').map(|it| it.0).chain([text.len()]);
-            match ends.find_map(|end| Some((end, entries.get(&text[..end])?))) {
-                Some((end, Entry::File(_))) if end == text.len() => {
+            match ends.find_map(|end| Some((end, entries.get(&text[..end])?.kind))) {
+                Some((end, EntryKind::File)) if end == text.len() => {
                     return Ok(Origin::Commit(text));
                 }
-                Some((end, Entry::Link)) => {
+                Some((_, EntryKind::File)) => break,
+                Some((end, EntryKind::Link)) => {
                     let target = String::from_utf8_lossy(&self.show(&text[..end])?).into_owned();
                     let link = self.root.join(&text[..end]);
                     path = clean(
                         &link.with_file_name(target).join(text[end..].trim_start_matches('/')),
                     );
                 }
-                Some((end, entry @ Entry::Submodule(..))) => {
-                    return Ok(match self.submodule(&text[..end], entry) {
+                Some((end, EntryKind::Submodule)) => {
+                    return Ok(match self.submodules().get(&text[..end]) {
                         Some(submodule) => Origin::Submodule(submodule, path),
                         None => Origin::Disk(path),
                     });
                 }
-                None if path.is_file()
-                    && (self.unversioned.contains(&path) || Disk.is_ignored(&path)) =>
-                {
-                    return Ok(Origin::Disk(path));
-                }
-                Some((_, Entry::File(_))) | None => break,
+                None => match self.in_other_case(&text) {
+                    Some(listed) => path = self.root.join(listed),
+                    None => return Ok(self.origin_of_unlisted(path)),
+                },
             }
         }
         Ok(Origin::Missing)
     }
 
-    /// Asks for the attributes of a path from the root.
-    fn conversion(&self, path: &str) -> io::Result<Conversion> {
-        const ATTRIBUTES: [&str; 5] = ["text", "filter", "eol", "ident", "working-tree-encoding"];
-        if let Some((_, known)) = self.changed().get(path) {
-            return Ok(*known);
+    fn origin_of_unlisted(&self, path: PathBuf) -> Origin<'_> {
+        if path.is_file() && (self.unversioned.contains(&path) || Disk.is_ignored(&path)) {
+            Origin::Disk(path)
+        } else {
+            Origin::Missing
         }
-        // Git would wait forever for a named pipe.
-        let folders = Path::new(path).ancestors().skip(1).map(|it| it.join(".gitattributes"));
-        let mut read = folders.chain([".git/info/attributes".into()]);
-        if read.any(|it| self.root.join(it).metadata().is_ok_and(|it| !it.is_file())) {
-            return Ok(Conversion { is_unknown: true, ..Conversion::default() });
-        }
-        let start = || {
-            Git::start(&self.root, &[&["check-attr", "--stdin", "-z"][..], &ATTRIBUTES].concat())
-                .ok()
-        };
-        let git = self.attributes.get_or_init(start).as_ref().ok_or(ErrorKind::BrokenPipe)?;
-        let git = &mut *git.lock().unwrap_or_else(PoisonError::into_inner);
-        write!(git.requests, "{path}\0")?;
-        git.requests.flush()?;
-        let mut conversion = Conversion::default();
-        for attribute in ATTRIBUTES {
-            // The response is the path, the attribute and its value.
-            let mut value = Vec::new();
-            for _ in 0..3 {
-                value.clear();
-                git.responses.read_until(0, &mut value)?;
-            }
-            let is_set = !matches!(&value[..], b"" | b"unspecified\0" | b"unset\0" | b"lf\0");
-            match attribute {
-                "filter" => conversion.is_filtered = is_set,
-                "text" => conversion.normalizes = (value != b"unspecified\0").then_some(is_set),
-                "eol" if value == b"lf\0" => {
-                    conversion.normalizes = conversion.normalizes.or(Some(true));
-                }
-                _ => conversion.is_converted |= is_set,
-            }
-        }
-        Ok(conversion)
     }
 
-    /// Whether a file has already been read, and was the same on disk. `path` is relative to the root.
+    /// Returns the path under which the tree lists a file of a disk that ignores letter case, as on macOS.
+    fn in_other_case(&self, name: &str) -> Option<&str> {
+        if !self.root.join(name).is_file() {
+            return None;
+        }
+        let entries = self.entries().ok()?;
+        let fold = || entries.keys().map(|it| (it.to_lowercase(), it.clone())).collect();
+        let listed = self.folded_paths.get_or_init(fold).get(&name.to_lowercase())?;
+        git::ignores_case(&self.root).then_some(listed)
+    }
+
+    /// Returns what a checkout does to the file with this path from the root.
+    fn conversion(&self, path: &str) -> io::Result<Conversion> {
+        let known = locked(&self.changed).get(path).map(|(_, conversion)| *conversion);
+        known.map_or_else(|| self.objects.conversion(path), Ok)
+    }
+
+    /// Whether Git stores the same file in the later tree. `path` is relative to the root.
+    fn shares_blob(&self, path: &str) -> bool {
+        let later = self.later.tree_of(&self.root).and_then(|tree| tree.entry(path));
+        later.is_some_and(|it| it.kind == EntryKind::File && self.entry(path) == Some(it))
+            && self.is_compared_by_git()
+    }
+
+    /// Whether a file is the same in the later tree, as far as that is known without reading it.
     fn is_known_unchanged(&self, path: &str) -> bool {
-        self.unchanged().contains_key(path)
+        self.shares_blob(path) || locked(&self.unchanged).contains_key(path)
+    }
+
+    /// Returns the size in bytes of a file that was too large to read. `path` is relative to the root.
+    fn excessive_size(&self, path: &str) -> Option<u64> {
+        self.objects.excessive_size(&self.entry(path)?.hash)
     }
 
     /// Whether there is room to keep the content of a file, which then counts as taken.
@@ -380,100 +445,91 @@ impl Revision {
             && self.kept_bytes.fetch_add(content.len(), Ordering::Relaxed) < MAX_KEPT_IN_TOTAL
     }
 
-    fn unchanged(&self) -> MutexGuard<'_, FxHashMap<String, Vec<u8>>> {
-        self.unchanged.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
-    fn changed(&self) -> MutexGuard<'_, FxHashMap<String, (Vec<u8>, Conversion)>> {
-        self.changed.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     /// Returns the content that a checkout gives a file of the commit. For a filtered file, that is
     /// today's content: a filter is a program, and none is run.
     fn check_out(&self, path: &str) -> io::Result<Vec<u8>> {
-        if let Some(content) = self.unchanged().get(path) {
+        if let Some(content) = locked(&self.unchanged).get(path) {
             return Ok(content.clone());
         }
-        let today = self.today(&self.root.join(path));
+        let today = self.later.read(&self.root.join(path));
+        if self.shares_blob(path) {
+            return today;
+        }
+
         // Most files are unchanged, and hashing one is faster than asking Git for it.
-        if let (Some(Entry::File(hash)), Ok(content)) = (self.entries()?.get(path), &today)
-            && has_hash(content, hash)
+        if let (Some(entry), Ok(content)) = (self.entry(path), &today)
+            && has_hash(content, &entry.hash)
         {
             if self.can_keep(content) {
-                self.unchanged().insert(path.to_owned(), content.clone());
+                locked(&self.unchanged).insert(path.to_owned(), content.clone());
             }
             return today;
         }
         if today.is_err() && git::is_withheld(&self.root.join(path)) {
             return today;
         }
-        let Ok((blob, conversion)) = self.stored(path) else {
-            if today.is_ok() || self.staged().changed.contains(path) {
-                self.lost.get_or_init(|| path.to_owned());
+
+        let (blob, conversion) = match self.stored(path) {
+            Ok(stored) => stored,
+            Err(error) if error.kind() == ErrorKind::FileTooLarge => return Err(error),
+            Err(_) => {
+                if today.is_ok()
+                    || self.is_compared_by_git() && self.staged().changed.contains(path)
+                {
+                    self.lost.get_or_init(|| path.to_owned());
+                }
+                return Err(self.lacks(path));
             }
-            return Err(self.lacks(path));
         };
         if self.is_shown && !conversion.is_filtered && !conversion.is_converted {
             return Ok(blob);
         }
+
         let is_normalized = |content: &Vec<u8>| {
-            let converts = || git::converts_line_ends(&self.root);
             let kept =
                 content.iter().enumerate().filter(|(at, _)| !content[*at..].starts_with(b"\r\n"));
-            kept.map(|it| it.1).eq(&blob) && conversion.normalizes.unwrap_or_else(converts)
+            kept.map(|it| it.1).eq(&blob) && self.objects.normalizes(conversion)
         };
         if conversion.is_filtered || today.as_ref().is_ok_and(is_normalized) {
             return today;
         }
+
         // `core.autocrlf` converts without an attribute.
         let may_differ = conversion.is_converted || today.is_ok_and(|it| it.contains(&b'\r'));
         if conversion.is_unknown || !may_differ {
             return Ok(blob);
         }
-        let object = format!("{}:{path}", self.commit);
+        let object = self.object_name(path);
         let output = git(&self.root).args(["cat-file", "--filters", &object]).output()?;
         Ok(if output.status.success() { output.stdout } else { blob })
     }
 
     /// Returns the stored content of a file with its conversion, and asks Git only once for a small one.
     fn stored(&self, path: &str) -> io::Result<(Vec<u8>, Conversion)> {
-        if let Some(known) = self.changed().get(path) {
+        if let Some(known) = locked(&self.changed).get(path) {
             return Ok(known.clone());
         }
         let stored = (self.show(path)?, self.conversion(path)?);
         if self.can_keep(&stored.0) {
-            self.changed().insert(path.to_owned(), stored.clone());
+            locked(&self.changed).insert(path.to_owned(), stored.clone());
         }
         Ok(stored)
     }
 
     /// Returns the stored content of a file or link. `path` is relative to the root.
     pub(crate) fn show(&self, path: &str) -> io::Result<Vec<u8>> {
-        let git = &mut *self.blobs.lock().unwrap_or_else(PoisonError::into_inner);
         let object = match self.entries.get().and_then(|it| it.get(path)) {
             // For a path, Git would read the directories that lead to it each time.
-            Some(Entry::File(hash)) => git.object(hash)?,
-            _ => git.object(&format!("{}:{path}", self.commit))?,
+            Some(entry) => self.objects.read(&entry.hash)?,
+            None => self.objects.read(&self.object_name(path))?,
         };
         if object.is_blob { Ok(object.content) } else { Err(ErrorKind::IsADirectory.into()) }
     }
-}
 
-/// Whether Git stores `content` under this hexadecimal hash.
-fn has_hash(content: &[u8], hash: &str) -> bool {
-    let header = format!("blob {}\0", content.len());
-    // ring's SHA-1 does not use the instructions that processors have for it.
-    let digest = if hash.len() == 40 {
-        Sha1::new().chain_update(header).chain_update(content).finalize().to_vec()
-    } else {
-        let mut hasher = Context::new(&SHA256);
-        hasher.update(header.as_bytes());
-        hasher.update(content);
-        hasher.finish().as_ref().to_vec()
-    };
-    let bytes =
-        (0..hash.len()).step_by(2).map(|at| u8::from_str_radix(hash.get(at..at + 2)?, 16).ok());
-    bytes.eq(digest.into_iter().map(Some))
+    /// Returns Git's name for a file of the commit or the index.
+    fn object_name(&self, path: &str) -> String {
+        format!("{}:{path}", self.commit().unwrap_or(":0"))
+    }
 }
 
 impl Files for Revision {
@@ -487,7 +543,7 @@ impl Files for Revision {
         // A checkout also has links, and the files that Git ignores.
         let is_there =
             |it: &String| !matches!(self.origin(&directory.join(it)), Ok(Origin::Missing));
-        names.extend(present_names(directory).into_iter().filter(is_there));
+        names.extend(Disk.file_names(directory).into_iter().filter(is_there));
         names.into_iter().collect()
     }
 
@@ -497,15 +553,15 @@ impl Files for Revision {
         let (Some(inside), Ok(entries)) = (inside, self.entries()) else { return Vec::new() };
         let start = if cfg!(windows) { inside.replace('\\', "/") } else { inside.to_owned() };
         let below = entries.range(start.clone()..).take_while(|it| it.0.starts_with(&start));
-        let files =
-            below.filter(|it| matches!(it.1, Entry::File(_))).map(|it| self.root.join(it.0));
+        let files = below.filter(|it| it.1.kind == EntryKind::File).map(|it| self.root.join(it.0));
         files.filter(|it| it.starts_with(&path)).collect()
     }
 
     fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
         match self.origin(path)? {
             Origin::Commit(name) => self.check_out(&name),
-            Origin::Disk(path) => self.today(&path),
+            Origin::Directory(path) => Disk.read(&path),
+            Origin::Disk(path) => self.later.read(&path),
             Origin::Submodule(submodule, path) => submodule.read(&path),
             Origin::Missing => Err(ErrorKind::NotFound.into()),
         }
@@ -514,38 +570,51 @@ impl Files for Revision {
     fn size(&self, path: &Path) -> io::Result<u64> {
         // `.git` is in no commit, but callers look for it to find the root.
         if path == self.root.join(".git") {
-            return Err(ErrorKind::IsADirectory.into());
+            return match self.source {
+                TreeSource::Directory(_) => Disk.size(path),
+                _ => Err(ErrorKind::IsADirectory.into()),
+            };
         }
-        self.read(path).map(|it| it.len() as u64)
+
+        match self.origin(path)? {
+            Origin::Commit(name) => match self.check_out(&name) {
+                Ok(content) => Ok(content.len() as u64),
+                Err(error) => self.excessive_size(&name).ok_or(error),
+            },
+            Origin::Directory(path) => Disk.size(&path),
+            Origin::Disk(path) => self.later.size(&path),
+            Origin::Submodule(submodule, path) => submodule.size(&path),
+            Origin::Missing => Err(ErrorKind::NotFound.into()),
+        }
     }
 
     fn hides_change(&self, path: &Path) -> bool {
         let Ok(Origin::Commit(name)) = self.origin(path) else { return false };
-        !self.is_known_unchanged(&name)
-            && self.conversion(&name).is_ok_and(|it| it.is_filtered)
+        if self.is_known_unchanged(&name) {
+            return false;
+        }
+
+        let is_unknown = self.excessive_size(&name).is_some()
+            || self.conversion(&name).is_ok_and(|it| it.is_filtered);
+        is_unknown
             && (self.staged().changed.contains(&name)
-                || !super::touched::below(&self.root, &name, &[]).is_empty())
+                || !touched::below(&self.root, &name, &[]).is_empty())
     }
 
     fn is_tracked(&self, path: &Path) -> bool {
-        match self.origin(path) {
-            Ok(Origin::Submodule(submodule, path)) => submodule.is_tracked(&path),
-            origin => matches!(origin, Ok(Origin::Commit(_))),
-        }
+        // A copy of a directory has no index. Its secrets must not seem to be newly committed.
+        let is_copy = matches!(self.source, TreeSource::Directory(_));
+        self.has_file(path) && (!is_copy || self.later.is_tracked(path))
     }
 
     /// Whether the commit does not have the content of the file, so that [`Files::read`] has today's.
     fn is_ignored(&self, path: &Path) -> bool {
         match self.origin(path) {
             Ok(Origin::Commit(path)) => self.conversion(&path).is_ok_and(|it| it.is_filtered),
+            Ok(Origin::Directory(_)) => false,
             Ok(Origin::Disk(_)) => true,
             Ok(Origin::Submodule(submodule, path)) => submodule.is_ignored(&path),
-            Ok(Origin::Missing) | Err(_) => {
-                ignores::is_ignored_by(path, &|list| match self.origin(list) {
-                    Ok(Origin::Commit(name)) => self.check_out(&name).ok(),
-                    _ => read_regular(list).ok(),
-                })
-            }
+            Ok(Origin::Missing) | Err(_) => self.has_pattern_for(path),
         }
     }
 }

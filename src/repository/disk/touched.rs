@@ -9,7 +9,7 @@ use crate::repository::disk::git;
 
 /// Returns those of `files` that the index lacks, and the files of the index that were written or removed since they
 /// were added. Paths are relative to `root`. `git status` would tell too, but it can run the filters of the repository.
-pub(crate) fn since_index(root: &Path, files: &[String]) -> Vec<String> {
+pub(super) fn since_index(root: &Path, files: &[String]) -> Vec<String> {
     below(root, ".", files)
 }
 
@@ -17,12 +17,7 @@ pub(crate) fn since_index(root: &Path, files: &[String]) -> Vec<String> {
 pub(super) fn below(root: &Path, path: &str, files: &[String]) -> Vec<String> {
     let args = ["--literal-pathspecs", "ls-files", "--debug", "-z", "--", path];
     let listing = git::answer(root, &args).unwrap_or_default();
-    let (mut rest, mut known) = (listing.as_str(), FxHashMap::default());
-    // Five lines follow each path. The second has its time, and the last its size.
-    while let Some((path, after)) = rest.split_once('\0') {
-        rest = after.splitn(6, '\n').nth(5).unwrap_or_default();
-        known.insert(path, &after[..after.len() - rest.len()]);
-    }
+    let known: FxHashMap<_, _> = git::cached_facts(&listing).collect();
     let is_same = |path: &str, facts: &str| {
         let file = root.join(path).symlink_metadata().ok()?;
         let time = file.modified().ok()?.duration_since(UNIX_EPOCH).ok()?;

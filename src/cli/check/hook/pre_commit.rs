@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use swarm_plan_core::source::SourceId;
 use swarm_plan_core::yaml::{self, Document, Node};
 
+use crate::cli::check::hook::process::Process;
 use crate::deploy;
 use crate::repository::disk::history;
 use crate::repository::disk::{ask_git, regular_files};
@@ -27,12 +28,10 @@ pub(super) enum Batch {
 }
 
 impl Run {
-    /// Reads the command line of pre-commit, which only Linux shows. No variable has its options.
+    /// Reads the command line of pre-commit. No variable has its options.
     pub(super) fn of_parent() -> Option<Self> {
-        let status = std::fs::read_to_string("/proc/self/status").ok()?;
-        let parent = status.lines().find_map(|it| it.strip_prefix("PPid:"))?.trim();
-        let line = std::fs::read_to_string(format!("/proc/{parent}/cmdline")).ok()?;
-        let words: Vec<_> = line.split('\0').collect();
+        let parent = Process::ancestors().next()?;
+        let words: Vec<_> = parent.words.iter().map(String::as_str).collect();
         let is_config = |it: &&str| it.starts_with("-c") || it.starts_with("--con");
         if words.iter().any(|it| is_config(it) && *it != "--config=.pre-commit-config.yaml") {
             None

@@ -1,32 +1,34 @@
 //! Tells from the variables of Git and of pre-commit what a hook has to judge.
 
+mod pre_commit;
+mod process;
+mod push;
+
 use std::collections::BTreeSet;
-use std::env;
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 
 use swarm_plan_core::source::Files;
 
 use crate::cli::check::arguments::Arguments;
-use crate::cli::check::pre_commit::{self, Batch, Run};
+use crate::cli::check::hook::pre_commit::{Batch, Run};
+use crate::cli::check::hook::push::{Push, PushHook, variable};
 use crate::cli::error::Error;
 use crate::deploy::change::prose;
-use crate::deploy::{self, full_path};
-use crate::repository::disk::history::{self, Staged};
-use crate::repository::disk::{Disk, ask_git, has_many_files, stored, touched};
+use crate::deploy::{self, earlier, full_path};
+use crate::repository::disk::revision::TreeSource;
+use crate::repository::disk::{Checkout, Disk, ask_git, has_many_files, history, touched};
 use crate::repository::project::root_of;
 
-fn variable(name: &str) -> Option<String> {
-    env::var(name).ok().filter(|it| !it.is_empty())
+/// What a run of `check` judges. Outside a hook, that is the work tree.
+#[derive(Clone, Debug, Default)]
+pub(in crate::cli) struct Judged {
+    pub checkout: Checkout,
+    push: Option<Push>,
 }
 
 fn is_run_by_pre_commit() -> bool {
     variable("PRE_COMMIT").is_some()
-}
-
-/// Returns the revision at the end of a push, or of the range of `pre-commit run`.
-fn pushed() -> Option<String> {
-    variable("PRE_COMMIT_TO_REF").or_else(|| variable("PRE_COMMIT_LOCAL_BRANCH"))
 }
 
 /// Keeps the names of changed files from being read as options. pre-commit appends them without `--`.
@@ -39,7 +41,7 @@ pub(in crate::cli) fn protect_file_names(words: &mut [OsString]) {
 }
 
 /// During a commit or a push, reads files from Git instead of the work tree. Returns the arguments to use,
-/// or `None` if another run checks these files.
+/// or `None` if another run checks these files, or if a push has no commits.
 ///
 /// # Errors
 ///
@@ -52,48 +54,68 @@ pub(in crate::cli) fn enter(mut args: Arguments) -> Result<Option<Arguments>, Er
     if !root.join(".git").exists() {
         return Ok(Some(args));
     }
+
     let run = (args.changed && is_run_by_pre_commit()).then(Run::of_parent).flatten();
     match run.and_then(|it| it.batch(&root, &args.paths)) {
         Some(Batch::First(all)) => args.paths = all,
         Some(Batch::Later) => return Ok(None),
         None => {}
     }
-    let pushed = if args.changed { pushed() } else { None };
+
     let is_commit = variable("GIT_INDEX_FILE").is_some();
-    // Fixes are for the files that the user edits.
-    if (is_commit || pushed.is_some()) && !args.fix && !args.diff {
-        let commit = pushed.map(|name| {
-            history::commit_of(&root, &name).ok_or_else(|| history::why_unknown(&root, &name))
-        });
-        stored::show(&root, commit.transpose().map_err(Error::usage)?.as_deref())
-            .map_err(|it| Error::usage(format!("cannot read the files of the commit: {it}")))?;
+    let mut push = if args.changed { Push::of_pre_commit() } else { None };
+    if push.is_none()
+        && !is_commit
+        && let Some(hook) = PushHook::detect()
+    {
+        let Some(pushed) = hook.read(&root) else { return Ok(None) };
+        push = Some(pushed);
+        // With `"$@"`, these are the name and the address of the remote.
+        if args.changed && matches!(&args.paths[..], [remote, _] if !remote.is_file()) {
+            args.paths.clear();
+        }
     }
-    let has_change = is_commit || variable("PRE_COMMIT_FROM_REF").is_some();
-    if args.changed && args.new == Some(None) && is_run_by_pre_commit() && !has_change {
+
+    // Fixes are for the files that the user edits.
+    if (is_commit || push.is_some()) && !args.fix && !args.diff {
+        args.judged.checkout = stored_tree(&root, push.as_ref())?;
+    }
+    let has_change = is_commit || push.as_ref().is_some_and(|it| it.old_tip.is_some());
+    args.judged.push = push;
+    if has_change || !args.changed {
+        return Ok(Some(args));
+    }
+
+    if args.new == Some(None) && is_run_by_pre_commit() {
         // Only `--all-files` and `--files` pass a file that is not staged.
-        let staged = changed_since(&root, "HEAD");
+        let staged = args.judged.changed_since(&root, "HEAD");
         if run == Some(Run::AllFiles)
             || args.paths.iter().any(|it| !staged.contains(&full_path(it)))
         {
             args.new = None;
         }
     }
-    if args.changed
-        && !has_change
-        && let Some(documents) = only_prose(&args, &root)
-    {
+    if let Some(documents) = only_prose(&args, &root) {
         args.paths = documents;
-        stored::list_from_index(&root);
+        args.judged.checkout = Checkout::without_untracked(&root);
     }
     Ok(Some(args))
+}
+
+/// Opens the last commit of a push, or else the index.
+fn stored_tree(root: &Path, push: Option<&Push>) -> Result<Checkout, Error> {
+    let source = push.map_or(TreeSource::Index, |it| TreeSource::Commit(it.tip.clone()));
+    let tree = earlier::revision(&Checkout::WorkTree, root, &source)?
+        .into_shown()
+        .map_err(|it| Error::usage(format!("cannot read the files of the commit: {it}")))?;
+    Ok(Checkout::Hook(tree))
 }
 
 /// Returns the changed paths of a large work tree, if only the prose of documents differs from the last commit.
 fn only_prose(args: &Arguments, root: &Path) -> Option<Vec<PathBuf>> {
     /// Each document costs a run of Git.
     const MAX_DOCUMENTS: usize = 10;
-    if matches!(args.new, Some(Some(_))) || stored::tree_of(root).is_some() || !has_many_files(root)
-    {
+    if matches!(args.new, Some(Some(_))) || args.judged.push.is_some() || !has_many_files(root) {
         return None;
     }
     let paths: Vec<_> = if has_names(args, root) {
@@ -116,8 +138,10 @@ fn has_names(args: &Arguments, root: &Path) -> bool {
     !args.paths.is_empty() || is_run_by_pre_commit() && pre_commit::passes_file_names(root)
 }
 
-fn changed_since(root: &Path, commit: &str) -> BTreeSet<PathBuf> {
-    Staged::since(root, commit).changed.iter().map(|it| root.join(it)).collect()
+impl Judged {
+    fn changed_since(&self, root: &Path, commit: &str) -> BTreeSet<PathBuf> {
+        self.checkout.since(root, commit).changed.iter().map(|it| root.join(it)).collect()
+    }
 }
 
 /// Returns the commits that the change starts from.
@@ -126,34 +150,18 @@ fn changed_since(root: &Path, commit: &str) -> BTreeSet<PathBuf> {
 ///
 /// If a revision is unknown, or shares no commit with the change.
 pub(super) fn bases(args: &Arguments, root: &Path) -> Result<Vec<String>, Error> {
-    let name = match (args.new.clone().flatten(), variable("PRE_COMMIT_FROM_REF")) {
-        (Some(name), _) => name,
-        (None, Some(old_tip)) if args.changed => match bases_of_push(root, &old_tip) {
-            Some(bases) => return Ok(bases),
-            None => old_tip,
-        },
-        _ if root.join(".git").exists() => return Ok(history::parents(root)),
-        _ => return Ok(Vec::new()),
+    if let Some(Some(name)) = &args.new {
+        return history::merge_bases(root, name).map_err(Error::usage);
+    }
+    let Some(push) = &args.judged.push else {
+        return Ok(if root.join(".git").exists() { history::parents(root) } else { Vec::new() });
     };
-    history::merge_bases(root, &name).map_err(Error::usage)
-}
 
-/// Returns the last commits of a push that the remote has: in the old tip of the branch, or in its default branch,
-/// whose findings a merge or a rebase only takes over.
-fn bases_of_push(root: &Path, old_tip: &str) -> Option<Vec<String>> {
-    let tip = history::commit_of(root, pushed().as_deref().unwrap_or("HEAD"))?;
-    let old_tip = history::commit_of(root, old_tip)?;
-    let remote = variable("PRE_COMMIT_REMOTE_NAME");
-    let default = ["HEAD", "main", "master", "trunk"].iter().find_map(|branch| {
-        let remote = remote.as_deref().unwrap_or("origin");
-        history::commit_of(root, &format!("refs/remotes/{remote}/{branch}"))
-    });
-    let has = |branch: &str, commit: &String| {
-        history::shared_commits(root, &[branch, commit]).is_some_and(|it| it.contains(commit))
-    };
-    // A range of the default branch itself is meant as it is.
-    let default = default.filter(|it| !has(it, if remote.is_some() { &tip } else { &old_tip }));
-    history::shared_commits(root, &[&tip, &old_tip, default.as_ref().unwrap_or(&old_tip)])
+    match (push.bases(root), &push.old_tip) {
+        (Some(bases), _) => Ok(bases),
+        (None, Some(old_tip)) => history::merge_bases(root, old_tip).map_err(Error::usage),
+        (None, None) => Ok(Vec::new()),
+    }
 }
 
 /// Returns the absolute paths that count as changed, or `None` if the work tree has to be compared with the `bases`.
@@ -163,8 +171,8 @@ pub(super) fn given(args: &Arguments, root: &Path, bases: &[String]) -> Option<B
     }
     let mut named: BTreeSet<_> = args.paths.iter().map(|it| in_repository(it, root)).collect();
     let has_names = has_names(args, root);
-    let changed = match (stored::tree_of(root), bases.first()) {
-        (Some(_), Some(base)) => changed_since(root, base),
+    let changed = match (args.judged.checkout.tree_of(root), bases.first()) {
+        (Some(_), Some(base)) => args.judged.changed_since(root, base),
         _ => BTreeSet::new(),
     };
     if changed.is_empty() {
@@ -174,7 +182,7 @@ pub(super) fn given(args: &Arguments, root: &Path, bases: &[String]) -> Option<B
         return Some(changed);
     }
     // After a rebase, pre-commit also passes what the default branch has changed.
-    if pushed().is_some() {
+    if args.judged.push.is_some() {
         named.retain(|it| changed.contains(it));
     }
     Some(named)

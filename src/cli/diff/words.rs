@@ -1,0 +1,229 @@
+//! Tells what the arguments of `diff` name. Each side can be a file, a directory or a revision.
+
+use std::path::{Path, PathBuf};
+
+use swarm_plan_core::cluster::snapshot::Snapshot;
+use swarm_plan_core::value::shell;
+
+use crate::cli::args::Global;
+use crate::cli::choose;
+use crate::cli::diff::arguments::Arguments;
+use crate::cli::error::Error;
+use crate::cli::project::Projects;
+use crate::deploy::{self, earlier, full_path};
+use crate::repository::disk::revision::TreeSource;
+use crate::repository::disk::{Checkout, Disk, Overlay, history};
+use crate::repository::project::{is_repository, root_of};
+
+/// What one argument names. Paths are as the user typed them.
+enum Word {
+    /// A revision or a range.
+    Revision(String),
+    Directory(PathBuf),
+    File(PathBuf),
+    /// A stack, or nothing.
+    Name(PathBuf),
+}
+
+/// A side that is named by its path, and compared as a whole.
+#[derive(Debug)]
+pub(in crate::cli) enum PathSide {
+    OldFile(PathBuf),
+    /// `name` is its path as the user typed it.
+    OldDirectory {
+        name: String,
+        overlay: Overlay,
+    },
+    /// A stack file outside Git that follows the revision of `--git`.
+    NewFile(PathBuf),
+}
+
+/// Takes the sides out of the arguments, so that only words remain that choose stacks. Returns the repositories as the
+/// new side has them.
+///
+/// # Errors
+///
+/// If an argument names nothing, or if `--changed` has no revision.
+pub(super) fn resolve<'a>(args: &mut Arguments, global: &'a Global) -> Result<Projects<'a>, Error> {
+    let mut projects = Projects::new(global)?;
+    let root = root_of(&projects.here, &Disk);
+
+    let has_old = args.git.is_some() || args.snapshot.is_some() || args.live.live;
+    // After `-c`, a single word is the name of the stack.
+    let may_name_sides = args.stack.files.is_empty() || args.sides.len() == 2;
+    let mut new_tree = None;
+    if !has_old && may_name_sides {
+        new_tree = take_sides(args, &root, &mut projects)?;
+    }
+    if (args.changed || args.new) && !args.has_old_tree() {
+        let option = if args.changed { "--changed" } else { "--new" };
+        return Err(Error::usage(format!("`{option}` needs `--git REVISION`")));
+    }
+
+    match new_tree.or_else(|| end_of_range(&root, args.git.as_ref()?)) {
+        Some(source) => open(&root, &source, args, global),
+        None => Ok(projects),
+    }
+}
+
+/// Returns the repositories with another tree instead of the work tree at `root`. The files that options name stay
+/// readable. Fails if the tree cannot be read.
+pub(super) fn open<'a>(
+    root: &Path,
+    source: &TreeSource,
+    args: &Arguments,
+    global: &'a Global,
+) -> Result<Projects<'a>, Error> {
+    let named = global.settings.iter().chain(&args.stack.nodes).chain(&args.stack.env_files);
+    let tree = earlier::revision(&Checkout::WorkTree, root, source)?
+        .with_unversioned(named.map(|it| full_path(it)).collect())
+        .into_shown()
+        .map_err(|it| Error::usage(it.to_string()))?;
+    Projects::of(Checkout::Side(tree), global)
+}
+
+/// Moves the old side to its field of the arguments. Returns the new side, unless that is on the disk where it belongs.
+fn take_sides(
+    args: &mut Arguments,
+    root: &Path,
+    projects: &mut Projects,
+) -> Result<Option<TreeSource>, Error> {
+    let typed = std::mem::take(&mut args.sides);
+    let words =
+        typed.iter().map(|it| Word::read(it, root, projects)).collect::<Result<Vec<_>, _>>()?;
+    let here = projects.here.clone();
+
+    match &words[..] {
+        [Word::Revision(old)] => args.git = Some(old.clone()),
+        [Word::Revision(old), Word::Revision(new)] => {
+            if old.contains("..") || new.contains("..") {
+                return Err(Error::usage(
+                    "a range already has 2 sides; pass 2 revisions, or 1 range",
+                ));
+            }
+            args.git = Some(old.clone());
+            return Ok(Some(TreeSource::Commit(new.clone())));
+        }
+
+        // A path outside Git has no revisions, so it is the other side.
+        [Word::Revision(old), Word::Directory(new)] if is_outside_git(new) => {
+            args.git = Some(old.clone());
+            return Ok(Some(TreeSource::Directory(Overlay::new(&full_path(new), &here))));
+        }
+        [Word::Revision(old), Word::File(new)] if is_outside_git(new) => {
+            args.git = Some(old.clone());
+            args.path_side = Some(PathSide::NewFile(new.clone()));
+        }
+        [Word::Directory(old), Word::Revision(new)] if is_outside_git(old) => {
+            args.path_side = Some(old_directory(old, &here));
+            return Ok(Some(TreeSource::Commit(new.clone())));
+        }
+        [Word::File(old), Word::Revision(new)] if is_outside_git(old) => {
+            args.path_side = Some(PathSide::OldFile(old.clone()));
+            return Ok(Some(TreeSource::Commit(new.clone())));
+        }
+
+        [Word::Name(name)]
+        | [Word::Revision(_), Word::Name(name)]
+        | [Word::Name(name), Word::Revision(_)]
+            if choose::named(name, projects)?.is_empty()
+                && history::commit_of(root, "HEAD").is_some() =>
+        {
+            return Err(unknown_name(&name.to_string_lossy(), root));
+        }
+        [Word::Revision(old), Word::Directory(stack) | Word::File(stack) | Word::Name(stack)]
+        | [Word::Directory(stack) | Word::File(stack) | Word::Name(stack), Word::Revision(old)] => {
+            args.git = Some(old.clone());
+            args.sides.push(stack.clone());
+        }
+
+        [Word::Directory(old), Word::Directory(new)] => {
+            projects.here = full_path(new);
+            args.path_side = Some(old_directory(old, &projects.here));
+        }
+        [Word::Directory(old), Word::File(new) | Word::Name(new)] => {
+            let directory = full_path(&deploy::directory_of(Some(new))?);
+            args.path_side = Some(old_directory(old, &directory));
+            args.sides.push(new.clone());
+        }
+        _ => args.sides = typed,
+    }
+    Ok(None)
+}
+
+fn old_directory(old: &Path, new: &Path) -> PathSide {
+    PathSide::OldDirectory {
+        name: old.display().to_string(),
+        overlay: Overlay::new(&full_path(old), new),
+    }
+}
+
+fn is_outside_git(path: &Path) -> bool {
+    !is_repository(&root_of(&full_path(path), &Disk), &Disk)
+}
+
+/// Returns the commit at the end of a range. The work tree stands for the commit that is checked out.
+fn end_of_range(root: &Path, range: &str) -> Option<TreeSource> {
+    let [_, end] = history::split_range(range);
+    if end == "HEAD" {
+        return None;
+    }
+    let commit = history::commit_of(root, end)?;
+    (history::commit_of(root, "HEAD").as_ref() != Some(&commit))
+        .then_some(TreeSource::Commit(commit))
+}
+
+fn unknown_name(name: &str, root: &Path) -> Error {
+    let help = match history::similar_branch(root, name) {
+        Some(branch) => format!("did you mean `{branch}`?"),
+        None => "pass the files of a stack with `-c FILE`".to_owned(),
+    };
+    Error::usage(format!("no stack `{name}` found, and Git has no such revision; {help}"))
+}
+
+impl Word {
+    /// Prefers a path or a stack to a revision of the same name. Fails for a snapshot, and for `REVISION:FILE`.
+    fn read(word: &Path, root: &Path, projects: &mut Projects) -> Result<Self, Error> {
+        let name = word.to_string_lossy();
+        if word.is_dir() {
+            return Ok(Self::Directory(word.to_owned()));
+        }
+        if is_snapshot(word) {
+            let word = shell::word(&name);
+            return Err(Error::usage(format!(
+                "{name} is a snapshot; compare with it by `--snapshot {word}`"
+            )));
+        }
+        if word.exists() || deploy::is_stdin(word) {
+            return Ok(Self::File(word.to_owned()));
+        }
+
+        let is_known = |it: &str| history::commit_of(root, it).is_some();
+        if let Some((revision, _)) = name.split_once(':')
+            && is_known(revision)
+        {
+            let revision = shell::word(revision);
+            return Err(Error::usage(format!(
+                "there is no file `{name}`; name only the revision, as in `swarm-plan diff {revision}`"
+            )));
+        }
+
+        let is_revision = name.starts_with("HEAD")
+            || name.contains("..") && !name.contains("../")
+            || is_known(&name)
+            || is_known(&format!("refs/remotes/origin/{name}"));
+        if is_revision && choose::named(word, projects)?.is_empty() {
+            Ok(Self::Revision(name.into_owned()))
+        } else if choose::is_file(word) {
+            Ok(Self::File(word.to_owned()))
+        } else {
+            Ok(Self::Name(word.to_owned()))
+        }
+    }
+}
+
+fn is_snapshot(path: &Path) -> bool {
+    path.extension().is_some_and(|it| it == "json")
+        && path.is_file()
+        && deploy::read_text(path).is_ok_and(|it| Snapshot::read(&it).is_ok())
+}
