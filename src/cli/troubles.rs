@@ -10,7 +10,7 @@ use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 
 use crate::deployers::command::{Command, SwarmSelection};
 use crate::output::{masked_task_error, missing_tasks};
-use crate::rules::advice::{Action, Workload};
+use crate::rules::advice::{Action, Workload, try_again};
 
 /// Returns the name of each such service, and what is wrong with it.
 pub(super) fn troubles(swarm: &SwarmSelection, running: &Running) -> Vec<(String, String)> {
@@ -53,7 +53,8 @@ pub(super) fn missing(
 ) -> String {
     let error = shortfall.error.as_deref().map(masked_task_error);
     let text = missing_tasks(shortfall.running, shortfall.desired, error.as_deref());
-    if !shortfall.has_ended {
+    if shortfall.is_given_up { return format!("{text}; {}", try_again(swarm, &service.spec)); }
+if !shortfall.has_ended {
         return text;
     }
     Action::Restart(Workload::of_spec(&service.spec)).advise(format!(

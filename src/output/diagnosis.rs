@@ -13,6 +13,7 @@ use crate::output::plan::{NodeRefusal, Page, time};
 use crate::output::text::{column, listed};
 use crate::output::watch::without_secrets;
 use crate::output::watch_release::Release;
+use crate::output::watch_undo::SwarmState;
 use crate::rules::advice::{Action, Workload};
 
 /// An error with more characters than this is printed in full only once.
@@ -34,6 +35,7 @@ pub(crate) struct Evidence {
     /// Why the nodes refuse the pending tasks, by service.
     pub(crate) refusals: BTreeMap<String, Vec<NodeRefusal>>,
     pub(crate) release: Release,
+pub(crate) state: SwarmState,
     pub(crate) logs: Vec<TaskLog>,
     /// The options with which another command finds the stack files, and their values.
     pub(crate) file_options: Vec<String>,

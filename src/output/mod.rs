@@ -43,6 +43,7 @@ pub(crate) mod views;
 mod watch;
 mod watch_note;
 mod watch_release;
+mod watch_undo;
 mod xml;
 
 use std::borrow::Cow;
@@ -89,6 +90,7 @@ pub(crate) use watch::without_secrets as masked_task_error;
 pub use watch::{WatchEnd, WatchView};
 pub(crate) use watch_note::WatchNote;
 pub(crate) use watch_release::Release;
+pub(crate) use watch_undo::SwarmState;
 
 /// Returns a path with `/` as separator, relative to `folder` if it is inside that directory.
 pub(crate) fn from_folder<'a>(folder: &Path, name: &'a str) -> Cow<'a, str> {

@@ -1,6 +1,6 @@
 //! Describes the notes on a service's update, and services that are missing tasks.
 
-use swarm_plan_core::plan::diff::ServiceNote;
+use swarm_plan_core::plan::diff::{Retry, RetryKind, ServiceNote};
 use swarm_plan_core::plural::count;
 
 use crate::output::text::few;
@@ -30,9 +30,10 @@ pub(super) fn sentence(note: &ServiceNote) -> Option<String> {
         ServiceNote::RolledBack => {
             "Its last update was rolled back. Check that this is not the same version.".to_owned()
         }
-        ServiceNote::SameVersionRolledBack { error } => {
-            format!("Swarm rolled this version back before: {error}")
-        }
+        ServiceNote::Retry(Retry { error, kind }) => {
+let error = if error.is_empty() { "its task exited with 0" } else { error };
+match kind { RetryKind::RolledBack => format!("Swarm rolled this version back before: {error}"), _ => format!("This version has failed: {error}"), }
+}
         ServiceNote::RollbackLost { keys } => format!(
             "After this deploy, `docker service rollback` cannot restore the previous {}.",
             few(keys)

@@ -5,6 +5,8 @@ use std::thread::sleep;
 use std::time::{Duration, Instant};
 
 use serde_json::Value;
+use swarm_plan_core::cluster::running::Running;
+use swarm_plan_core::cluster::snapshot::{SCHEMA, Snapshot};
 use swarm_plan_core::plan::moved::{MovedTask, moved_tasks};
 use swarm_plan_core::watch::{
     Answers, Context, Details, Log, LogSecrets, Progress, Service, State, Task, Watch,
@@ -12,10 +14,11 @@ use swarm_plan_core::watch::{
 };
 
 use crate::cli::error::Error;
+use crate::cli::live;
 use crate::cli::terminal::Terminal;
 use crate::cli::watch::show::ProgressPrinter;
 use crate::cli::watch::versions::Versions;
-use crate::output::{Evidence, TaskLog, WatchEnd, has_log};
+use crate::output::{Evidence, SwarmState, TaskLog, WatchEnd, has_log};
 use crate::remote::engine::{List, Session, Target};
 
 /// The time between two polls.
@@ -118,8 +121,8 @@ pub(super) struct Manager<'a> {
     nodes_read_at: Option<Instant>,
     /// All specs that each followed service had, by its name. Its log must not show their secrets.
     specs: BTreeMap<String, Vec<Value>>,
-    /// The tasks of the latest response.
-    tasks: Vec<Value>,
+    /// The nodes, the followed services and their tasks, from the latest responses.
+nodes: Vec<Value>, services: Vec<Value>, tasks: Vec<Value>,
 }
 
 impl<'a> Manager<'a> {
@@ -132,7 +135,7 @@ impl<'a> Manager<'a> {
             node_names: BTreeMap::new(),
             nodes_read_at: None,
             specs: BTreeMap::new(),
-            tasks: Vec::new(),
+            nodes: Vec::new(), services: Vec::new(), tasks: Vec::new(),
         })
     }
 
@@ -146,16 +149,35 @@ impl<'a> Manager<'a> {
         Ok(Versions::read(&self.session.need(List::Services)?))
     }
 
-    /// Finds the tasks that the last update of these services has moved away from their local volumes.
-    /// A manager that does not answer shows none.
-    pub(super) fn moved_data(&mut self, services: &[Service]) -> Vec<MovedTask> {
-        let ids: Vec<String> = services.iter().map(|it| it.id.clone()).collect();
-        self.session.set_deadline(Instant::now().checked_add(SILENCE_NOTICE));
-        let services = self.session.need(List::ServicesOf(&ids)).unwrap_or_default();
-        let tasks = self.session.need(List::TasksOf(&ids)).unwrap_or_default();
-        let tasks: Vec<Task> = tasks.iter().filter_map(Task::read).collect();
-        services.iter().flat_map(|service| moved_tasks(service, &tasks)).collect()
-    }
+    /// Returns the followed services as they were at the latest response. `with_objects` also asks for the configs,
+/// secrets and networks, which are unknown if the manager does not answer.
+pub(super) fn last_state(&mut self, with_objects: bool) -> SwarmState {
+let mut snapshot = Snapshot { schema: SCHEMA.to_owned(), nodes: Some(self.nodes.clone()), ..Snapshot::default() };
+let cluster = live::cluster(&snapshot).unwrap_or_default();
+
+snapshot.services = Some(self.services.clone());
+snapshot.tasks = Some(self.tasks.clone());
+snapshot.reduce_tasks(self.session.now());
+if with_objects {
+self.session.set_deadline(Instant::now().checked_add(LAST_POLL));
+snapshot.configs = self.session.ask(List::Configs).ok().flatten();
+snapshot.secrets = self.session.ask(List::Secrets).ok().flatten();
+snapshot.networks = self.session.ask(List::Networks).ok().flatten();
+}
+
+SwarmState { running: Running::of_snapshot(&snapshot), cluster }
+}
+
+/// Finds the tasks that the last update of the followed services has moved away from their local volumes.
+pub(super) fn moved_data(&self, state: &SwarmState) -> Vec<MovedTask> {
+let tasks: Vec<Task> = self.tasks.iter().filter_map(Task::read).collect();
+let moved = |value: &Value| {
+let service = state.running.services.get(&text(value, "/Spec/Name")?)?;
+let started = text(value, "/UpdateStatus/StartedAt")?;
+Some(moved_tasks(service, &started, &tasks, &state.cluster))
+};
+self.services.iter().filter_map(moved).flatten().collect()
+}
 
     /// Reads the services with these ids, and their tasks.
     fn poll(&mut self, ids: &[String]) -> Result<Answers, Error> {
@@ -180,7 +202,9 @@ impl<'a> Manager<'a> {
             known.push(spec.clone());
         }
         self.context.set_tasks(&tasks);
-        self.tasks = tasks;
+        self.context.set_time(self.session.now());
+self.services = values;
+self.tasks = tasks;
         Ok(Answers {
             services,
             tasks: self.tasks.iter().filter_map(Task::read).collect(),
@@ -226,6 +250,7 @@ impl<'a> Manager<'a> {
         let name = |it: &Value| Some((text(it, "/ID")?, text(it, "/Description/Hostname")?));
         self.node_names = nodes.iter().filter_map(name).collect();
         self.context.set_nodes(&nodes);
+self.nodes = nodes;
         self.nodes_read_at = Some(Instant::now());
         Ok(())
     }

@@ -1,12 +1,14 @@
-//! Finds the tasks that a finished update has moved away from their local volumes.
+//! Tells whether a task leaves the node that has its local volume, or returns to it.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use serde_json::Value;
 
-use crate::cluster::TaskState;
+
+use crate::cluster::running::RunningService;
+use crate::cluster::running::shortfall::{constraints, takes_global_task};
+use crate::cluster::{Cluster, TaskState};
 use crate::plan::local_volumes;
-use crate::swarm::spec::{Mount, ServiceSpec};
+use crate::swarm::spec::ServiceSpec;
 use crate::value::constraint::{self, Key, Operator};
 use crate::watch::Task;
 
@@ -21,52 +23,49 @@ pub struct MovedTask {
     pub to: String,
 }
 
-/// Returns the moved tasks of an item of `GET /services`. `tasks` includes the ended ones.
-pub fn moved_tasks(service: &Value, tasks: &[Task]) -> Vec<MovedTask> {
-    let text = |path: &str| service.pointer(path).and_then(Value::as_str);
-    let (Some(id), Some(name), Some(started)) =
-        (text("/ID"), text("/Spec/Name"), text("/UpdateStatus/StartedAt"))
-    else {
-        return Vec::new();
-    };
-    let Some(volume) = kept_volume(service) else { return Vec::new() };
-    // A task of a global service has no slot, and cannot change its node.
-    let own = tasks.iter().filter(|it| it.service == id && it.slot > 0 && !it.node.is_empty());
-    let (mut old, new): (Vec<&Task>, Vec<&Task>) =
-        own.partition(|it| it.created.as_str() < started);
-    old.sort_by_key(|it| &it.created);
-    let ran = old.into_iter().filter(|it| it.state != TaskState::Rejected);
-    let homes: BTreeMap<u64, &String> = ran.clone().map(|it| (it.slot, &it.node)).collect();
-    // A constraint that names a node on which the service ran before brings it back to its data.
-    let is_return = |task: &Task| names_node(service) && ran.clone().any(|it| it.node == task.node);
-    let running = new.into_iter().filter(|it| it.state == TaskState::Running && !is_return(it));
-    let strays = running.filter(|task| homes.values().all(|it| **it != task.node));
-    let moved = |task: &Task| {
-        let (from, to) = ((*homes.get(&task.slot)?).clone(), task.node.clone());
-        Some(MovedTask { service: name.to_owned(), volume: volume.clone(), from, to })
-    };
-    strays.filter_map(moved).collect()
+/// Returns the tasks that an update has moved, given the timestamp at which it `started`. `tasks` includes the ended ones.
+pub fn moved_tasks(service: &RunningService, started: &str, tasks: &[Task], cluster: &Cluster) -> Vec<MovedTask> {
+let Some(volume) = kept_volume(service) else { return Vec::new() };
+
+// A task of a global service has no slot, and cannot change its node.
+let own = tasks.iter().filter(|it| it.service == service.id && it.slot > 0 && !it.node.is_empty());
+let (mut old, new): (Vec<&Task>, Vec<&Task>) = own.partition(|it| it.created.as_str() < started);
+old.retain(|it| it.state != TaskState::Rejected);
+old.sort_by_key(|it| &it.created);
+let homes: BTreeMap<u64, &String> = old.iter().map(|it| (it.slot, &it.node)).collect();
+
+let mut moved = Vec::new();
+for task in new.into_iter().filter(|it| it.state == TaskState::Running) {
+let Some(&home) = homes.get(&task.slot) else { continue };
+let has_data = homes.values().any(|it| **it == task.node) || is_return(service, &service.spec, &task.node, cluster);
+if !has_data {
+moved.push(MovedTask { service: service.spec.name.clone(), volume: volume.to_owned(), from: home.clone(), to: task.node.clone() });
+}
+}
+moved
 }
 
-/// Whether a constraint of the service allows only one node.
-fn names_node(service: &Value) -> bool {
-    let all = service.pointer("/Spec/TaskTemplate/Placement/Constraints").and_then(Value::as_array);
-    let mut all = all.into_iter().flatten().filter_map(|it| constraint::read(it.as_str()?).ok());
-    all.any(|it| it.operator == Operator::Equal && matches!(it.key, Key::Hostname | Key::Id))
+/// Whether `spec` brings a service back to its data: it allows only the node with this id, which the service has left.
+pub fn is_return(service: &RunningService, spec: &ServiceSpec, node: &str, cluster: &Cluster) -> bool {
+let is_only_node = if cluster.nodes.is_empty() { names_node(spec) } else { allowed_nodes(spec, cluster) == BTreeSet::from([node]) };
+is_only_node && service.versions().has_left(node)
+}
+
+/// Returns the ids of the available nodes that meet the constraints of a spec.
+pub fn allowed_nodes<'a>(spec: &ServiceSpec, cluster: &'a Cluster) -> BTreeSet<&'a str> {
+let nodes = cluster.nodes.iter().filter(|it| takes_global_task(it, constraints(spec)));
+nodes.map(|it| it.value.id.value.as_str()).collect()
+}
+
+/// Whether a constraint allows only one node, whatever the nodes are.
+pub(crate) fn names_node(spec: &ServiceSpec) -> bool {
+let mut all = constraints(spec).iter().filter_map(|it| constraint::read(it).ok());
+all.any(|it| it.operator == Operator::Equal && matches!(it.key, Key::Hostname | Key::Id))
 }
 
 /// Returns a local volume that the service has, and had before its last update.
-fn kept_volume(service: &Value) -> Option<String> {
-    let volumes = |version: &str| {
-        let mounts = service.get(version)?.pointer("/TaskTemplate/ContainerSpec/Mounts")?;
-        let mut spec = ServiceSpec::default();
-        spec.task_template.container_spec.mounts =
-            serde_json::from_value::<Vec<Mount>>(mounts.clone()).ok()?;
-        Some(local_volumes(&spec).map(|it| it.source.clone()).collect::<Vec<_>>())
-    };
-    let before = volumes("PreviousSpec");
-    let is_kept = |it: &String| {
-        before.as_ref().map_or(service.get("PreviousSpec").is_none(), |all| all.contains(it))
-    };
-    volumes("Spec")?.into_iter().find(is_kept)
+fn kept_volume(service: &RunningService) -> Option<&str> {
+let previous = service.previous.as_ref().unwrap_or(&service.spec);
+let mut volumes = local_volumes(&service.spec).map(|it| it.source.as_str());
+volumes.find(|name| local_volumes(previous).any(|it| it.source == *name))
 }

@@ -3,13 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::cluster::TaskState;
+use crate::cluster::running::crashes;
 use crate::watch::{Answers, Cause, Context, History, Kind, Restart, Service, Slot, Task};
 
-/// The error of a task that Swarm takes off its node before it runs. Another task follows.
-const REASSIGNED: &str = "assigned node no longer meets constraints";
 
-/// The error of a task that stopped normally but could not leave its network.
-const NETWORK_CLEANUP: &str = "error while removing network";
 
 /// Returns the slot of a task. Swarm counts restart attempts for each slot.
 pub(super) fn slot(service: &Service, task: &Task) -> Slot {
@@ -29,12 +26,8 @@ pub(super) fn name(service: &Service, task: &Task) -> String {
 
 /// Whether a task ended although it should have kept running or completed.
 pub(super) fn is_failure(service: &Service, task: &Task) -> bool {
-    let is_harmless = task.error.contains(REASSIGNED) || task.error.contains(NETWORK_CLEANUP);
-    match task.state {
-        TaskState::Failed | TaskState::Rejected => !is_harmless,
-        TaskState::Complete => !service.is_job() && matches!(service.restart, Restart::Always(_)),
-        _ => false,
-    }
+    let must_keep_running = !service.is_job() && matches!(service.restart, Restart::Always(_));
+crashes::is_failure(task.state, &task.error, must_keep_running)
 }
 
 /// Whether a node could not pull the image.

@@ -169,7 +169,7 @@ struct Task {
     desired_state: Option<String>,
     #[schemars(transform = may_be_absent)]
     job_iteration: Option<Object>,
-    /// Only for a pending task.
+    /// Only if a task of its service does not run.
     created_at: Option<String>,
     /// The specification of the task, if its service has a different one now.
     spec: Option<Object>,
@@ -181,6 +181,8 @@ struct TaskStatus {
     state: Option<String>,
     message: Option<String>,
     err: Option<String>,
+/// Not a field of Docker: the tasks before this one have crashed, and it has not outlived them.
+between_crashes: Option<bool>,
 }
 
 #[derive(JsonSchema)]

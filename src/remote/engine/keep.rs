@@ -19,6 +19,7 @@ use Keep::{All, Of};
 pub(super) static INFO: Keep = Of(&[
     ("Name", All),
     ("ServerVersion", All),
+("SystemTime", All),
     (
         "Swarm",
         Of(&[
@@ -85,30 +86,20 @@ pub(super) static TASK: Keep = Of(&[
     ("NodeID", All),
     ("Slot", All),
     ("CreatedAt", All),
-    ("Status", Of(&[("State", All), ("Message", All), ("Err", All)])),
+    ("Status", Of(&[("Timestamp", All), ("State", All), ("Message", All), ("Err", All)])),
     ("DesiredState", All),
     ("JobIteration", All),
 ]);
 
-/// A task with its image, its log driver, its exit status, and the IDs of the objects that it uses.
+/// A task with its exit status, and the IDs of the networks that it is attached to.
 pub(super) static TASK_IN_FULL: Keep = Of(&[
     ("ID", All),
     ("ServiceID", All),
     ("NodeID", All),
     ("Slot", All),
     ("CreatedAt", All),
-    (
-        "Spec",
-        Of(&[
-            (
-                "ContainerSpec",
-                Of(&[("Image", All), ("Configs", All), ("Secrets", All), ("Privileges", All)]),
-            ),
-            ("Networks", All),
-            ("LogDriver", Of(&[("Name", All), ("Options", Of(&[("cache-disabled", All)]))])),
-        ]),
-    ),
-    ("NetworksAttachments", Of(&[("Network", Of(&[("ID", All)]))])),
+    ("Spec", All),
+("NetworksAttachments", Of(&[("Network", Of(&[("ID", All)]))])),
     (
         "Status",
         Of(&[

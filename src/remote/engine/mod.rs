@@ -13,6 +13,7 @@ mod headers;
 mod http;
 mod keep;
 mod logs;
+mod manager_time;
 mod session;
 mod target;
 
@@ -32,6 +33,7 @@ use swarm_plan_core::cluster::snapshot::{SCHEMA, Snapshot};
 use crate::remote::engine::answer::{Answer, Refused};
 use crate::remote::engine::http::Http;
 use crate::remote::engine::keep::{CONFIG, INFO, Keep, NETWORK, NODE, SECRET, SERVICE, TASK};
+use crate::remote::engine::manager_time::ManagerTime;
 
 /// The total time limit for reading a swarm, or for one request of a [`Session`].
 pub const TIME: Duration = Duration::from_secs(10);
@@ -84,7 +86,9 @@ pub fn read(target: &Target) -> Result<Found, Error> {
     let mut http = Http::new(target, clock);
     let version = negotiate(&mut http)?;
     let mut engine = Engine { http, version, unknown: Vec::new() };
-    let info = engine.info()?;
+    let mut info = engine.info()?;
+let time = ManagerTime::take_from(&mut info);
+
     let mut snapshot = Snapshot {
         schema: SCHEMA.to_owned(),
         source: target.to_string(),
@@ -97,8 +101,8 @@ pub fn read(target: &Target) -> Result<Found, Error> {
         secrets: engine.list("secrets", &SECRET)?,
         ..Snapshot::default()
     };
-    snapshot.keep_old_task_specs();
-    snapshot.keep_times_of_pending();
+    
+snapshot.reduce_tasks(time.now());
     engine.other_networks(&mut snapshot)?;
     snapshot.sort();
     Ok(Found { snapshot, unknown: engine.unknown })

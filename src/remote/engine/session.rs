@@ -12,6 +12,7 @@ use crate::remote::engine::keep::{
     CONFIG, FOLLOWED_SERVICE, Keep, NETWORK, NODE, SECRET, SERVICE, TASK_IN_FULL,
 };
 use crate::remote::engine::logs::{self, LogError};
+use crate::remote::engine::manager_time::ManagerTime;
 use crate::remote::engine::{Clock, Engine, Target, negotiate};
 
 /// A connection to a manager. Nothing but `GET` is sent.
@@ -19,6 +20,7 @@ pub struct Session<'a> {
     engine: Engine<'a>,
     /// No request continues after this time.
     deadline: Option<Instant>,
+time: ManagerTime,
 }
 
 /// A list of objects that a [`Session`] can request.
@@ -45,9 +47,11 @@ impl<'a> Session<'a> {
         let mut http = Http::new(target, Clock::start());
         let version = negotiate(&mut http)?;
         let mut engine = Engine { http, version, unknown: Vec::new() };
-        engine.info()?;
-        Ok(Self { engine, deadline: None })
-    }
+        let time = ManagerTime::take_from(&mut engine.info()?);
+Ok(Self { engine, deadline: None, time }) }
+
+/// Returns the time of the manager, in milliseconds since 1970.
+pub(crate) fn now(&self) -> u64 { self.time.now() }
 
     /// Makes all later requests fail at `deadline`, if that comes before their own time limit.
     pub(crate) fn set_deadline(&mut self, deadline: Option<Instant>) {

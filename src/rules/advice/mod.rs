@@ -31,6 +31,7 @@ use swarm_plan_core::swarm::spec::{ServiceSpec, Specs};
 use swarm_plan_core::unused::{Unused, Users};
 use swarm_plan_core::watch::{Details, Earlier, Progress};
 
+use crate::deployers::command::{Command, SwarmSelection};
 use crate::rules::calls::broken::lost_names;
 use crate::rules::calls::published::PublishedPort;
 use crate::rules::calls::{Call, incoming};
@@ -55,8 +56,7 @@ pub(crate) enum Action<'a> {
     RemoveObject(&'a Unused, &'a Users<'a>),
     /// Remove a stack.
     RemoveStack,
-    /// Deploy a stack with `--prune`.
-    Prune(&'a Stack),
+    
     /// Replace the tasks of a service, of which some do not run.
     Restart(Workload),
     /// Replace the tasks of a healthy service, so that they return from these moves.
@@ -150,9 +150,7 @@ impl Action<'_> {
             Self::RemoveObject(object, users) => {
                 losses.extend(users.need(object).then_some(Loss::Object));
             }
-            Self::Prune(stack) => {
-                losses.extend(stack.unknown.namesake.clone().map(Loss::ServicesOf));
-            }
+            
             Self::Restart(service) => losses.extend(service.data_of_unpinned()),
             Self::Spread(service, moves) => losses = of_spread(service, moves),
             Self::Drain(drain) => losses = drain.losses(),
@@ -243,6 +241,13 @@ impl Action<'_> {
     pub(crate) fn offer<T>(&self, advice: T) -> Option<T> {
         self.losses().is_empty().then_some(advice)
     }
+}
+
+/// Returns the advice for a service whose tasks have failed for good, so that no deploy of the same spec starts them.
+pub(crate) fn try_again(swarm: &SwarmSelection, spec: &ServiceSpec) -> String {
+// Docker's own waiting takes the end of a migration for a failure.
+let command = Command::docker(swarm, "service update --force --detach").argument(&spec.name);
+Action::Restart(Workload::of_spec(spec)).advise(format!("once the cause is fixed, run `{command}`"))
 }
 
 /// Returns the cost of replacing the tasks of a healthy service.

@@ -6,6 +6,7 @@ pub(super) mod cluster_restarts_together;
 pub(super) mod deploy_destination_changed;
 pub(super) mod deploy_over_pending_task;
 pub(super) mod deploy_waits_for_one_shot;
+pub(super) mod failing_version_deployed;
 pub(super) mod first_health_check_late;
 pub(super) mod healthcheck_localhost;
 pub(super) mod healthcheck_misread;

@@ -23,8 +23,7 @@
 //!
 //! ## Fix
 //!
-//! Run `docker service rm`, or deploy with `--prune` if no other file adds services to the stack. If you still
-//! need the service, add it to the file:
+//! Run `docker service rm`. If you still need the service, add it to the file:
 //!
 //! ```yaml good
 //! services:
@@ -74,11 +73,10 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             None => format!("{} left the file, but keeps running", code(&left.name)),
         };
         let Some(service) = diff.running.services.get(&left.name) else { continue };
-        let prune =
-            Action::Prune(deployment.stack).offer("deploy with `--prune`, or ").unwrap_or_default();
+        
         let guessed = guessed_stack(diff, deployment.stack);
         let help = Action::Remove(&service.spec, deployment.all).advise(format!(
-            "{prune}run `{}`",
+            "run `{}`",
             Command::remove_service(&found.swarm(), &left.name, guessed)
         ));
         found.draft().of_removed(Some(&left.name)).report(span, message).help(help);

@@ -2,8 +2,8 @@
 //!
 //! ## Why
 //!
-//! A deploy succeeds even if the tasks of a service keep failing, if a global service matches no node, or if Swarm has already
-//! rolled the same version back.
+//! A deploy succeeds even if the tasks of a service keep failing, if a global service matches no node, or if the same version
+//! has failed before. After `condition: none` or the last of `max_attempts`, it starts no task at all.
 //!
 //! ## Example
 //!
@@ -49,9 +49,10 @@
 //!
 //! The tasks of the running swarm, as `docker service ps` lists them.
 
-use swarm_plan_core::plan::diff::{Change, Diff, Outcome, Remark, ServiceNote};
+use swarm_plan_core::plan::diff::{Change, Diff, Outcome, Remark, RetryKind, ServiceNote};
 use swarm_plan_core::plural::count;
 
+use crate::rules::advice::try_again;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::code;
@@ -63,49 +64,63 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     preset: Preset::Default,
     check: Check::Change(check),
-    covered_by: &[super::deploy_over_pending_task::RULE.id],
+    covered_by: &[super::deploy_over_pending_task::RULE.id, super::failing_version_deployed::RULE.id],
     ..Rule::USUAL
 };
 
 pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
+const SEE_CAUSE: &str = "run `swarm-plan watch` to see the cause";
+
+/// Why a service is down after the deploy. The errors of tasks are left out, because they can quote a secret.
+struct Trouble { message: String, help: String }
+
 fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
-    // An unknown value can be the repair.
-    for change in
-        diff.changes().filter(|it| it.outcome != Outcome::Unknown || it.depends_on.is_empty())
-    {
-        if let Some(((message, help), span)) = trouble(change).zip(change.span) {
-            let draft = found
-                .draft()
-                .of_every_restart_if(!diff.running.is_whole && change.fields.is_empty());
-            draft.report(span, message).help(help).service.clone_from(&change.key);
-        }
-    }
+for change in diff.changes() {
+// An unknown value can be the repair.
+if change.outcome == Outcome::Unknown && !change.depends_on.is_empty() { continue; }
+
+let trouble = of_new_tasks(change).or_else(|| of_kept_tasks(change, diff, found));
+let Some((Trouble { message, help }, span)) = trouble.zip(change.span) else { continue };
+
+let is_old = !diff.running.is_whole && change.fields.is_empty();
+let finding = found.draft().of_every_restart_if(is_old).report(span, message);
+finding.help(help).service.clone_from(&change.key);
+}
 }
 
-/// Returns the message and the help for a service that is down after the deploy. The errors of tasks are left out,
-/// because they can quote a secret.
-fn trouble(change: &Change) -> Option<(String, &'static str)> {
-    const REPAIR: &str = "run `swarm-plan watch` to see the cause";
-    let name = code(&change.name);
-    let of_notes = change.service_notes.iter().find_map(|it| match it {
-        ServiceNote::NoNode => {
-            Some((format!("no node matches {name}, so no task runs"), "correct its constraints"))
-        }
-        ServiceNote::SameVersionRolledBack { .. } => {
-            Some((format!("this version of {name} was rolled back before"), REPAIR))
-        }
-        _ => None,
-    });
-    // A task without an error is still starting.
-    let of_tasks = change.remarks.iter().find_map(|it| match it {
-        Remark::NotRunning { running: 0, error: Some(_), .. } => {
-            Some(format!("no task of {name} runs now"))
-        }
-        Remark::NotRunning { running, tasks, error: Some(_) } => {
-            Some(format!("{name} runs only {running} of {} now", count(*tasks, "task")))
-        }
-        _ => None,
-    });
-    of_notes.or(of_tasks.map(|it| (it, REPAIR)))
+/// Returns why the tasks that the deploy asks for are not expected to run.
+fn of_new_tasks(change: &Change) -> Option<Trouble> {
+let name = code(&change.name);
+if change.service_notes.contains(&ServiceNote::NoNode) {
+return Some(Trouble { message: format!("no node matches {name}, so no task runs"), help: "correct its constraints".to_owned() });
+}
+
+let message = match change.retry()? {
+RetryKind::RolledBack => format!("this version of {name} was rolled back before"),
+_ => format!("this version of {name} has failed before"),
+};
+Some(Trouble { message, help: SEE_CAUSE.to_owned() })
+}
+
+/// Describes the tasks that are missing now, and that the deploy does not bring back.
+fn of_kept_tasks(change: &Change, diff: &Diff, found: &Findings) -> Option<Trouble> {
+// A task without an error is still starting.
+let (running, desired) = change.remarks.iter().find_map(|it| match it {
+Remark::NotRunning { running, tasks, error: Some(_) } => Some((*running, *tasks)),
+_ => None,
+})?;
+let service = diff.running.services.get(&change.name)?;
+let is_given_up = service.shortfall(None).is_some_and(|it| it.is_given_up);
+let is_up_for_now = service.tasks.as_ref().is_some_and(|it| it.up().0 > running);
+
+let name = code(&change.name);
+let message = match running {
+_ if is_up_for_now => format!("the tasks of {name} keep crashing"),
+0 if is_given_up => format!("{name} has failed, and a deploy does not run it again"),
+0 => format!("no task of {name} runs now"),
+_ => format!("{name} runs only {running} of {} now", count(desired, "task")),
+};
+let help = if is_given_up { try_again(&found.swarm(), &service.spec) } else { SEE_CAUSE.to_owned() };
+Some(Trouble { message, help })
 }

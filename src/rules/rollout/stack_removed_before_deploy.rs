@@ -88,11 +88,7 @@ fn check(stack: &Stack, found: &mut Findings) {
         .advise("after the removal, wait until `docker network ls` no longer lists its networks");
     // Only the removal lets a config or a secret keep its name when its file changes.
     let has_files = stack.configs.iter().chain(&stack.secrets).any(|it| it.file.is_some());
-    let help =
-        match Action::Prune(stack).offer("deploy with `--prune` instead of removing the stack") {
-            Some(prune) if !has_files => format!("{prune}; or, {wait}"),
-            _ => wait,
-        };
+    let help = if has_files { wait } else { format!("deploy over the running stack; or, {wait}") };
     found
         .report(&service.name, format!("the deploy can fail, because `docker stack rm` at {place} does not wait"))
         .note("The networks disappear a moment later, and the deploy then stops with `network not found`.")

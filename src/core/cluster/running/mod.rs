@@ -2,9 +2,11 @@
 //! version of the stack file.
 
 pub(crate) mod activity;
+pub(crate) mod crashes;
 pub(crate) mod shortfall;
 mod task;
 pub(crate) mod times;
+mod versions;
 
 #[doc(hidden)]
 pub use activity::Activity;
@@ -13,6 +15,10 @@ pub use activity::{lost_managers, lost_workers};
 #[doc(hidden)]
 pub use shortfall::Shortfall;
 pub use task::{RunningTask, Tasks};
+#[doc(hidden)]
+pub use times::unix_millis;
+#[doc(hidden)]
+pub use versions::{VersionState, Versions};
 
 use rustc_hash::FxHashMap;
 use serde_json::Value;
@@ -315,7 +321,7 @@ fn spec(value: Option<&Value>, names: &Names) -> Option<ServiceSpec> {
     Some(spec)
 }
 
-/// Groups the tasks by the id of their service. Skips the ended tasks of earlier runs of a job.
+/// Groups the tasks by the id of their service, the oldest first. Skips the ended tasks of earlier runs of a job.
 fn tasks(snapshot: &Snapshot, names: &Names) -> Option<BTreeMap<String, Vec<RunningTask>>> {
     let template = |it: &Value| {
         let mut spec: TaskSpec = serde_json::from_value(without_nulls(it)).ok()?;
@@ -332,7 +338,12 @@ fn tasks(snapshot: &Snapshot, names: &Names) -> Option<BTreeMap<String, Vec<Runn
         .filter(|it| !it["PreviousSpec"].is_null())
         .filter_map(|it| Some((text(it, "ID"), times::deployed_at(it)?)))
         .collect();
-    for value in snapshot.tasks.as_ref()? {
+    
+    // Without times, a failure counts as older than the other tasks.
+    let mut values: Vec<&Value> = snapshot.tasks.as_ref()?.iter().collect();
+    values.sort_by_key(|it| (it["CreatedAt"].as_str(), it["Status"]["Err"].is_null()));
+
+    for value in values {
         let (service, mut task) =
             (text(value, "ServiceID"), task::read(value, &down_nodes, template));
         let is_older = |at: &&str| times::predates(&text(value, "CreatedAt"), at);

@@ -1,10 +1,10 @@
 //! Compares the number of running tasks of a service with the number that it should have.
 
-use std::collections::BTreeMap;
+
 
 use crate::cluster::running::activity::NO_NODE;
-use crate::cluster::running::task::{Position, most_common_error};
-use crate::cluster::running::{Running, RunningService, RunningTask};
+use crate::cluster::running::task::most_common_error;
+use crate::cluster::running::{Running, RunningService, RunningTask, VersionState};
 use crate::cluster::{Availability, Cluster, Node, TaskState};
 use crate::swarm::lifetime::{Lifetime, has_health_check};
 use crate::swarm::spec::{Mode, ServiceSpec};
@@ -12,7 +12,7 @@ use crate::value::constraint;
 
 /// A service that runs fewer tasks than it should.
 #[doc(hidden)]
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Shortfall {
     /// Slots, or nodes of a global service, with a running task of any version.
     pub running: u64,
@@ -24,6 +24,8 @@ pub struct Shortfall {
     pub is_pending: bool,
     /// Whether a task of a server has exited with 0, and the restart policy does not replace it.
     pub has_ended: bool,
+/// Whether a task has failed, and the restart policy allows no further attempt. A deploy does not start one either.
+pub is_given_up: bool,
 }
 
 impl RunningService {
@@ -44,13 +46,9 @@ impl RunningService {
         cluster: Option<&Cluster>,
         swarm: Option<&Running>,
     ) -> Option<Shortfall> {
-        let mut positions: BTreeMap<Position, Vec<&RunningTask>> = BTreeMap::new();
-        let is_replicated_job = matches!(self.spec.mode, Mode::ReplicatedJob(_));
-        for task in self.tasks.as_ref()?.all.iter().filter(|it| it.desired != TaskState::Remove) {
-            // The API omits slot 0, the first slot of a job.
-            let position = if is_replicated_job { (task.slot, "") } else { task.position() };
-            positions.entry(position).or_default().push(task);
-        }
+        let versions = self.versions();
+let mut positions = versions.by_slot(&self.tasks.as_ref()?.all);
+
         let desired = match &self.spec.mode {
             // Swarm has not created the first task yet.
             Mode::Replicated(_) if positions.is_empty() => return None,
@@ -62,38 +60,40 @@ impl RunningService {
                 if positions.is_empty() && self.spec.mode.is_job() {
                     return None;
                 }
-                positions.retain(|(_, node), tasks| self.belongs_on(node, tasks, cluster));
+                positions.retain(|(_, node), tasks| versions.state_of_tasks(tasks) == VersionState::Completed || self.belongs_on(node, tasks, cluster));
                 if positions.is_empty() {
                     let has_node = cluster.is_some_and(|it| matching_nodes(&self.spec, it) > 0);
                     let error = (!has_node).then(|| NO_NODE.to_owned());
-                    let (is_pending, has_ended) = (false, false);
-                    return Some(Shortfall {
-                        running: 0,
-                        desired: 0,
-                        error,
-                        is_pending,
-                        has_ended,
-                    });
+                    return Some(Shortfall { error, ..Shortfall::default() });
                 }
                 positions.len() as u64
             }
         };
-        let others = swarm.iter().flat_map(|it| it.services.values()).map(|it| &it.spec);
-        let has_ended = positions.values().any(|tasks| self.has_completed(tasks))
-            && Lifetime::of_spec(&self.spec, others) == Lifetime::Server;
-        let (filled, missing): (Vec<_>, Vec<_>) = positions
-            .into_values()
-            .partition(|tasks| self.is_filled(tasks) && !(has_ended && self.has_completed(tasks)));
-        let running = filled.len() as u64;
+        
+let has_state = |tasks: &[&RunningTask], state| versions.state_of_tasks(tasks) == state;
+let others = swarm.iter().flat_map(|it| it.services.values()).map(|it| &it.spec);
+let has_ended = positions.values().any(|it| has_state(it, VersionState::Completed)) && Lifetime::of_spec(&self.spec, others) == Lifetime::Server;
+
+let (filled, missing): (Vec<_>, Vec<_>) = positions.into_values().partition(|it| has_state(it, VersionState::Serves) || has_state(it, VersionState::Completed) && !has_ended);
+let running = filled.len() as u64;
         let error = most_common_error(missing.iter().flat_map(|it| explaining(it)));
         if running >= desired || (self.spec.mode.is_job() && error.is_none()) {
             return None;
         }
-        let waits = |task: &&RunningTask| task.is_wanted() && task.state == TaskState::Pending;
+        
+let waits = |task: &&RunningTask| task.is_wanted() && task.state == TaskState::Pending;
         let is_pending = !missing.is_empty() && missing.iter().all(|it| it.iter().any(waits));
         let error = if has_ended { Some(self.why_ended()) } else { error.map(str::to_owned) };
-        Some(Shortfall { running, desired, error, is_pending, has_ended })
-    }
+        let mut failed = missing.iter().filter(|it| has_state(it, VersionState::Failed));
+let is_given_up = self.limits_attempts() && failed.any(|tasks| tasks.iter().all(|it| !it.is_desired()));
+
+Some(Shortfall { running, desired, error, is_pending, has_ended, is_given_up }) }
+
+/// Whether Swarm stops replacing tasks that fail. Each deploy gives a job new attempts.
+fn limits_attempts(&self) -> bool {
+let Some(policy) = &self.spec.task_template.restart_policy else { return false };
+!self.spec.mode.is_job() && (policy.condition == "none" || policy.max_attempts > Some(0))
+}
 
     /// Returns the error to show for a completed task of a server. Swarm itself records none.
     fn why_ended(&self) -> String {
@@ -105,24 +105,11 @@ impl RunningService {
         )
     }
 
-    /// Whether one of the tasks of a slot or node runs, or has completed and needs no successor.
-    fn is_filled(&self, tasks: &[&RunningTask]) -> bool {
-        tasks.iter().any(|it| it.is_up()) || self.has_completed(tasks)
-    }
-
-    /// Whether a task of a slot or node has completed, and Swarm starts no successor.
-    fn has_completed(&self, tasks: &[&RunningTask]) -> bool {
-        let policy = self.spec.task_template.restart_policy.as_ref();
-        let may_complete = self.spec.mode.is_job()
-            || policy.is_some_and(|it| ["none", "on-failure"].contains(&it.condition.as_str()));
-        let has_completed = tasks.iter().any(|it| it.state == TaskState::Complete)
-            && !tasks.iter().any(|it| it.is_wanted());
-        may_complete && has_completed
-    }
+    
 
     /// Whether a global service should have a task on the node with this id.
     fn belongs_on(&self, node: &str, tasks: &[&RunningTask], cluster: Option<&Cluster>) -> bool {
-        if tasks.iter().any(|it| it.is_desired()) || self.is_filled(tasks) {
+        if tasks.iter().any(|it| it.is_desired()) {
             return true;
         }
         let Some(cluster) = cluster else {
@@ -138,7 +125,7 @@ impl RunningService {
 /// Returns the tasks whose errors explain an empty slot. The error of a waiting task is more recent than
 /// those of the tasks that ended before it.
 fn explaining<'a>(tasks: &[&'a RunningTask]) -> Vec<&'a RunningTask> {
-    let is_current = |task: &&RunningTask| task.is_desired() && !task.error.is_empty();
+    let is_current = |task: &&RunningTask| task.is_desired() && !task.error.is_empty() && !task.is_between_crashes();
     let current: Vec<_> = tasks.iter().copied().filter(is_current).collect();
     if current.is_empty() { tasks.to_vec() } else { current }
 }

@@ -6,6 +6,7 @@ use serde_json::Value;
 
 use crate::cluster::TaskState;
 use crate::cluster::running::activity::{self, Activity, FORGOTTEN, NODE_DOWN};
+use crate::cluster::running::crashes::{self, BETWEEN_CRASHES};
 use crate::swarm::spec::TaskSpec;
 
 /// The tasks of one service, including the ended tasks that Swarm still lists.
@@ -46,7 +47,30 @@ impl RunningTask {
         self.activity() == Activity::Running
     }
 
-    /// Whether the scheduler has found no node for the task.
+    /// Whether the task is up, and is not merely between two crashes.
+    #[doc(hidden)]
+    pub fn serves(&self) -> bool {
+        self.is_up() && !self.is_between_crashes()
+    }
+
+    /// Whether the tasks before it have crashed, and it has not outlived them.
+    #[doc(hidden)]
+    pub fn is_between_crashes(&self) -> bool {
+        self.error == BETWEEN_CRASHES
+    }
+
+    /// Whether a node may have started its container.
+    pub(super) fn has_started(&self) -> bool {
+        self.state >= TaskState::Running && self.state != TaskState::Rejected && !self.node.is_empty()
+    }
+
+    /// Whether it worked, as far as is known, until Swarm stopped it or lost its node.
+    pub(crate) fn was_stopped(&self) -> bool {
+        let has_exited = self.state == TaskState::Complete || crashes::is_failure(self.state, &self.error, false);
+        self.has_started() && !self.is_wanted() && !has_exited && !self.is_between_crashes()
+    }
+
+/// Whether the scheduler has found no node for the task.
     #[doc(hidden)]
     pub fn lacks_node(&self) -> bool {
         self.state == TaskState::Pending && self.is_wanted() && !self.error.is_empty()
@@ -104,7 +128,7 @@ pub(super) fn most_common_error<'a>(
     tasks: impl Iterator<Item = &'a RunningTask>,
 ) -> Option<&'a str> {
     let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
-    for task in tasks.filter(|it| !it.error.is_empty()) {
+    for task in tasks.filter(|it| !it.error.is_empty() && !it.is_between_crashes()) {
         *counts.entry(&task.error).or_default() += 1;
     }
     counts.into_iter().max_by_key(|(_, count)| *count).map(|(error, _)| error)
@@ -123,7 +147,8 @@ pub(super) fn read(
         match Activity::new(reported, desired, down_nodes.contains(text("/NodeID"))) {
             Activity::Stranded => (TaskState::Orphaned, NODE_DOWN),
             Activity::Ended if reported <= TaskState::Running => (TaskState::Orphaned, ""),
-            _ => (reported, text("/Status/Err")),
+            _ if value["Status"][crashes::MARK] == true => (reported, BETWEEN_CRASHES),
+_ => (reported, text("/Status/Err")),
         };
     RunningTask {
         slot: value.get("Slot").and_then(Value::as_u64).filter(|it| *it > 0),

@@ -1,6 +1,7 @@
 //! Compares the timestamps of services and tasks, which all come from the leader's clock.
 
 use std::str::FromStr;
+use std::time::Duration;
 
 use serde_json::Value;
 
@@ -22,15 +23,31 @@ pub(crate) fn predates(created_at: &str, deployed_at: &str) -> bool {
 
 /// Returns the milliseconds between two timestamps such as `2026-12-23T20:26:49.789204457Z`.
 pub(crate) fn between(from: &str, to: &str) -> Option<u64> {
-    let moment = |it: &str| {
-        let (day, time) = it.strip_suffix('Z')?.split_once('T')?;
-        let mut parts = time.splitn(3, ':');
-        let mut next = || parts.next()?.parse::<f64>().ok();
-        let seconds = next()? * 3600.0 + next()? * 60.0 + next()?;
-        Some((Day::from_str(day).ok()?, (seconds * 1000.0) as u64))
-    };
-    let ((first, start), (last, end)) = (moment(from)?, moment(to)?);
-    (last.since(first) * 24 * 3600 * 1000 + end).checked_sub(start)
+    unix_millis(to)?.checked_sub(unix_millis(from)?)
+}
+
+/// Returns the milliseconds since 1970 of a timestamp in the format of RFC 3339, or `None` for any other text.
+#[doc(hidden)]
+pub fn unix_millis(timestamp: &str) -> Option<u64> {
+    let (day, time) = timestamp.split_once('T')?;
+    let (time, zone) = time.split_at(time.find(['Z', '+', '-'])?);
+
+    let days = Day::from_str(day).ok()?.since(Day::at(Duration::ZERO));
+    let local = (days * 24 * 3600 * 1000).checked_add(clock_millis(time)?)?;
+    match zone.split_at(1) {
+        ("+", offset) => local.checked_sub(clock_millis(offset)?),
+        ("-", offset) => local.checked_add(clock_millis(offset)?),
+        _ => Some(local),
+    }
+}
+
+/// Converts `HH:MM` or `HH:MM:SS.fraction` to milliseconds.
+fn clock_millis(clock: &str) -> Option<u64> {
+    let mut seconds = 0.0;
+    for (part, unit) in clock.split(':').zip([3600.0, 60.0, 1.0]) {
+        seconds += part.parse::<f64>().ok()? * unit;
+    }
+    Some((seconds * 1000.0) as u64)
 }
 
 #[cfg(test)]
@@ -44,5 +61,6 @@ mod tests {
         assert_eq!(between(&at("23T20:00:00"), &at("23T20:01:00")), Some(60_000));
         assert_eq!(between(&at("23T20:00:00"), &at("23T19:00:00")), None);
         assert_eq!(between("", "x"), None);
+assert_eq!(between("2026-12-24T01:30:00+05:30", "2026-12-23T15:00:01-05:00"), Some(1000));
     }
 }

@@ -11,6 +11,7 @@ mod place;
 mod ports;
 mod removal;
 mod rename;
+mod retry;
 mod reveal;
 mod services;
 mod steps;
@@ -19,6 +20,8 @@ mod unknown;
 mod update;
 mod users;
 
+#[doc(hidden)]
+pub use retry::{Retry, RetryKind};
 #[doc(hidden)]
 pub use reveal::revealed;
 
@@ -465,8 +468,8 @@ pub enum ServiceNote {
     NoNode,
     /// The last update was rolled back, and its version is unknown.
     RolledBack,
-    /// The last update deployed the same version and was rolled back. `error` is that of its tasks.
-    SameVersionRolledBack { error: String },
+    /// The deploy starts tasks of a version that has failed.
+Retry(Retry),
     /// The deploy discards the previous spec, which has the same image and differs in these keys.
     RollbackLost { keys: Vec<String> },
     /// The stack is removed before the deploy, so all tasks stop until the service is created again.

@@ -96,28 +96,6 @@ pub(super) fn started_and_stopped(pair: &Pair) -> Option<(u64, u64)> {
     Some((started as u64, moved(pair, &new)?))
 }
 
-/// Returns the ended tasks of other versions, each with whether the deploy has the same template.
-pub(super) fn failed_versions<'a>(pair: &Pair<'a>) -> Vec<(&'a RunningTask, bool)> {
-    let failed = pair.old.tasks.iter().flat_map(|it| &it.all).filter(|it| !it.is_wanted());
-    let compare = |task: &'a RunningTask| {
-        let before = existing::compare_template(pair.old, task.template.as_deref()?, pair.new);
-        let constraints = shortfall::constraints(&before.spec);
-        let is_same = before.effect != Effect::Replace && constraints == pair.constraints();
-        (!task.error.is_empty()).then_some((task, is_same))
-    };
-    failed.filter_map(compare).collect()
-}
-
-/// Whether Swarm still has a version that the service no longer runs, and no such version is the new one.
-pub(super) fn differs_from_earlier_versions(pair: &Pair) -> bool {
-    let ended = pair.old.tasks.iter().flat_map(|it| &it.all).filter(|it| !it.is_wanted());
-    let previous = pair.old.previous.iter().map(|it| &it.task_template);
-    let mut earlier = ended.filter_map(|it| it.template.as_deref()).chain(previous).peekable();
-    earlier.peek().is_some()
-        && earlier
-            .all(|it| existing::compare_template(pair.old, it, pair.new).effect == Effect::Replace)
-}
-
 /// Returns how many tasks the update replaces, or `None` if that is unknown.
 pub(super) fn replaced(pair: &Pair) -> Option<u64> {
     let after = normal::service(pair.new, pair.new);

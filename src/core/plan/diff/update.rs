@@ -4,7 +4,7 @@ use crate::cluster::running::{RunningService, Shortfall, is_of, shortfall};
 use crate::plan::diff::services::{IMAGE_PATH, Pair};
 use crate::plan::diff::steps::DiffContext;
 use crate::plan::diff::{
-    Change, Field, FieldNote, Object, Outcome, Remark, ServiceNote, normal, ports, tasks,
+    Change, Field, FieldNote, Object, Outcome, Remark, ServiceNote, normal, ports, retry, tasks,
 };
 use crate::sentence::Sentence;
 use crate::swarm::facts::ServiceFacts;
@@ -153,7 +153,7 @@ fn updated(pair: &Pair, mut change: Change) -> Change {
         change = with_tasks(pair, change);
     }
     note_lost_rollback(pair, &mut change);
-    change.service_notes.extend(rolled_back(pair, &change));
+    change.service_notes.extend(retry::note(pair, &change));
     change
 }
 
@@ -226,20 +226,6 @@ fn note_lost_rollback(pair: &Pair, change: &mut Change) {
         if !keys.is_empty() {
             change.service_notes.push(ServiceNote::RollbackLost { keys });
         }
-    }
-}
-
-/// Notes that the last update was rolled back, unless it is known to have been a different version.
-fn rolled_back(pair: &Pair, change: &Change) -> Option<ServiceNote> {
-    let restarts = change.fields.iter().any(|it| it.outcome == Outcome::Restart);
-    if !restarts || !pair.old.update.starts_with("rollback") {
-        return None;
-    }
-    let failed = tasks::failed_versions(pair);
-    match failed.iter().find(|(_, is_same)| *is_same) {
-        Some((task, _)) => Some(ServiceNote::SameVersionRolledBack { error: task.error.clone() }),
-        None if !failed.is_empty() || tasks::differs_from_earlier_versions(pair) => None,
-        None => Some(ServiceNote::RolledBack),
     }
 }
 

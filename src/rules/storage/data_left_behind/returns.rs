@@ -1,14 +1,14 @@
 //! Finds deploys that bring a task back to a node on which it ran before.
 
-use swarm_plan_core::cluster::TaskState;
-use swarm_plan_core::cluster::running::RunningTask;
+
 use swarm_plan_core::plan::diff::{Change, Outcome};
 use swarm_plan_core::plan::local_volumes;
+use swarm_plan_core::plan::moved::{allowed_nodes, is_return};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
-use crate::rules::eligible;
+
 use crate::rules::framework::rule::{Deployment, Findings};
 use crate::rules::services::named;
 use crate::rules::words::code;
@@ -24,22 +24,18 @@ pub(super) fn to_earlier_node(
 ) -> bool {
     let cluster = deployment.cluster;
     let running = cluster.running.as_ref().and_then(|it| it.services.get(&old.name));
-    let (Some(volume), Some(running)) = (local_volumes(old).next(), running) else { return false };
-    let [target] = eligible(service, cluster)[..] else { return false };
-    let tasks = running.tasks.as_ref().map_or(&[][..], |it| &it.all);
-    let is_there = |it: &&RunningTask| it.node == target.id.value;
-    let current = tasks.iter().find(|it| it.state == TaskState::Running);
-    let earlier = tasks
-        .iter()
-        .filter(is_there)
-        .any(|it| it.state > TaskState::Running && it.state != TaskState::Rejected);
-    let Some(current) =
-        current.filter(|it| earlier && !is_there(it) && change.outcome >= Outcome::Unknown)
-    else {
-        return false;
-    };
-    let now = cluster.node(&current.node).map_or(&current.node, |it| &cluster.nodes[it].name.value);
-    let (there, now) = (code(&target.name.value), code(now));
+    let Some(running) = running else { return false };
+let Some(volume) = local_volumes(old).next() else { return false };
+let Some(new) = deployment.spec(service) else { return false };
+
+let Some(target) = allowed_nodes(new, cluster).pop_first() else { return false };
+let Some(current) = running.versions().serving().next() else { return false };
+let moves = change.outcome >= Outcome::Unknown && current.node != target;
+if !moves || !is_return(running, new, target, cluster) { return false; }
+
+let name = |id: &str| code(cluster.node(id).map_or(id, |it| &cluster.nodes[it].name.value));
+let there = name(target);
+let now = name(&current.node);
     let finding = found.report(
         service.name.place,
         format!(

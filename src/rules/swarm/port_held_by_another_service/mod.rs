@@ -25,7 +25,7 @@
 //! ## Fix
 //!
 //! Publish a different port, or free the port in an earlier deploy. If the other service has an old
-//! name of this stack, deploy with `--prune`:
+//! name of this stack, remove it first:
 //!
 //! ```yaml good
 //! services:

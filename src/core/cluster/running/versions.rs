@@ -1,0 +1,218 @@
+//! Which versions of a service serve, have failed or have completed.
+//!
+//! The spec of a service says only what was deployed last. After a bad release, its tasks crash while those of an
+//! older version still serve, and its previous spec may have crashed too.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::cluster::TaskState;
+use crate::cluster::running::crashes::is_failure;
+use crate::cluster::running::task::Position;
+use crate::cluster::running::{RunningService, RunningTask};
+use crate::swarm::lifetime::Lifetime;
+use crate::swarm::spec::{Mode, TaskSpec};
+
+/// What the tasks of one version, or of one slot, show.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum VersionState {
+    /// A task runs, and is not merely between two crashes.
+    Serves,
+    /// The newest task that has ended failed or was rejected, and none serves.
+    Failed,
+    /// The newest task exited with 0, and needs no successor.
+    Completed,
+    /// Anything else. Swarm forgets old tasks, so this is no proof that the version works.
+    NotKnownToFail,
+}
+
+/// The versions of one service. A version is a task template.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug)]
+pub struct Versions<'a> {
+    service: &'a RunningService,
+    /// All its tasks, the oldest first.
+    tasks: &'a [RunningTask],
+    /// Whether a task fails even if it exits with 0.
+    must_keep_running: bool,
+}
+
+impl RunningService {
+    /// Returns its versions. If its tasks are unknown, none is known to serve or to have failed.
+    #[doc(hidden)]
+    pub fn versions(&self) -> Versions<'_> {
+        let tasks = self.tasks.as_ref().map_or(&[][..], |it| &it.all);
+        let has_exited = tasks.iter().any(|it| it.state == TaskState::Complete);
+
+        Versions { service: self, tasks, must_keep_running: has_exited && self.must_keep_running() }
+    }
+
+    /// Whether Swarm starts no successor for a task that exits with 0.
+    #[doc(hidden)]
+pub fn may_complete(&self) -> bool {
+        let policy = self.spec.task_template.restart_policy.as_ref();
+        self.spec.mode.is_job() || policy.is_some_and(|it| matches!(it.condition.as_str(), "none" | "on-failure"))
+    }
+
+    /// Whether its program is known not to end by itself. The restart policy does not show that, because people also
+    /// use it to repeat a script.
+    fn must_keep_running(&self) -> bool {
+        let outlives_successors = self.update.ends_with("paused") && self.outdated_tasks().any(RunningTask::serves);
+        !self.may_complete() && (outlives_successors || Lifetime::of_spec(&self.spec, []) == Lifetime::Server)
+    }
+}
+
+impl<'a> Versions<'a> {
+    /// Returns the state of the version in the spec of the service.
+    pub fn current(self) -> VersionState {
+        self.state(&self.service.spec.task_template)
+    }
+
+    /// Returns the state of any version.
+    pub fn state(self, version: &TaskSpec) -> VersionState {
+        self.state_of_tasks(&self.tasks_of(version))
+    }
+
+    /// Returns the tasks of a version, the oldest first.
+    ///
+    /// New constraints keep the tasks that meet them, but can repair a failure. So a task that has ended counts
+    /// only with the same constraints.
+    pub fn tasks_of(self, version: &TaskSpec) -> Vec<&'a RunningTask> {
+        let counts = |task: &&'a RunningTask| {
+            let own = self.version_of(task);
+            is_same_version(own, version) && (!self.has_failed(task) || constraints(own) == constraints(version))
+        };
+        self.tasks.iter().filter(counts).collect()
+    }
+
+    /// Returns the version that a task was created from.
+    pub fn version_of(self, task: &'a RunningTask) -> &'a TaskSpec {
+        task.template.as_deref().unwrap_or(&self.service.spec.task_template)
+    }
+
+    /// Whether a task has ended although it should have kept running, or should have completed.
+    pub fn has_failed(self, task: &RunningTask) -> bool {
+        is_failure(task.state, &task.error, self.must_keep_running)
+    }
+
+    /// Returns the last failed task of each version that has failed, the newest first.
+    pub fn failures(self) -> Vec<&'a RunningTask> {
+        let mut last: Vec<&RunningTask> = Vec::new();
+        for task in self.tasks.iter().rev().filter(|it| self.has_failed(it)) {
+            if last.iter().all(|it| it.template != task.template) {
+                last.push(task);
+            }
+        }
+
+        last.retain(|it| self.state(self.version_of(it)) == VersionState::Failed);
+        last
+    }
+
+    /// Whether the current version has failed in at least one slot. It may serve in others.
+    pub fn has_failed_slot(self) -> bool {
+        let current = self.tasks_of(&self.service.spec.task_template);
+        self.by_slot(current).values().any(|it| self.state_of_tasks(it) == VersionState::Failed)
+    }
+
+    /// Returns the tasks that serve, whatever their version.
+    pub fn serving(self) -> impl Iterator<Item = &'a RunningTask> {
+        self.tasks.iter().filter(|it| it.serves())
+    }
+
+    /// Returns the newest version other than the current one that serves, or else that served until it was replaced.
+    pub fn last_good(self) -> Option<&'a TaskSpec> {
+        let serving = self.tasks.iter().rev().filter(|it| it.serves());
+        let replaced = self.tasks.iter().rev().filter(|it| it.was_stopped());
+
+        let mut checked = vec![&self.service.spec.task_template];
+        for version in serving.chain(replaced).map(|it| self.version_of(it)) {
+            if !checked.contains(&version) && self.state(version) != VersionState::Failed {
+                return Some(version);
+            }
+            checked.push(version);
+            checked.dedup();
+        }
+        None
+    }
+
+    /// Whether the last update went back to a version that had served before the previous one.
+    pub fn is_undo(self) -> bool {
+        let Some(previous) = &self.service.previous else { return false };
+        let is_of = |task, version| is_same_version(self.version_of(task), version);
+
+        let Some(first) = self.tasks.iter().position(|it| is_of(it, &previous.task_template)) else {
+            return false;
+        };
+        let mut served = self.tasks[..first].iter().filter(|it| it.serves() || it.was_stopped());
+        served.any(|it| is_of(it, &self.service.spec.task_template))
+    }
+
+    /// Whether a task ran on the node with this id, and the service has run on another node since.
+    pub fn has_left(self, node: &str) -> bool {
+        let has_ended_there = |it: &RunningTask| it.node == node && it.has_started() && !it.is_wanted();
+        let Some(first) = self.tasks.iter().position(has_ended_there) else { return false };
+
+        // An older snapshot has no times, so that only a task which runs now is known to be later.
+        let mut later = self.tasks[first..].iter().chain(self.serving());
+        later.any(|it| it.node != node && it.has_started())
+    }
+
+    /// Returns the ids of the nodes on which a version last ran, in any of its slots.
+    pub fn nodes_of(self, version: &TaskSpec) -> BTreeSet<&'a str> {
+        let mut tasks = self.tasks_of(version);
+        tasks.retain(|it| it.serves() || it.was_stopped());
+
+        self.by_slot(tasks).into_values().filter_map(|it| Some(it.last()?.node.as_str())).collect()
+    }
+
+    /// Groups tasks by their slot, or by their node in a global mode. Slots that were scaled away are left out.
+    pub(super) fn by_slot(
+        self,
+        tasks: impl IntoIterator<Item = &'a RunningTask>,
+    ) -> BTreeMap<Position<'a>, Vec<&'a RunningTask>> {
+        let is_replicated_job = matches!(self.service.spec.mode, Mode::ReplicatedJob(_));
+
+        let mut slots: BTreeMap<Position, Vec<&RunningTask>> = BTreeMap::new();
+        for task in tasks.into_iter().filter(|it| it.desired != TaskState::Remove) {
+            // The API omits slot 0, the first slot of a job.
+            let position = if is_replicated_job { (task.slot, "") } else { task.position() };
+            slots.entry(position).or_default().push(task);
+        }
+        slots
+    }
+
+    /// Judges some of the tasks, which are sorted from the oldest to the newest.
+    pub(super) fn state_of_tasks(self, tasks: &[&RunningTask]) -> VersionState {
+        if tasks.iter().any(|it| it.serves()) {
+            return VersionState::Serves;
+        }
+
+        let has_result = |it: &&&RunningTask| it.was_stopped() || it.state == TaskState::Complete || self.has_failed(it);
+        let Some(newest) = tasks.iter().rfind(has_result) else {
+            return VersionState::NotKnownToFail;
+        };
+
+        let has_successor = !self.service.may_complete() || tasks.iter().any(|it| it.is_wanted());
+        if self.has_failed(newest) {
+            VersionState::Failed
+        } else if newest.state == TaskState::Complete && !has_successor {
+            VersionState::Completed
+        } else {
+            VersionState::NotKnownToFail
+        }
+    }
+}
+
+/// Whether two templates run the same program in the same way. Neither a new placement nor a forced update makes
+/// a new version.
+fn is_same_version(one: &TaskSpec, other: &TaskSpec) -> bool {
+    one.container_spec == other.container_spec
+        && one.resources == other.resources
+        && one.restart_policy == other.restart_policy
+        && one.networks == other.networks
+        && one.log_driver == other.log_driver
+}
+
+fn constraints(version: &TaskSpec) -> &[String] {
+    version.placement.as_ref().map_or(&[], |it| &it.constraints)
+}

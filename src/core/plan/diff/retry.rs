@@ -1,0 +1,112 @@
+//! Recognizes the deploy of a version that has failed before.
+
+use crate::cluster::TaskState;
+use crate::cluster::running::{RunningTask, Versions, shortfall};
+use crate::plan::diff::services::Pair;
+use crate::plan::diff::{Change, Outcome, Remark, ServiceNote, tasks};
+use crate::plan::existing::compare_template;
+use crate::rollout::Effect;
+use crate::swarm::lifetime::has_health_check;
+use crate::swarm::spec::TaskSpec;
+
+/// A deploy that starts tasks of a version that has failed.
+#[doc(hidden)]
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Retry {
+    /// The error of the task that failed last. Empty if it exited with 0.
+    pub error: String,
+    pub kind: RetryKind,
+}
+
+/// What has become of a version that has failed.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RetryKind {
+    /// Its tasks still fail, and the deploy stops a task of another version that serves.
+    StopsServing,
+    /// Like `StopsServing`, but its newest task or a new image behind its tag may work.
+    MayStopServing,
+    /// The service was rolled back from it.
+    RolledBack,
+    /// Another deploy has replaced it, or there is no task to lose.
+    Other,
+}
+
+impl Change {
+/// Returns what has become of the version that the deploy starts, if that has failed before.
+#[doc(hidden)]
+pub fn retry(&self) -> Option<RetryKind> {
+self.service_notes.iter().find_map(|it| match it { ServiceNote::Retry(retry) => Some(retry.kind), _ => None, })
+}
+}
+
+/// Returns the note for a change that starts a version which has failed, or may have.
+pub(super) fn note(pair: &Pair, change: &Change) -> Option<ServiceNote> {
+    if change.outcome != Outcome::Restart || tasks::wanted(pair.new) == Some(0) {
+        return None;
+    }
+
+    let versions = pair.old.versions();
+    let failures = versions.failures();
+    if let Some(task) = failures.iter().find(|it| is_deployed(pair, versions.version_of(it))) {
+        let kind = kind(pair, change, versions, task);
+        return Some(ServiceNote::Retry(Retry { error: task.error.clone(), kind }));
+    }
+
+    let is_new_spec = change.fields.iter().any(|it| it.outcome == Outcome::Restart);
+    (is_new_spec && was_rolled_back(pair) && may_be_given_up_version(pair)).then_some(ServiceNote::RolledBack)
+}
+
+fn kind(pair: &Pair, change: &Change, versions: Versions, failure: &RunningTask) -> RetryKind {
+    let is_current = is_deployed(pair, &pair.old.spec.task_template);
+    if !is_current {
+        return if was_rolled_back(pair) { RetryKind::RolledBack } else { RetryKind::Other };
+    }
+
+    let stops_serving = versions.serving().next().is_some() && !change.remarks.contains(&Remark::RunsAgain);
+    if !stops_serving {
+        return RetryKind::Other;
+    }
+
+    if may_work_now(pair, versions, failure) { RetryKind::MayStopServing } else { RetryKind::StopsServing }
+}
+
+/// Whether something suggests that the next task does better than the last.
+fn may_work_now(pair: &Pair, versions: Versions, failure: &RunningTask) -> bool {
+    let version = versions.version_of(failure);
+    let has_digest = |it: &TaskSpec| it.container_spec.image.contains('@');
+    if has_digest(version) && !has_digest(&pair.new.task_template) {
+        // The tag was not looked up, and may point to the repair.
+        return true;
+    }
+
+    let tasks = versions.tasks_of(version);
+    let has_passed_check = has_health_check(pair.new) && tasks.iter().any(|it| it.is_up());
+    let has_failed_once = tasks.iter().filter(|it| versions.has_failed(it)).count() == 1;
+    let is_trying = tasks.iter().any(|it| it.is_wanted() && it.state >= TaskState::Starting);
+    has_passed_check || has_failed_once && is_trying
+}
+
+/// Whether the deploy sends this version.
+fn is_deployed(pair: &Pair, version: &TaskSpec) -> bool {
+    // Ports belong to the service, and repair no task.
+    let mut new = pair.new.clone();
+    new.endpoint_spec = pair.old.made_from(version).endpoint_spec;
+
+    let compared = compare_template(pair.old, version, &new);
+    compared.effect != Effect::Replace && shortfall::constraints(&compared.spec) == pair.constraints()
+}
+
+fn was_rolled_back(pair: &Pair) -> bool {
+    pair.old.update.starts_with("rollback")
+}
+
+/// Whether the deploy may send the version that a rollback has given up: it is the same, or Swarm no longer
+/// knows which it was.
+fn may_be_given_up_version(pair: &Pair) -> bool {
+    let ended = pair.old.tasks.iter().flat_map(|it| &it.all).filter(|it| !it.is_wanted());
+    let newest_other = ended.filter_map(|it| it.template.as_deref()).next_back();
+    let previous = pair.old.previous.as_ref().map(|it| &it.task_template);
+
+    previous.or(newest_other).is_none_or(|it| is_deployed(pair, it))
+}

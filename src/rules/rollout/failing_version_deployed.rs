@@ -1,0 +1,106 @@
+//! Deploy replaces tasks that serve with a version that keeps failing.
+//!
+//! ## Why
+//!
+//! Swarm pauses an update whose tasks fail, and the old tasks go on serving. Any deploy of the stack resumes that update,
+//! also a rerun of the job or the release of another service. Each time, it stops more of the old tasks, even with
+//! `start-first`. It also overwrites the spec that a rollback would restore.
+//!
+//! ## Example
+//!
+//! ```json nodes.yml
+//! {
+//!   "schema": "swarm-plan/snapshot/1",
+//!   "task_specs": true,
+//!   "services": [{
+//!     "ID": "s1",
+//!     "Spec": {
+//!       "Name": "shop_web",
+//!       "Labels": {"com.docker.stack.namespace": "shop"},
+//!       "TaskTemplate": {
+//!         "ContainerSpec": {"Image": "example/shop:4.2", "Labels": {"com.docker.stack.namespace": "shop"}},
+//!         "Networks": [{"Target": "shop_default", "Aliases": ["web"]}]
+//!       },
+//!       "Mode": {"Replicated": {"Replicas": 1}}
+//!     },
+//!     "UpdateStatus": {"State": "paused"}
+//!   }],
+//!   "tasks": [{
+//!     "ServiceID": "s1", "Slot": 1, "DesiredState": "running", "Status": {"State": "running"},
+//!     "Spec": {"ContainerSpec": {"Image": "example/shop:4.1"}}
+//!   }, {
+//!     "ServiceID": "s1", "Slot": 1, "DesiredState": "shutdown",
+//!     "Status": {"State": "failed", "Err": "task: non-zero exit (1)"}
+//!   }]
+//! }
+//! ```
+//!
+//! ```yaml bad
+//! services:
+//!   web:
+//!     image: example/shop:4.2
+//! ```
+//!
+//! ## Fix
+//!
+//! Deploy a repair, or the version that still serves:
+//!
+//! ```yaml good
+//! services:
+//!   web:
+//!     image: example/shop:4.1
+//! ```
+//!
+//! If the cause was elsewhere, such as a database that was down, wait until a new task stays up. The finding is a warning
+//! while one may be about to, and if a tag that was not looked up may point to a new image.
+//!
+//! ## Source
+//!
+//! SwarmKit, `manager/orchestrator/update/updater.go`. Observed on Engine 28.5.2.
+
+use swarm_plan_core::plan::diff::{Diff, RetryKind};
+
+use crate::rules::framework::assumption::Assumption;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::words::{advice, code};
+
+pub(crate) const RULE: Rule = Rule {
+    id: "failing-version-deployed",
+    summary: "deploy replaces tasks that serve with a version that keeps failing",
+    group: Group::Rollout,
+    severity: Severity::Error,
+    preset: Preset::Default,
+    check: Check::Change(check),
+    ..Rule::USUAL
+};
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
+
+fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
+    for change in diff.changes() {
+        let is_certain = match change.retry() {
+            Some(RetryKind::StopsServing) => true,
+            Some(RetryKind::MayStopServing) => false,
+            _ => continue,
+        };
+        let Some(span) = change.span else { continue };
+
+        let name = code(&change.name);
+        let message = format!("this version of {name} has failed, and deploying it again stops an old task that still serves");
+        let finding = found.draft().assuming_if(!is_certain, Assumption::Likely).report(span, message);
+        finding.service.clone_from(&change.key);
+        finding.note("Any deploy of the stack resumes the update, even if it changes only another service.");
+        finding.help(help(diff, &change.name));
+    }
+}
+
+fn help(diff: &Diff, service: &str) -> String {
+    let help = "deploy a repair, or the files of the version that serves";
+    let good = diff.running.services.get(service).and_then(|it| it.versions().last_good());
+
+    match good.and_then(|it| it.container_spec.image.split('@').next()) {
+        Some(image) => format!("{help}, with {}", advice(image)),
+        None => help.to_owned(),
+    }
+}
