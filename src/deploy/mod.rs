@@ -24,6 +24,7 @@ mod memory;
 pub(crate) mod neighbors;
 mod not_checked;
 pub(crate) mod old_state;
+mod outside_values;
 mod paths;
 mod reach;
 mod read;

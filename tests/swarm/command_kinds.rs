@@ -4,7 +4,7 @@
 //! lab, which fails unless it has run a command of each kind as it was printed.
 
 use std::collections::BTreeSet;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
 use regex::Regex;
@@ -109,6 +109,39 @@ fn printed_text(path: &Path) -> String {
     CLIENT.replace_all(&text, "docker ").into_owned()
 }
 
+/// Returns the source files that can print a command. `repository` only reads those of scripts.
+fn printing_files() -> Vec<PathBuf> {
+    let is_skipped = |path: &Path| {
+        let mut below_src = path.iter().rev().take_while(|it| *it != "src");
+        below_src.any(|it| ["repository", "tests", "tests.rs"].iter().any(|name| it == *name))
+    };
+    files("src").into_iter().filter(|it| !is_skipped(it)).collect()
+}
+
+#[test]
+fn no_docker_command_is_filled_in_by_format() {
+    let filled = Regex::new(r#"(?:["`]|\\n|  )docker (?:[\w=.-]+ )*[\w=.'-]*\{\w*\}"#).unwrap();
+    for text in
+        [r#""`docker {} rm {}`""#, r#""docker service rm {name}""#, "`docker stack rm shop_{}`"]
+    {
+        assert!(filled.is_match(text), "{text}");
+    }
+
+    for path in
+        printing_files().into_iter().filter(|it| it.extension().is_some_and(|it| it == "rs"))
+    {
+        let source = read(&path);
+        let code = source.lines().take_while(|it| *it != "mod tests {");
+        for line in code.filter(|it| !it.trim_start().starts_with("//")) {
+            assert!(
+                !filled.is_match(line),
+                "{}: build this with `Command`: {line}",
+                path.display()
+            );
+        }
+    }
+}
+
 #[test]
 fn every_printed_command_that_changes_a_swarm_is_run_in_the_lab() {
     let objects = "config|network|node|plugin|secret|service|stack|swarm|system|volume";
@@ -116,14 +149,7 @@ fn every_printed_command_that_changes_a_swarm_is_run_in_the_lab() {
     let tested = [FOR_SERVICES, FOR_RELEASES, FOR_OBJECTS, FOR_NODES, FOR_MEMBERS].concat();
     let kinds = [&tested, READING, FOR_ONE_ENGINE].concat();
     let (mut unknown, mut seen) = (BTreeSet::new(), BTreeSet::<&str>::new());
-    // `repository` reads the commands of scripts, and prints none.
-    let is_skipped = |path: &Path| {
-        path.iter()
-            .rev()
-            .take_while(|it| *it != "src")
-            .any(|it| ["repository", "tests", "tests.rs"].iter().any(|name| it == *name))
-    };
-    for path in files("src").into_iter().filter(|it| !is_skipped(it)) {
+    for path in printing_files() {
         let text = printed_text(&path);
         let place = path.display();
         assert!(!text.contains("Command::docker("), "{place}: start the command with a literal");

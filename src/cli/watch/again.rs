@@ -20,9 +20,7 @@ pub(super) fn command(
     }
     let deploy =
         deploy.filter(|it| it.script().is_none() && it.all_env_files().next().is_none())?;
-    let files = deploy.files.iter().map(|it| it.to_string_lossy());
-    let command = Command::deploy(swarm, deploy.flags());
-    let command = files.fold(command, |it, file| it.option("-c", &file));
+    let command = Command::deploy(swarm, deploy.flags()).stack_files(&deploy.files);
     Some(command.argument(stack).into())
 }
 

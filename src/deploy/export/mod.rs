@@ -21,12 +21,13 @@ use swarm_plan_core::cluster::snapshot::Snapshot;
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 use swarm_plan_core::value::release::Release;
-use swarm_plan_core::value::shell;
+
 use swarm_plan_core::yaml::emit::{self, Item};
 
 use crate::deploy::export::objects::{AddressPool, Keys, Objects};
 use crate::deploy::export::service::ServiceWriter;
 use crate::deploy::export::variables::Variables;
+use crate::deployers::command::Command;
 use crate::secrecy::escape::escaped;
 use crate::secrecy::mask::stream;
 
@@ -158,11 +159,14 @@ impl Exporter {
     }
 
     fn header(&self, stack: &str, variables: &Variables) -> String {
-        let name = escaped(&shell::argument(stack)).replace(['\n', '\u{2028}', '\u{2029}'], " ");
-        let name = stream::for_log(&name);
+        let deploy = Command::local("docker stack deploy --resolve-image changed -c FILE")
+            .argument(stack)
+            .to_string();
+        let deploy = escaped(&deploy).replace(['\n', '\u{2028}', '\u{2029}'], " ");
+        let deploy = stream::for_log(&deploy);
         let mut text = format!(
             "{HEADER}. To deploy it and keep the images that run now:\n\
-             #   docker stack deploy --resolve-image changed -c FILE {name}\n"
+             #   {deploy}\n"
         );
         let names = variables.names();
         if !names.is_empty() {

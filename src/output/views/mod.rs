@@ -7,4 +7,5 @@ mod connections;
 pub(crate) mod order;
 pub(crate) mod pages;
 pub(crate) mod planned;
+mod step_hazards;
 mod steps;

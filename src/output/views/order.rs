@@ -1,12 +1,16 @@
 //! The order of a deploy across its services, as `diff` shows it.
 
+use std::collections::BTreeSet;
+
 use swarm_plan_core::plan::Plan;
 use swarm_plan_core::plan::diff::{Diff, Object, Outcome, Remark};
+use swarm_plan_core::stack::Stack;
 
 use crate::analysis::Prepared;
 use crate::deploy::Inputs;
 use crate::output::plan::{assumed_times, order_sentence, time_axis};
 use crate::output::views::compare::Options;
+use crate::output::views::step_hazards::{hazard, is_down};
 use crate::output::views::steps;
 use crate::output::{Comparison, WIDTH};
 use crate::rules::order::Dependencies;
@@ -50,17 +54,22 @@ impl UpdateOrder {
         inputs: &Inputs,
         options: Options,
     ) -> Self {
-        let (diff, sections) = (comparison.diff, options.order);
-        let steps = safe_order(diff, dependencies.clone());
-        let mut order = Self::default();
-        if steps.is_empty() {
-            return order;
-        }
-        if steps.len() > 1 {
+        let diff = comparison.diff;
+let sections = options.order;
+let updated = updated_services(diff, &prepared.stack, inputs);
+let steps = safe_order(diff, &updated, dependencies.clone());
+
+let mut order = Self::default();
+let is_wanted = sections.steps || !diff.is_empty();
+let has_work = !steps.is_empty() || diff.changes().any(|it| it.outcome == Outcome::Delete);
+if !is_wanted || !has_work { return order; }
+
+if steps.len() > 1 {
             order.steps =
                 steps.iter().map(|it| it.iter().map(|&it| it.to_owned()).collect()).collect();
         }
-        let shows_both = sections.if_needed && steps.len() > 1;
+        
+let shows_both = sections.if_needed && steps.len() > 1;
         if sections.updates || shows_both {
             let times = options.simulation.unwrap_or_default().assumptions;
             order.listings.extend(match comparison.plan {
@@ -72,14 +81,13 @@ impl UpdateOrder {
                     .flatten(),
             });
         }
-        if sections.steps || shows_both {
-            order.listings.extend(steps::describe(
-                &steps,
-                diff,
-                dependencies,
-                &prepared.stack,
-                inputs,
-            ));
+        
+if sections.steps || shows_both {
+let swarm = inputs.deploy.swarm().cloned().unwrap_or_default();
+order.listings.extend(match hazard(&updated, diff, dependencies, &swarm) {
+Some(reason) => vec![format!("There are no steps for {}, because {reason}.", inputs.deploy.label()).into()],
+None => steps::describe(&steps, diff, dependencies, &prepared.stack, inputs),
+});
         } else if sections.updates {
             let sentence = order_sentence(&steps, diff.name);
             order.listings.extend(sentence.map(|it| format!("{it} (--show steps)").into()));
@@ -88,8 +96,18 @@ impl UpdateOrder {
     }
 }
 
-/// Puts each service that the deploy creates or may change in one step.
-fn safe_order<'a>(diff: &'a Diff, mut dependencies: Dependencies) -> Vec<Vec<&'a str>> {
+/// Returns the names of the services that the deploy creates or may change.
+fn updated_services<'a>(diff: &'a Diff, stack: &Stack, inputs: &Inputs) -> BTreeSet<&'a str> {
+// Only a swarm shows which values the last deploy had.
+let may_differ = if diff.running.is_whole { BTreeSet::new() } else { inputs.services_with_outside_values(stack) };
+
+let services = diff.changes().filter(|it| it.object == Object::Service && it.outcome != Outcome::Delete);
+let updated = services.filter(|it| it.outcome >= Outcome::InPlace || it.key.as_deref().is_some_and(|key| may_differ.contains(key)));
+updated.map(|it| it.name.as_str()).collect()
+}
+
+/// Puts each of the `updated` services in one step.
+fn safe_order<'a>(diff: &Diff, updated: &BTreeSet<&'a str>, mut dependencies: Dependencies) -> Vec<Vec<&'a str>> {
     let services = || diff.changes().filter(|it| it.object == Object::Service);
     for change in services() {
         for remark in &change.remarks {
@@ -98,11 +116,9 @@ fn safe_order<'a>(diff: &'a Diff, mut dependencies: Dependencies) -> Vec<Vec<&'a
             }
         }
     }
-    dependencies
-        .start_together(services().filter(|it| it.outcome == Outcome::Create).map(|it| &*it.name));
-    let changed =
-        services().filter(|it| it.outcome >= Outcome::InPlace && it.outcome != Outcome::Delete);
-    dependencies.steps(&changed.map(|it| it.name.as_str()).collect())
+    
+dependencies.set_down(services().filter(|it| is_down(it, diff)).map(|it| &*it.name));
+dependencies.steps(updated)
 }
 
 /// Draws the updates of the deploy, if it makes any. A `remark` ends the text.

@@ -30,6 +30,7 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::deployers::command::Command;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::reference;
@@ -60,7 +61,11 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             )
             .help(format!(
                 "run {}, and add the digest that it prints",
-                advice(&format!("docker buildx imagetools inspect {}", written.value))
+                advice(
+                    &Command::local("docker buildx imagetools inspect")
+                        .argument(&written.value)
+                        .to_string()
+                )
             ));
     }
 }

@@ -1,6 +1,6 @@
 //! The facts and the wording of one step of a maintenance, for all formats.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Serialize;
 use swarm_plan_core::cluster::Availability;
@@ -117,7 +117,7 @@ impl<'a> Step<'a> {
             () if is_manager => "manager",
             () => "worker",
         };
-        let actions = actions(plan, swarm, step, managers, &services);
+        let actions = actions(plan, swarm, step, managers, &services, &without_callee(&services, dependents));
         let (node, is_awaited) = (plan.node(step.node), !step.awaited_by.is_empty());
         Self { node, role, has_quorum, quorum, services, actions, is_awaited, is_only_node }
     }
@@ -145,13 +145,28 @@ pub(super) fn set_availability(
     update.argument(words::known_as(plan, node))
 }
 
+/// Returns the services that call one which is down until the node is back. Their new tasks may not start before that.
+fn without_callee<'a>(services: &[Effect], dependents: &Dependents<'a>) -> BTreeSet<&'a str> {
+let mut down: Vec<&str> = services.iter().filter(|it| it.drained == 0).map(|it| it.service).collect();
+
+let mut blocked = BTreeSet::new();
+while let Some(callee) = down.pop() {
+for caller in dependents.callers.get(callee).into_iter().flatten() {
+let is_new = !caller.is_scrape && blocked.insert(caller.name);
+let has_no_old_task = services.iter().any(|it| it.service == caller.name && it.at_once == 0);
+if is_new && has_no_old_task { down.push(caller.name); }
+}
+}
+blocked
+}
+
+/// Returns what to do for one node. The `blocked` services are awaited only once it is back.
 fn actions(
     plan: &Plan,
     swarm: &SwarmSelection,
     step: &maintenance::Step,
     managers: Managers,
-    services: &[Effect],
-) -> Vec<Action> {
+    services: &[Effect], blocked: &BTreeSet<&str>) -> Vec<Action> {
     let (name, availability) =
         (plan.node(step.node), plan.cluster.nodes[step.node as usize].availability.value);
     let set = |to: Availability| Action::Run(set_availability(plan, swarm, step.node, to).into());
@@ -161,10 +176,8 @@ fn actions(
         let list = Command::docker(swarm, "service ls");
         (!counts.is_empty()).then(|| format!("`{list}` shows {}", listed(&counts)))
     };
-    let growing = |of: fn(&Effect) -> (usize, usize)| -> Vec<(&str, usize)> {
-        let counts = services.iter().map(|it| (it.service, of(it)));
-        counts.filter(|(_, (from, to))| to > from).map(|(name, (_, to))| (name, to)).collect()
-    };
+    let while_drained = |it: &Effect| if blocked.contains(it.service) { it.at_once } else { it.drained };
+
     let is_drained = availability == Availability::Drain;
     let mut actions = Vec::new();
     if !is_drained {
@@ -172,7 +185,8 @@ fn actions(
     }
     if !services.is_empty() {
         let tasks = Command::docker(swarm, "node ps").argument(words::known_as(plan, step.node));
-        let moved = shows(growing(|it| (it.at_once, it.drained))).map(|it| format!(", and {it}"));
+        let moving = services.iter().filter(|it| while_drained(it) > it.at_once);
+let moved = shows(moving.map(|it| (it.service, it.drained)).collect()).map(|it| format!(", and {it}"));
         let moved = moved.unwrap_or_default();
         actions.push(Action::Wait(format!("Wait until `{tasks}` shows no running task{moved}.")));
     }
@@ -193,7 +207,9 @@ fn actions(
     } else if !step.awaited_by.is_empty() {
         actions.push(set(Availability::Active));
     }
-    let mut returning = growing(|it| (it.drained, it.restored));
+    
+let returning = services.iter().filter(|it| it.restored > while_drained(it));
+let mut returning: Vec<_> = returning.map(|it| (it.service, it.restored)).collect();
     returning.extend(step.awaited_by.iter().map(|(at, tasks)| (plan.services[*at].name, *tasks)));
     actions.extend(shows(returning).map(|it| Action::Wait(format!("Wait until {it}."))));
     actions

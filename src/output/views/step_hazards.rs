@@ -1,0 +1,89 @@
+//! The states of a swarm in which a deploy in steps would do harm, so that no steps are printed.
+
+use std::collections::BTreeSet;
+
+use swarm_plan_core::cluster::running::VersionState;
+use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome, RetryKind};
+use swarm_plan_core::plan::is_system_path;
+use swarm_plan_core::swarm::spec::{Mount, ServiceSpec};
+
+use crate::deployers::command::SwarmSelection;
+use crate::rules::advice::try_again;
+use crate::rules::order::Dependencies;
+
+/// Returns the reason to withhold the steps that update these services, and what to do first.
+pub(super) fn hazard(updated: &BTreeSet<&str>, diff: &Diff, dependencies: &Dependencies, swarm: &SwarmSelection) -> Option<String> {
+    failing_version(diff)
+        .or_else(|| unfinished_migration(updated, diff, dependencies, swarm))
+        .or_else(|| member_that_stays_down(diff, dependencies))
+        .or_else(|| second_writer(diff))
+}
+
+/// Whether a service does not exist yet, or is known to lack a task that serves.
+pub(super) fn is_down(change: &Change, diff: &Diff) -> bool {
+    let running = diff.running.services.get(&change.name);
+    running.is_none_or(|it| it.tasks.is_some() && it.versions().serving().next().is_none())
+}
+
+/// Whether both services write to one volume or directory.
+pub(super) fn share_storage(one: &ServiceSpec, other: &ServiceSpec) -> bool {
+    fn written(spec: &ServiceSpec) -> impl Iterator<Item = &Mount> {
+        let mounts = spec.task_template.container_spec.mounts.iter();
+        mounts.filter(|it| !it.read_only && !it.source.is_empty() && !is_system_path(&it.source))
+    }
+
+    written(one).any(|own| written(other).any(|it| it.source == own.source))
+}
+
+fn services<'a>(diff: &'a Diff) -> impl Iterator<Item = &'a Change> {
+    diff.changes().filter(|it| it.object == Object::Service && it.outcome != Outcome::Delete)
+}
+
+/// Whether the deploy may give a service other tasks than those it has.
+fn gets_new_tasks(change: &Change) -> bool {
+    change.outcome >= Outcome::Unknown
+}
+
+fn failing_version(diff: &Diff) -> Option<String> {
+    let change = services(diff).find(|it| matches!(it.retry(), Some(RetryKind::StopsServing | RetryKind::MayStopServing)))?;
+    Some(format!("they would replace a task of {} that serves with a version that has failed", change.name))
+}
+
+/// Finds a migration that no step runs, although the steps rely on it.
+fn unfinished_migration(updated: &BTreeSet<&str>, diff: &Diff, dependencies: &Dependencies, swarm: &SwarmSelection) -> Option<String> {
+    let migrations = dependencies.migrations_before(updated.iter().copied().collect());
+    let mut kept = services(diff).filter(|it| migrations.contains(&it.name.as_str()) && !gets_new_tasks(it));
+
+    kept.find_map(|change| {
+        let name = &change.name;
+        let service = diff.running.services.get(name)?;
+        match service.versions().current() {
+            VersionState::Failed => Some(format!("the migration {name} has failed: {}", try_again(swarm, &service.spec))),
+            VersionState::Serves if service.may_complete() => Some(format!("the migration {name} still runs: wait until it has ended")),
+            _ => None,
+        }
+    })
+}
+
+fn member_that_stays_down(diff: &Diff, dependencies: &Dependencies) -> Option<String> {
+    let members = || services(diff).filter(|it| dependencies.is_member(&it.name));
+    let stays_down = |it: &&Change| is_down(it, diff) && it.outcome < Outcome::Scale;
+
+    members().filter(stays_down).find_map(|down| {
+        let mut restarted = members().filter(|it| gets_new_tasks(it) && !is_down(it, diff));
+        let peer = restarted.find(|it| dependencies.are_peers(&it.name, &down.name))?;
+        Some(format!("{} is down, so that a restart of {} can cost the quorum: repair it first", down.name, peer.name))
+    })
+}
+
+/// Finds a new service on the volume of one that has left the file, and that the deploy does not remove.
+fn second_writer(diff: &Diff) -> Option<String> {
+    let created = services(diff).filter(|it| it.outcome == Outcome::Create);
+    let created: Vec<&ServiceSpec> = created.filter_map(|it| diff.specs.services.get(it.key.as_ref()?)).collect();
+
+    diff.left.iter().filter(|it| it.object == Object::Service).find_map(|left| {
+        let old = &diff.running.services.get(&left.name)?.spec;
+        let new = created.iter().find(|it| share_storage(old, it))?;
+        Some(format!("{} would write to the data of {}, which keeps running", new.name, old.name))
+    })
+}
