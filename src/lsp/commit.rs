@@ -194,8 +194,9 @@ fn different(snapshot: &Snapshot, old: Arc<OldState>) -> Past {
     let mut found = consequences(&snapshot.with_unknown_variables(), None, &old, false).findings;
     found.retain(|new| {
         // The error that takes a route down is already on its line.
-        let is_cause =
-            |it: &Finding| it.is_certain && it.can_break_route() && it.service == new.service;
+        let is_cause = |it: &Finding| {
+            it.is_certain && it.route_faults.iter().any(|it| new.route_faults.contains(it))
+        };
         new.origin == Origin::Change
             && !(new.rule == crate::rules::id::ROUTE_REMOVED
                 && snapshot.report.findings.iter().any(is_cause))

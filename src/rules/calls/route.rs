@@ -55,6 +55,27 @@ pub(crate) struct Route {
     pub ports: Vec<u16>,
     /// Whether a file of the proxy has the router or one of its parts.
     pub uses_file: bool,
+    /// Whether a variable hides which requests the rule matches.
+    pub has_unknown_rule: bool,
+    /// The variables that stand for whole middlewares of the router, as they are written.
+    pub unknown_middlewares: BTreeSet<String>,
+    /// Whether a middleware may send its clients to another address.
+    pub may_lead_away: bool,
+}
+
+/// Identifies a fault that can disable routes. The routing table has it for each of them, and so has its finding.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(crate) enum RouteFault {
+    /// A name refers to nothing. Holds a hash of the fault.
+    Reference(u64),
+    /// Any other fault in one of Traefik's steps, with its hash.
+    Step(u64),
+    /// No proxy reads the labels of services.
+    NoProvider,
+    /// The service with this key has its labels on its containers.
+    ContainerLabels(String),
+    /// The service with this key uses a name that only a proxy out of sight could confirm.
+    UnconfirmedName(String),
 }
 
 /// What happens to an address.
@@ -95,6 +116,9 @@ pub(crate) struct RouteChange {
     /// The address as a finding can name it, without secrets.
     #[serde(skip)]
     pub name: String,
+    /// The faults that the routing table has for the route after the change, and not before it.
+    #[serde(skip)]
+    pub faults: BTreeSet<RouteFault>,
     /// Whether a finding about a fault already reports it.
     #[serde(skip)]
     pub is_explained: bool,

@@ -4,6 +4,7 @@ use std::ops::{Deref, DerefMut};
 
 use swarm_plan_core::source::Sources;
 
+use crate::rules::calls::route::RouteFault;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::copies::Copies;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
@@ -37,6 +38,8 @@ pub(crate) struct Finding {
     pub effects: Vec<String>,
     /// The addresses that worked before the change which adds it, and that it takes down.
     pub outages: Vec<String>,
+    /// The faults of the routing table that it reports, or that cause the loss which it reports.
+    pub route_faults: Vec<RouteFault>,
     /// The number of findings that it stands for, if it is beyond the limit of its rule and only counted.
     pub unlisted: Option<usize>,
     /// Whether it is an error whatever the settings say.
@@ -94,6 +97,7 @@ impl Finding {
             removed_service: None,
             effects: Vec::new(),
             outages: Vec::new(),
+            route_faults: Vec::new(),
             unlisted: None,
             is_certain: false,
             level_if_added: None,

@@ -109,7 +109,11 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         };
         let message =
             format!("{} {verb} away{how}", subject(routes.iter().map(|it| it.name.as_str())));
-        let draft = found.draft().about(Subject::named(&first.name)).of_removed(removed.as_deref());
+        let draft = found
+            .draft()
+            .about(Subject::named(&first.name))
+            .of_removed(removed.as_deref())
+            .of_route_faults(first.faults.clone());
         let finding = if is_certain {
             draft.report_known_part(span, message)
         } else {

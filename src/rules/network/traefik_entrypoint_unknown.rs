@@ -52,7 +52,7 @@
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
-use crate::rules::traefik::{Topic, report};
+use crate::rules::traefik::{Topic, report, report_further_routers};
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-entrypoint-unknown",
@@ -60,8 +60,12 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Network,
     severity: Severity::Error,
     preset: Preset::Default,
-    check: Check::Stack(|stack, found| report(Topic::EntryPoint, stack, found)),
+    check: Check::Several(&[
+        Check::Stack(|stack, found| report(Topic::EntryPoint, stack, found)),
+        Check::Change(report_further_routers),
+    ]),
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::BREAKS };
+pub(crate) const TRAITS: Traits =
+    Traits { is_of_repository: true, needs_all_files: true, ..Traits::BREAKS };

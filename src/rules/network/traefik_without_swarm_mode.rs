@@ -48,6 +48,7 @@
 use swarm_plan_core::stack::neighbors::Tie;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::calls::route::RouteFault;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -122,7 +123,11 @@ fn check_proxy(proxy: &Proxy, stack: &Stack, found: &mut Findings) {
         _ => return,
     };
     let place = node.name_at.narrowed(found);
-    let finding = found.draft().assuming_if(!is_certain, Assumption::Likely).report(place, message);
+    let finding = found
+        .draft()
+        .of_route_faults([RouteFault::NoProvider])
+        .assuming_if(!is_certain, Assumption::Likely)
+        .report(place, message);
     node.name_at.explain(finding).help(node.name_at.advise(help, stack));
     if let Some(label) = label {
         finding.related(label.span, "Traefik ignores this label");

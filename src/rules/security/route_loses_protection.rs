@@ -5,6 +5,8 @@
 //! The site keeps working, so it is easy to miss that it is now open. The cause can be in another stack, such as the one that
 //! defines the middleware. If a middleware is defined out of sight, its name decides whether it counts as a login.
 //!
+//! A service also loses its login if all its routes had one, and a new route for a whole host has none.
+//!
 //! ## Example
 //!
 //! ```yaml old.yml
@@ -61,6 +63,7 @@ use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, 
 use crate::rules::framework::subject::Subject;
 use crate::rules::traefik::outage::{subject, unexplained};
 use crate::rules::traefik::route_change::RouteEvent;
+use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "route-loses-protection",
@@ -77,9 +80,6 @@ pub(crate) const TRAITS: Traits = Traits { can_be_planned: true, ..Traits::EXPOS
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     let change = found.change();
     for routes in unexplained(&change.routes, |it| it != RouteEvent::Goes) {
-        if routes.iter().all(|it| it.rests_on_unknown(diff.name, deployment.stack)) {
-            continue;
-        }
         let first = routes[0];
         let Some(span) = first.span(diff, deployment.stack) else { continue };
         let names: IndexSet<&str> = routes.iter().map(|it| it.name.as_str()).collect();
@@ -91,7 +91,17 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         });
         let lost = joined(&Vec::from_iter(lost.collect::<IndexSet<_>>()), "and");
         let draft = found.draft().about(Subject::named(&first.name));
-        let finding = if first.certain {
+        let finding = if first.is_at_new_address() {
+            let loses = if first.certain { "loses" } else { "may lose" };
+            let service = code(&first.route.target);
+            draft.report_known_part(
+                span,
+                format!(
+                    "{service} {loses} its login: the new route for {} has none",
+                    subject(names)
+                ),
+            )
+        } else if first.certain {
             draft.report_known_part(span, format!("{} {verb} {lost}", subject(names)))
         } else {
             draft.report(span, format!("{} may lose {lost}", subject(names)))
@@ -99,6 +109,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         finding.service = first.key_in(diff.name).map(str::to_owned);
         finding.help(match first.change {
             RouteEvent::LosesTls => "keep `tls` on the router or on its entry point",
+            _ if first.is_at_new_address() => "give the new router the middleware for the login",
             _ => "keep the middleware on the router, or replace it in the same deploy",
         });
     }

@@ -30,6 +30,9 @@ const MAX_DIRECTORIES: usize = 256;
 const SIGNS_OF_TOOLS: [&str; 5] =
     ["$ANSIBLE_VAULT;", "ENC[AES256_GCM,", "oid sha256:", "{% ", "<%="];
 
+/// The first bytes of the file `._NAME`, in which macOS keeps the attributes of `NAME`.
+const APPLE_DOUBLE: [u8; 4] = [0x00, 0x05, 0x16, 0x07];
+
 /// What is at a path of the container.
 pub(super) enum Content {
     /// Nothing is mounted there.
@@ -96,6 +99,13 @@ impl<'a> Container<'a> {
             is_final: !is_rewritten,
         };
         let reader = Reader { source, input, is_rendered };
+        if bytes.starts_with(&APPLE_DOUBLE) {
+            return reader.refuse(&bytes, 0, "is a binary file of macOS", "remove the file");
+        }
+        if source.is_toml && matches!(bytes[..], [0xff, 0xfe, ..] | [0xfe, 0xff, ..]) {
+            return reader.refuse(&bytes, 0, "is in UTF-16", "save the file as UTF-8");
+        }
+
         match source::decode(bytes.clone()) {
             Ok(text) => reader.read(&text),
             // It may be encrypted.
@@ -159,6 +169,10 @@ impl Reader<'_> {
                     let help = "write a variable as `{{ env \"NAME\" }}`; the file is a Go template, also in its comments";
                     return self.refuse(text.as_bytes(), offset, &format!("has {problem}"), help);
                 }
+                // Another program has other functions, so the check may have ended before a block.
+                Err(_) if text.contains("end }}") || text.contains("end}}") => {
+                    return Content::Unknown;
+                }
                 Ok(Reach::Structure) => return Content::Unknown,
                 _ if text.lines().any(is_action) => return Content::Unknown,
                 _ => {}
@@ -203,6 +217,8 @@ impl Reader<'_> {
             ));
         } else if let Some(offset) = parsed.empty_item {
             (offset, "has an empty item in a list", "remove the item")
+        } else if let Some(offset) = parsed.date {
+            (offset, "has a date without quotes", "put the value in quotes")
         } else if !matches!(value, Value::None | Value::Null)
             || children.iter().any(|it| it.is("[0]"))
         {

@@ -6,11 +6,12 @@ use swarm_plan_core::stack::Stack;
 use crate::rules::advice::{Action, Loss};
 use crate::rules::calls::config::traefik::tree::{Location, Origin};
 use crate::rules::calls::hide::HiddenPlaces;
+use crate::rules::calls::route::RouteFault;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Findings, Stops};
-use crate::rules::framework::subject::Subject;
+use crate::rules::framework::subject::{Subject, step};
 use crate::rules::texts;
 use crate::rules::traefik::tables::{faults, table};
 use crate::rules::words::{change_to, guess};
@@ -86,6 +87,10 @@ pub(super) struct Fault {
     pub is_in_known_part: bool,
     /// A more exact sentence about the effect than its usual one.
     pub note: Option<String>,
+    /// What it is about, if several services have it: the missing entry point, or the claim of a conflict.
+    pub shared_name: Option<String>,
+    /// Whether the finding of an earlier fault stands for it.
+    pub is_repeat: bool,
     help: String,
     /// A word as it is written, and as it was probably meant.
     spelling: Option<(String, String)>,
@@ -109,6 +114,8 @@ impl Fault {
             related: None,
             is_in_known_part: false,
             note: None,
+            shared_name: None,
+            is_repeat: false,
             help: String::new(),
             spelling: None,
         }
@@ -144,6 +151,37 @@ impl Fault {
     /// Whether the proxy certainly loses routers through it.
     pub(super) fn is_outage(&self) -> bool {
         self.certainty >= Certainty::ForThisProxy && !matches!(self.effect, Effect::Other(_))
+    }
+
+    /// Returns its identity in the routing table.
+    pub(super) fn id(&self) -> RouteFault {
+        let hash = step(self.topic as u64, self.shared_name.as_ref().unwrap_or(&self.message));
+        match self.topic {
+            Topic::Reference => RouteFault::Reference(hash),
+            Topic::Unconfirmed => RouteFault::UnconfirmedName(self.service.clone()),
+            _ => RouteFault::Step(hash),
+        }
+    }
+
+    /// Returns its identity, and those of the conflicts among `all` that it stands for.
+    fn id_with_repeats(&self, all: &[Self]) -> Vec<RouteFault> {
+        let mut ids = vec![self.id()];
+        if self.topic == Topic::Conflict && self.subject.is_some() {
+            let repeats = all
+                .iter()
+                .filter(|it| it.is_repeat && it.topic == self.topic && it.service == self.service);
+            ids.extend(repeats.map(Self::id));
+        }
+        ids
+    }
+
+    /// Whether a router that has it may stop answering at its address.
+    pub(super) fn may_disable(&self) -> bool {
+        !matches!(self.effect, Effect::Other(_))
+            || matches!(
+                self.topic,
+                Topic::Label | Topic::MixedLabels | Topic::NoRule | Topic::NotRead | Topic::Rule
+            )
     }
 
     fn patch(&self, place: Place, found: &Findings) -> Option<Patch> {
@@ -195,7 +233,7 @@ pub(crate) fn report(topic: Topic, stack: &Stack, found: &mut Findings) {
 /// Like [`report`], for some faults of the stack.
 pub(super) fn report_among(faults: &[Fault], topic: Topic, stack: &Stack, found: &mut Findings) {
     let (table, mut hidden) = (table(stack), None);
-    for fault in faults.iter().filter(|it| it.topic == topic) {
+    for fault in faults.iter().filter(|it| it.topic == topic && !it.is_repeat) {
         let place = fault.at.narrowed(found);
         // Output masks a secret only as a whole, so no piece of it may be quoted.
         let hidden = hidden.get_or_insert_with(|| HiddenPlaces::new(stack, found.sources()));
@@ -213,6 +251,7 @@ pub(super) fn report_among(faults: &[Fault], topic: Topic, stack: &Stack, found:
         let draft = found
             .draft()
             .about(fault.subject.clone().or_else(of_file))
+            .of_route_faults(fault.id_with_repeats(faults))
             .stopping(stops)
             .milder_if(matches!(fault.effect, Effect::Other(_)), Severity::Warning)
             .assuming_if(fault.certainty == Certainty::Likely, Assumption::Likely)

@@ -127,19 +127,23 @@ pub(super) fn faults(views: &[View], stack: &Stack) -> Vec<Fault> {
             }
         }
     }
-    without_repeats(all)
+    with_repeats_marked(all)
 }
 
-/// Keeps one fault for a missing entry point, and one for a block of labels that was copied from another stack.
-fn without_repeats(mut faults: Vec<Fault>) -> Vec<Fault> {
+/// Leaves one fault to report for a missing entry point, and one for a block of labels that was copied from another stack.
+fn with_repeats_marked(mut faults: Vec<Fault>) -> Vec<Fault> {
     faults.sort_by_key(|it| !it.is_outage());
-    let (mut subjects, mut copies) = (FxHashSet::default(), FxHashSet::default());
-    faults.retain(|fault| match (fault.topic, &fault.subject) {
-        (Topic::EntryPoint, Some(subject)) => subjects.insert(subject.clone()),
-        (Topic::Conflict, Some(Subject::Shared { stacks, .. })) => {
-            copies.insert((fault.service.clone(), stacks.clone()))
-        }
-        _ => true,
-    });
+
+    let mut entry_points = FxHashSet::default();
+    let mut copies = FxHashSet::default();
+    for fault in &mut faults {
+        fault.is_repeat = match (fault.topic, &fault.subject) {
+            (Topic::EntryPoint, Some(subject)) => !entry_points.insert(subject.clone()),
+            (Topic::Conflict, Some(Subject::Shared { stacks, .. })) => {
+                !copies.insert((fault.service.clone(), stacks.clone()))
+            }
+            _ => false,
+        };
+    }
     faults
 }

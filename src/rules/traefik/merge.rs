@@ -159,6 +159,7 @@ fn conflict(own: Definition, entry: &Entry, other: Definition, stack: &Stack) ->
 
 /// Adds the other side to a conflict about `claim`.
 pub(super) fn between(mut fault: Fault, claim: String, other: Definition, stack: &Stack) -> Fault {
+    fault.shared_name = Some(claim.clone());
     match other.entry.and_then(|it| it.stack.as_deref()) {
         Some(name) => {
             fault.subject = Some(Subject::shared(claim, [&*stack.surroundings.stack_name, name]));

@@ -15,12 +15,15 @@
 //! Each step leaves [`fault`]s, which the rules report by their [`Topic`]. [`table`] has the views of all proxies
 //! that a stack can see.
 
+mod addresses;
 mod complete;
 mod content;
 mod decode;
+mod disabled;
 mod fault;
 mod flags;
 mod form;
+mod further;
 mod judge;
 mod labels;
 pub(crate) mod matchers;
@@ -48,6 +51,7 @@ pub(crate) use decode::describe;
 pub(super) use fault::{Topic, report};
 pub(super) use flags::arguments;
 pub(crate) use form::Form;
+pub(super) use further::report_further_routers;
 pub(crate) use labels::{Labels, Object, Protocol, Section, is_label};
 pub(crate) use proxy::{Proxy, is_traefik};
 pub(crate) use tables::{files, labels_of, options, proxy_of, read, table, unread_parts};

@@ -4,14 +4,12 @@ use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::Stack;
 
-use crate::rules;
 use crate::rules::calls::ServiceId;
+use crate::rules::calls::route::RouteFault;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::{Group, Harm};
 use crate::rules::network::{
-    docker_api_unreachable, route_removed, traefik_network_unshared, traefik_reference_unknown,
-    traefik_without_docker,
+    docker_api_unreachable, route_removed, traefik_network_unshared, traefik_without_docker,
 };
 use crate::rules::security::routed_without_login;
 use crate::rules::services::services_key;
@@ -28,19 +26,11 @@ const CUT_OFF: [&str; 3] = [
 ];
 
 impl Finding {
-    /// Whether it is about a fault for which Traefik can stop serving an address.
-    pub(crate) fn can_break_route(&self) -> bool {
-        self.severity >= Severity::Warning
-            && self.harm() == Harm::Failure
-            && self.rule != route_removed::RULE.id
-            && rules::find(self.rule).is_some_and(|it| it.rule.group == Group::Network)
-    }
-
     fn is_about(&self, stack: &str, id: &ServiceId) -> bool {
         id.stack == stack && self.service.as_ref() == Some(&id.service)
     }
 
-    /// Takes over the lost `routes` that depend on its service. It must be a new finding of the stack called `stack`.
+    /// Takes over the lost `routes` that its fault disables. It must be a new finding of the stack called `stack`.
     pub(crate) fn explain<'r>(
         &mut self,
         stack: &str,
@@ -49,23 +39,30 @@ impl Finding {
         if self.rule == routed_without_login::RULE.id {
             return self.explain_logins(stack, routes);
         }
-        if !self.can_break_route() {
+        if self.route_faults.is_empty()
+            || self.severity < Severity::Warning
+            || self.rule == route_removed::RULE.id
+        {
             return;
         }
-        let (mut names, mut is_exposed) = (Vec::new(), false);
-        for route in routes.into_iter().filter(|it| it.is_loss() && it.closed_port.is_none()) {
+
+        let mut names = Vec::new();
+        let mut is_exposed = false;
+        for route in routes {
+            let Some(fault) = self.route_faults.iter().find(|it| route.faults.contains(it)) else {
+                continue;
+            };
             let goes = route.change == RouteEvent::Goes;
             // A misspelled middleware also looks like a lost login.
-            let is_misspelled = self.rule == traefik_reference_unknown::RULE.id
-                && route.change != RouteEvent::LosesTls;
-            if (goes || is_misspelled || !route.certain)
-                && route.services().chain(&route.cause).any(|it| self.is_about(stack, it))
-            {
-                route.is_explained = true;
-                names.extend((goes || is_misspelled).then(|| route.name.clone()));
+            let is_misspelled =
+                matches!(fault, RouteFault::Reference(_)) && route.change != RouteEvent::LosesTls;
+            if goes || is_misspelled {
+                names.push(route.name.clone());
                 is_exposed |= !goes && route.certain;
             }
+            route.is_explained |= goes || is_misspelled || !route.certain;
         }
+
         self.take_down(names);
         if is_exposed {
             self.add_effect("the router no longer has the middleware that protected it".to_owned());
@@ -105,8 +102,8 @@ impl Finding {
         let old =
             Side::of_files(stack, diff.name, &neighbors).before(diff, &stack.surroundings.routing);
         let is_cut = |id: &ServiceId| self.is_about(diff.name, id) && old.services.contains_key(id);
-        let mut routes = old.routes();
-        routes.retain(|it| it.owner.iter().chain(&it.proxy).any(is_cut));
+        let mut routes = old.routing().routes;
+        routes.retain(|it| it.owner.is_some() && it.owner.iter().chain(&it.proxy).any(is_cut));
         self.take_down(routes.iter().map(public_name).collect());
     }
 
@@ -135,7 +132,10 @@ pub(in crate::rules) fn unexplained(
 ) -> Vec<Vec<&RouteChange>> {
     let mut groups: indexmap::IndexMap<_, Vec<_>> = indexmap::IndexMap::new();
     for it in routes.iter().filter(|it| it.is_loss() && !it.is_explained && is_wanted(it.change)) {
-        groups.entry((&it.cause, it.closed_port)).or_default().push(it);
+        groups
+            .entry((&it.cause, it.closed_port, &it.faults, it.is_at_new_address()))
+            .or_default()
+            .push(it);
     }
     groups.into_values().collect()
 }
@@ -147,16 +147,9 @@ impl RouteChange {
         all.find(|it| it.stack == stack).map(|it| it.service.as_str())
     }
 
-    /// Whether it only seems to happen because the middlewares of its router now have an unknown value.
-    pub(in crate::rules) fn rests_on_unknown(&self, name: &str, stack: &Stack) -> bool {
-        let Some(service) = self.key_in(name).and_then(|it| stack.service(it)) else {
-            return false;
-        };
-        let end = format!(".routers.{}.middlewares", self.route.router);
-        self.change != RouteEvent::LosesTls
-            && written(service).iter().any(|it| {
-                it.name.ends_with(&end) && it.value.place.is_unset() && !it.value.contains(',')
-            })
+    /// Whether the service had no route for the address before.
+    pub(in crate::rules) fn is_at_new_address(&self) -> bool {
+        self.old_services.is_empty()
     }
 
     /// Returns the edited line. If that is gone, it is the key above it.

@@ -9,6 +9,7 @@ use swarm_plan_core::stack::neighbors::is_certain;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::calls::config::traefik::tree::{Node, has_unknown_part};
+use crate::rules::mounts::holds;
 use crate::rules::services::{has_unknown_option, known, network};
 use crate::rules::traefik::content::{Container, Content, ENDINGS};
 use crate::rules::traefik::decode::{Input, decode};
@@ -41,6 +42,8 @@ pub(crate) struct Proxy {
     pub version: Version,
     /// The options that count, decoded.
     pub options: Node,
+    /// The path in the container of the file that has them.
+    pub options_file: Option<String>,
     /// How they are written.
     pub form: Form,
     /// Whether it may have options that `options` lacks.
@@ -122,6 +125,7 @@ impl Proxy {
         let has_flags = !flags.tree.children.is_empty() || !flags.faults.is_empty();
         let named = flags.tree.children.extract_if(.., |it| it.is("configfile")).last();
         let file = self.find_file(named.as_ref(), container);
+        self.options_file = file.as_ref().map(|(path, _)| path.clone());
         self.form = match &file {
             Some((path, _)) => Form::of_file(path),
             None if has_flags || variables.tree.children.is_empty() => Form::Flag,
@@ -348,6 +352,17 @@ impl Proxy {
             && !is_from_file(&self.options)
             && self.options.boolean_at("providers.file.watch", true) == Some(true)
             && self.service.volumes.iter().all(|it| text(it.source.as_ref()) != path)
+    }
+
+    /// Whether it watches a path of its container for new routes.
+    pub(crate) fn watches_target(&self, path: &str) -> bool {
+        let source = self
+            .options
+            .filled("providers.file.directory")
+            .or_else(|| self.options.filled("providers.file.filename"));
+        source.is_some_and(|it| holds(&self.absolute(it.written()), path))
+            && self.options.boolean_at("providers.file.watch", true) != Some(false)
+            && self.options_file.as_deref() != Some(path)
     }
 
     /// Whether no fault certainly keeps it from starting.

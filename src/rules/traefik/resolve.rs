@@ -287,6 +287,7 @@ impl Resolver<'_> {
             let holder = self.view.seen.as_ref().and_then(|it| it.stack.as_deref());
             let holder = holder.unwrap_or(&self.stack.surroundings.stack_name);
             let claim = format!("entry point {:x}", step(0, name));
+            fault.shared_name = Some((*name).to_owned());
             fault.subject = Some(Subject::shared(claim, [holder]));
             fault.meant(name, near.or(only)).help(help).only(Certainty::ForThisProxy)
         };

@@ -1,5 +1,7 @@
 //! The addresses that Traefik serves, with the service, the login and the TLS of each.
 
+use std::collections::BTreeSet;
+
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::spec::ServiceSpec;
@@ -8,16 +10,17 @@ use crate::rules::calls::ServiceId;
 use crate::rules::calls::config::traefik::tree::Node;
 pub(crate) use crate::rules::calls::route::{Presence, Route};
 use crate::rules::traefik::complete::service_of;
+use crate::rules::traefik::disabled::{Disabled, Extent};
 use crate::rules::traefik::fault::{Effect, Fault};
 use crate::rules::traefik::labels::{self, Protocol, Section};
 use crate::rules::traefik::matchers::Requests;
 use crate::rules::traefik::proxy::is_traefik;
-use crate::rules::traefik::resolve::Parts;
+use crate::rules::traefik::resolve::{Parts, Resolver};
 use crate::rules::traefik::select::Selection;
 use crate::rules::traefik::side::Side;
 use crate::rules::traefik::tables::{proxies, readers};
 use crate::rules::traefik::view::{Definition, Entry, Member, Seen, View};
-use crate::rules::traefik::{judge, matchers, merge};
+use crate::rules::traefik::{judge, matchers, merge, select};
 
 /// A protection: the types of middleware that give it, and words that suggest it in the name of an unknown one.
 type Guard = (&'static [&'static str], &'static [&'static str]);
@@ -48,6 +51,79 @@ fn has_guard(parts: &Parts, (kinds, words): Guard) -> Presence {
     Presence::of(is_certain, names.any(|name| words.iter().any(|it| name.contains(it))))
 }
 
+/// A routing table.
+#[derive(Debug, Default)]
+pub(super) struct Routing {
+    /// The routes that work.
+    pub routes: Vec<Route>,
+    pub disabled: Disabled,
+}
+
+impl Routing {
+    /// Builds the table of `proxies` for these services of the swarm of a stack called `name`.
+    pub(super) fn new(proxies: &[Seen], members: &[Member], name: &str, stack: &Stack) -> Self {
+        let mut table = Self::default();
+        for seen in readers(proxies) {
+            table.add(&View::new(seen, members, stack), name, stack);
+        }
+        table
+    }
+
+    /// Adds the routers of one proxy.
+    pub(super) fn add(&mut self, view: &View, name: &str, stack: &Stack) {
+        for entry in &view.entries {
+            let skipped = select::check(entry, view);
+            let faults = entry.labels.faults.iter().chain(&skipped).filter(|it| it.may_disable());
+            self.disabled.add(Extent::FormerRouters(entry.id(name)), faults.map(Fault::id));
+        }
+
+        for router in view.routers() {
+            let parts = view.parts(router);
+            let faults = view.faults_of(router, &parts, stack);
+            let routes = view.routes_of(router, &parts, name);
+
+            let owner = router.entry.map(|it| it.id(name));
+            let mut extents = vec![Extent::Router(owner.clone(), router.object.name().to_owned())];
+            if !faults.is_empty() {
+                extents.extend(routes.iter().map(|it| Extent::Address(it.address.clone())));
+            }
+            // Without an address, it may be any former router under a new name.
+            if routes.is_empty() {
+                extents.extend(owner.map(Extent::FormerRouters));
+            }
+            for extent in extents {
+                self.disabled.add(extent, faults.iter().map(Fault::id));
+            }
+
+            let is_disabled = match view.proxy() {
+                Some(_) => faults.iter().any(Fault::is_outage),
+                None => matchers::check(router.object, None).is_some_and(|it| it.is_outage()),
+            };
+            if !is_disabled {
+                self.routes.extend(routes);
+            }
+        }
+    }
+}
+
+impl Entry {
+    /// Returns its service. `name` is that of the own stack.
+    fn id(&self, name: &str) -> ServiceId {
+        let stack = self.stack.as_deref().unwrap_or(name).to_owned();
+        ServiceId { stack, service: self.service.clone() }
+    }
+}
+
+/// Returns the variables that stand for whole middlewares.
+fn unknown_middlewares(parts: &Parts) -> BTreeSet<String> {
+    let names = parts
+        .unknown
+        .iter()
+        .filter(|it| it.section == Section::Middlewares)
+        .map(|it| it.bare_name());
+    names.filter(|it| it.starts_with("${") && it.ends_with('}')).map(str::to_owned).collect()
+}
+
 impl View {
     /// Returns the table of the first proxy with all stacks of the swarm. This visits every stack of the run.
     pub(crate) fn of_swarm(stack: &Stack) -> Self {
@@ -61,29 +137,48 @@ impl View {
         Self::new(seen, &members, stack)
     }
 
-    /// Whether the proxy certainly does not serve a router with these parts.
-    fn is_broken(&self, parts: &Parts, stack: &Stack) -> bool {
-        let Some(proxy) = self.proxy() else { return false };
-        let has = |effect| proxy.faults.iter().any(|it| it.effect == effect && it.is_outage());
-        let is_broken = |it: &Definition| {
-            it.entry.map_or_else(
-                || has(Effect::DropsFile),
-                |it| it.is_dropped() || has(Effect::DropsAll),
-            ) || judge::check(*it, self, stack)
-                .iter()
-                .chain(&merge::check(*it, self, stack, false))
-                .any(Fault::is_outage)
-        };
-        parts.known.iter().any(is_broken)
+    /// Returns the faults that may disable a router with these parts.
+    fn faults_of(&self, router: Definition, parts: &Parts, stack: &Stack) -> Vec<Fault> {
+        let mut faults = Vec::new();
+        for part in &parts.known {
+            faults.extend(judge::check(*part, self, stack));
+            faults.extend(merge::check(*part, self, stack, false));
+            let of_labels = part.entry.iter().flat_map(|it| &it.labels.faults);
+            faults.extend(
+                of_labels
+                    .filter(|it| it.effect == Effect::DropsService || !it.is_outage())
+                    .cloned(),
+            );
+        }
+
+        if let Some(proxy) = self.proxy() {
+            let needs_labels = parts.known.iter().any(|it| it.entry.is_some());
+            let needs_file = parts.known.iter().any(|it| it.entry.is_none())
+                || parts.unknown.iter().any(|it| it.name.ends_with("@file"));
+            let of_proxy = proxy.faults.iter().filter(|it| match it.effect {
+                Effect::DropsAll => needs_labels,
+                Effect::DropsFile => needs_file,
+                _ => false,
+            });
+            faults.extend(of_proxy.cloned());
+
+            if router.object.protocol == Protocol::Http && !parts.unknown.is_empty() {
+                let resolver = Resolver { view: self, stack, user: None };
+                for options in
+                    proxy.entry_points_of(router.object).iter().filter_map(|it| it.options)
+                {
+                    faults.extend(resolver.check(options));
+                }
+            }
+        }
+
+        faults.retain(Fault::may_disable);
+        faults
     }
 
-    /// Returns the routes of a router. `name` is that of the own stack.
-    fn routes_of(&self, router: Definition, name: &str, stack: &Stack) -> Vec<Route> {
-        let (Definition { object, entry }, parts) = (router, self.parts(router));
-        let is_refused_by_all = || matchers::check(object, None).is_some_and(|it| it.is_outage());
-        if self.is_broken(&parts, stack) || self.proxy().is_none() && is_refused_by_all() {
-            return Vec::new();
-        }
+    /// Returns the routes that a router has if it works. `name` is that of the own stack.
+    fn routes_of(&self, router: Definition, parts: &Parts, name: &str) -> Vec<Route> {
+        let Definition { object, entry } = router;
         let service = service_of(object, entry.map(|it| &it.labels)).unwrap_or_default();
         let is_own = |it: &&Entry| {
             it.labels.of_protocol(object.protocol, Section::Services).any(|it| it.name() == service)
@@ -98,7 +193,7 @@ impl View {
             service: service.to_owned(),
         };
         let full_name = |stack: Option<&str>, service: &str| id(stack, service).full_name();
-        let id_of = |it: &Entry| id(it.stack.as_deref(), &it.service);
+        let id_of = |it: &Entry| it.id(name);
         let of_proxy = self.seen.as_ref().filter(|_| service.ends_with("@internal"));
         let target = holder.map(|it| full_name(it.stack.as_deref(), &it.service));
         let target = target
@@ -121,10 +216,14 @@ impl View {
             target: target.clone().unwrap_or_else(|| service.to_owned()),
             is_redirection: service == "noop@internal" || !has_tls && (redirects || is_redirected),
             presence: Presence::of(entry.is_none_or(|it| it.selection == Selection::Read), true),
-            login: has_guard(&parts, LOGIN),
-            filter: has_guard(&parts, FILTER).max(Presence::of(requests.has_client_filter, false)),
+            login: has_guard(parts, LOGIN),
+            filter: has_guard(parts, FILTER).max(Presence::of(requests.has_client_filter, false)),
             tls: Presence::of(has_tls, may_have_tls),
             requests,
+            has_unknown_rule: false,
+            unknown_middlewares: unknown_middlewares(parts),
+            may_lead_away: parts.middlewares().any(|it| it.is("redirectregex"))
+                || parts.unknown.iter().any(|it| it.name.contains("redirect")),
             router: object.name().to_owned(),
             owner: entry.map(id_of),
             suppliers: parts.known.iter().filter_map(|it| it.entry).map(id_of).collect(),
@@ -140,7 +239,10 @@ impl View {
         };
         if let Some(rule) = object.node.child("rule").filter(|it| all.is_empty() && it.is_unknown())
         {
-            return vec![route(Requests::default(), rule.written().to_owned())];
+            return vec![Route {
+                has_unknown_rule: true,
+                ..route(Requests::default(), rule.written().to_owned())
+            }];
         }
         let address = |it: &Requests| {
             let host = it.host.as_deref().or(it.host_pattern.as_deref()).unwrap_or("*");
@@ -157,21 +259,6 @@ impl View {
     }
 }
 
-/// Returns the routes that `proxies` serve for these services of the swarm of a stack called `name`.
-pub(super) fn routes(
-    proxies: &[Seen],
-    members: &[Member],
-    name: &str,
-    stack: &Stack,
-) -> Vec<Route> {
-    let mut all = Vec::new();
-    for seen in readers(proxies) {
-        let view = View::new(seen, members, stack);
-        all.extend(view.routers().flat_map(|it| view.routes_of(it, name, stack)));
-    }
-    all
-}
-
 /// Returns the routes to some services of the swarm of a stack called `name`, and maybe to others. Each service
 /// comes with the name of its stack.
 pub(crate) fn to_services(
@@ -181,7 +268,7 @@ pub(crate) fn to_services(
 ) -> Vec<Route> {
     let members: Vec<_> =
         services.iter().map(|it| Member::of(it.1, Some(it.0).filter(|it| *it != name))).collect();
-    routes(&proxies(&stack.surroundings.routing, stack), &members, name, stack)
+    Routing::new(&proxies(&stack.surroundings.routing, stack), &members, name, stack).routes
 }
 
 /// Returns the routes that any proxy would take from the labels of a service.
@@ -194,7 +281,7 @@ pub(crate) fn of_spec(spec: &ServiceSpec) -> Vec<Route> {
         has_tasks: true,
         is_tied: true,
     };
-    routes(&[], &[member], "", &Stack::default())
+    Routing::new(&[], &[member], "", &Stack::default()).routes
 }
 
 /// Returns the routes of the swarm that `service` serves as a proxy, and only on this port of its container.
@@ -205,7 +292,7 @@ pub(crate) fn on_port(service: &Named<Service>, port: u32, stack: &Stack) -> Vec
         return Vec::new();
     }
     let name = &stack.surroundings.stack_name;
-    let mut all = Side::of_files(stack, name, &stack.neighborhood().all()).routes();
+    let mut all = Side::of_files(stack, name, &stack.neighborhood().all()).routing().routes;
     let proxy = Some(ServiceId { stack: name.clone(), service: service.name.value.clone() });
     all.retain(|it| it.proxy == proxy && it.ports.iter().map(|it| u32::from(*it)).eq([port]));
     all

@@ -10,10 +10,11 @@ use swarm_plan_core::stack::derived::Derived;
 use swarm_plan_core::stack::neighborhood::Neighborhood;
 
 use crate::rules::calls::ServiceId;
-use crate::rules::calls::config::traefik::tree::{has_unknown_part, may_be_equal};
+use crate::rules::calls::route::RouteFault;
 pub(crate) use crate::rules::calls::route::{RouteChange, RouteEvent};
+use crate::rules::traefik::addresses;
 use crate::rules::traefik::proxy::is_traefik;
-use crate::rules::traefik::route::{Presence, Route};
+use crate::rules::traefik::route::{Route, Routing};
 use crate::rules::traefik::side::{Resident, Side};
 
 /// A part of a path with at least this many letters and digits in a row may be a token.
@@ -123,8 +124,11 @@ pub(crate) fn between<'a>(
     let was_replaced =
         new.proxies.is_empty() && old.proxy_ids().iter().any(|it| new.services.contains_key(it));
     let is_blind = old.has_reader() && !new.has_reader() && !was_replaced;
-    let mut before = if was_blind { Vec::new() } else { old.routes() };
-    let mut after = if is_blind { Vec::new() } else { new.routes() };
+    let Routing { routes: mut before, disabled: disabled_before } = old.routing();
+    let Routing { routes: mut after, disabled: disabled_after } = new.routing();
+    before.retain(|it| !was_blind || it.proxy.is_some());
+    after.retain(|it| !is_blind || it.proxy.is_some());
+
     let is_edited = |id: &ServiceId| {
         old.services.get(id).map(Resident::digest) != new.services.get(id).map(Resident::digest)
     };
@@ -138,7 +142,8 @@ pub(crate) fn between<'a>(
             !(edited.contains(&it.address) && it.owner.as_ref().is_some_and(is_stranger))
         });
     }
-    let mut changes = compare(&by_address(&before), &by_address(&after));
+
+    let mut changes = addresses::compare(&before, &after);
     let is_unread =
         was_replaced || new.proxies.iter().any(|it| it.proxy.starts() && !it.proxy.is_complete());
     changes.retain_mut(|change| {
@@ -150,9 +155,23 @@ pub(crate) fn between<'a>(
         let Route { owner, suppliers, proxy, uses_file, .. } = &change.route;
         let edited = owner.iter().chain(suppliers).chain(owners).find(|it| is_edited(it));
         change.cause = edited.or(proxy.as_ref()).or(owner.as_ref()).cloned();
+        if !change.is_loss() {
+            return true;
+        }
+
+        let faults = disabled_after.faults_of(&change.route, edited.is_some());
+        change.faults = &faults - &disabled_before.faults_of(&change.route, edited.is_some());
+        if proxy.is_none() && !change.certain {
+            change
+                .faults
+                .extend(owner.iter().map(|it| RouteFault::UnconfirmedName(it.service.clone())));
+        }
+
         // What can no longer be read has not gone away.
-        !(change.is_loss() && edited.is_none() && is_unread && (*uses_file || !change.certain))
+        let is_out_of_sight = edited.is_none() && is_unread && (*uses_file || !change.certain);
+        !is_out_of_sight || change.change == RouteEvent::Goes && !faults.is_empty()
     });
+
     let gone = changes.iter().filter(|it| it.change == RouteEvent::Goes);
     let mut gone: BTreeSet<String> = gone.map(|it| it.address.clone()).collect();
     let mut answering: BTreeMap<&str, Vec<&Route>> = BTreeMap::new();
@@ -205,110 +224,4 @@ fn left_port(route: &Route, after: &[&Route], old: &Side, new: &Side) -> Option<
         published(it, new).is_none_or(|it| it.contains(&443) || !it.is_disjoint(&before))
     };
     if route.is_redirection || after.iter().any(stays) { None } else { before.last().copied() }
-}
-
-type Addresses<'a> = BTreeMap<String, Vec<&'a Route>>;
-
-/// Groups routes by their addresses. A redirection counts only where nothing else answers.
-fn by_address(routes: &[Route]) -> Addresses<'_> {
-    let mut all = Addresses::new();
-    for route in routes {
-        let (host, path) =
-            route.address.split_at(route.address.find('/').unwrap_or(route.address.len()));
-        // A variable can have another value in each stack.
-        let stack = route.owner.as_ref().map_or("", |it| &it.stack);
-        let host = host.replace("${", &format!("${{{stack}:"));
-        all.entry(host.to_ascii_lowercase() + path).or_default().push(route);
-    }
-    for routes in all.values_mut().filter(|it| !it.iter().all(|it| it.is_redirection)) {
-        routes.retain(|it| !it.is_redirection);
-    }
-    all
-}
-
-/// Returns the routes of the longest shorter path that matches all requests for an address.
-fn fallback<'a, 'r>(address: &str, all: &'a Addresses<'r>) -> Option<&'a Vec<&'r Route>> {
-    let lengths = (address.find('/').filter(|_| !address.contains("://"))?..address.len()).rev();
-    let mut shorter = lengths.filter_map(|it| all.get(address.get(..it)?));
-    shorter.find(|it| it.iter().any(|it| !it.requests.has_condition))
-}
-
-fn targets(routes: &[&Route]) -> BTreeSet<String> {
-    routes.iter().map(|it| it.target.clone()).collect()
-}
-
-impl RouteChange {
-    fn new(change: RouteEvent, route: &Route, before: &[&Route], after: &[&Route]) -> Self {
-        Self {
-            address: route.address.clone(),
-            change,
-            certain: true,
-            old_services: targets(before),
-            new_services: targets(after),
-            route: route.clone(),
-            cause: None,
-            closed_port: None,
-            name: public_name(route),
-            is_explained: false,
-        }
-    }
-}
-
-fn compare(old: &Addresses, new: &Addresses) -> Vec<RouteChange> {
-    let mut changes = Vec::new();
-    let mut add = |change, certain, before: &[&Route], after: &[&Route]| {
-        let first = before.iter().chain(after).next();
-        changes.extend(
-            first.map(|it| RouteChange { certain, ..RouteChange::new(change, it, before, after) }),
-        );
-    };
-    let added: Vec<_> = new.iter().filter(|(address, _)| !old.contains_key(*address)).collect();
-    for (address, before) in old {
-        // A variable in place of a host, or the reverse, can leave the address as it is.
-        let respelled = || {
-            let mut others =
-                added.iter().filter(|(it, _)| has_unknown_part(it) != has_unknown_part(address));
-            let found = others
-                .find(|(it, after)| may_be_equal(it, address) && targets(after) == targets(before));
-            found.map(|(_, after)| *after)
-        };
-        let answers = |it: &&Vec<&Route>| !it[0].is_redirection || before[0].is_redirection;
-        let after = new.get(address).or_else(|| fallback(address, new)).or_else(respelled);
-        let after = after.filter(answers).map_or(&[][..], Vec::as_slice);
-        if targets(before) != targets(after) {
-            if after.is_empty() || !new.contains_key(address) {
-                add(RouteEvent::Goes, true, before, after);
-                continue;
-            }
-            add(RouteEvent::Moves, true, before, after);
-        }
-        // One router is enough to serve an address or to give it TLS, and one is enough to get around a guard.
-        let best = |read: fn(&&Route) -> Presence| {
-            [&before[..], after].map(|it| it.iter().map(read).max())
-        };
-        let worst = |read: fn(&&Route) -> Presence| {
-            // A router without the guard may be for another entry point, so each that loses it counts too.
-            let same = |old: &&Route| {
-                after.iter().find(|it| (&it.router, &it.proxy) == (&old.router, &old.proxy))
-            };
-            let mut pairs =
-                before.iter().filter_map(|old| Some([Some(read(old)), Some(read(same(old)?))]));
-            let weakened = pairs.find(|[had, has]| has < had);
-            weakened.unwrap_or_else(|| [&before[..], after].map(|it| it.iter().map(read).min()))
-        };
-        for (event, [had, has]) in [
-            (RouteEvent::Goes, best(|it| it.presence)),
-            (RouteEvent::LosesLogin, worst(|it| it.login)),
-            (RouteEvent::LosesAddressFilter, worst(|it| it.filter)),
-            (RouteEvent::LosesTls, best(|it| it.tls)),
-        ] {
-            if has < had {
-                add(event, ![had, has].contains(&Some(Presence::Maybe)), before, after);
-            }
-        }
-    }
-    for (_, after) in added {
-        add(RouteEvent::Appears, after.iter().any(|it| it.presence == Presence::Yes), &[], after);
-    }
-    changes
 }

@@ -14,13 +14,15 @@ use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 
 use crate::rules::calls::ServiceId;
+use crate::rules::calls::route::RouteFault;
 use crate::rules::framework::subject::step;
 use crate::rules::services::{networks, replicas};
+use crate::rules::traefik::disabled::Extent;
 use crate::rules::traefik::labels::{self, is_label};
 use crate::rules::traefik::proxy::is_traefik;
-use crate::rules::traefik::route::{Route, routes};
+use crate::rules::traefik::route::Routing;
 use crate::rules::traefik::tables::proxies;
-use crate::rules::traefik::view::{Member, Seen};
+use crate::rules::traefik::view::{Member, Seen, View};
 
 /// One state of the swarm of a stack.
 #[derive(Clone)]
@@ -37,6 +39,8 @@ pub(crate) struct Side<'a> {
 pub(super) struct Resident<'a> {
     labels: Cow<'a, [Named<Text>]>,
     has_tasks: bool,
+    /// Whether its containers have labels for Traefik.
+    has_container_labels: bool,
     /// The port in the container behind each published one. `None` if that is not known.
     pub ports: Option<BTreeMap<u32, u32>>,
     /// Whether it certainly runs in this swarm.
@@ -60,6 +64,7 @@ impl<'a> Resident<'a> {
         Self {
             labels: labels::written(service).into(),
             has_tasks: replicas(service) != Some(0),
+            has_container_labels: service.labels.iter().any(|it| is_label(&it.name)),
             ports: if is_open { None } else { ports.collect() },
             is_tied: tie != Some(Tie::Named),
             is_own: tie.is_none(),
@@ -72,6 +77,12 @@ impl<'a> Resident<'a> {
         Self {
             labels: labels::of_spec(&spec.labels).into(),
             has_tasks: !matches!(&spec.mode, Mode::Replicated(it) if it.replicas == Some(0)),
+            has_container_labels: spec
+                .task_template
+                .container_spec
+                .labels
+                .keys()
+                .any(|it| is_label(it)),
             ports: Some(ports.map(|it| (it.published_port, it.target_port)).collect()),
             is_tied: true,
             is_own,
@@ -179,7 +190,7 @@ impl<'a> Side<'a> {
     }
 
     /// Builds the routing table.
-    pub(super) fn routes(&self) -> Vec<Route> {
+    pub(super) fn routing(&self) -> Routing {
         let members = self.services.iter().map(|(id, it)| Member {
             service: &id.service,
             stack: (!it.is_own).then_some(&id.stack),
@@ -187,13 +198,30 @@ impl<'a> Side<'a> {
             has_tasks: it.has_tasks,
             is_tied: it.is_tied,
         });
+        let mut table =
+            Routing::new(&self.proxies, &members.collect::<Vec<_>>(), self.name, self.stack);
+
+        for seen in &self.proxies {
+            table.disabled.add_proxy(&self.id_of(seen), &seen.proxy);
+            // It still serves the routes of its files.
+            if seen.is_tied && !seen.proxy.may_read_services() {
+                table.add(&View::new(Some(seen.clone()), &[], self.stack), self.name, self.stack);
+            }
+        }
+        if !self.has_reader() {
+            table.disabled.add(Extent::Labels, [RouteFault::NoProvider]);
+        }
+        for (id, _) in self.services.iter().filter(|(_, it)| it.has_container_labels) {
+            let fault = RouteFault::ContainerLabels(id.service.clone());
+            table.disabled.add(Extent::FormerRouters(id.clone()), [fault]);
+        }
+
         let broken = self.proxies.iter().filter(|it| !it.proxy.starts());
         let broken: Vec<_> = broken.map(|it| self.id_of(it)).collect();
         let runs = |id: &ServiceId| {
             !broken.contains(id) && self.services.get(id).is_none_or(|it| it.has_tasks)
         };
-        let mut all = routes(&self.proxies, &members.collect::<Vec<_>>(), self.name, self.stack);
-        all.retain(|it| it.owner.iter().chain(&it.proxy).all(runs));
-        all
+        table.routes.retain(|it| it.owner.iter().chain(&it.proxy).all(runs));
+        table
     }
 }

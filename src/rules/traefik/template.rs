@@ -1,6 +1,11 @@
 //! Finds mistakes in the Go template that each file of routes is, also in its comments.
 
-use crate::rules::words::is_misspelling;
+/// The names of the functions of Go's templates, of Sprig 3 and of Traefik.
+const FUNCTIONS: &str = include_str!("template_functions.txt");
+
+/// The keywords and constants that start no block.
+const KEYWORDS: [&str; 8] =
+    ["break", "continue", "else", "end", "false", "nil", "template", "true"];
 
 /// The words that start a block, which `end` closes.
 const BLOCKS: [&str; 5] = ["block", "define", "if", "range", "with"];
@@ -30,7 +35,7 @@ pub(super) struct Mistake {
 ///
 /// # Errors
 ///
-/// Returns the first certain mistake. The arguments of functions are not checked.
+/// Returns the first certain mistake. Of the types and numbers of arguments, only those of `env` are checked.
 pub(super) fn check(content: &str) -> Result<Reach, Mistake> {
     let (mut reach, mut blocks, mut rest) = (Reach::Values, Vec::new(), content);
     let has_variables = content.contains(":=");
@@ -43,6 +48,10 @@ pub(super) fn check(content: &str) -> Result<Reach, Mistake> {
         let first = code.split(|it: char| !it.is_alphanumeric() && it != '_').next().unwrap_or("");
         let command = code.split('|').next().unwrap_or(code).trim_end();
         let is_alone = command.chars().all(|it| it.is_alphanumeric() || "._".contains(it));
+        if let Some(problem) = check_words(code, blocks.is_empty(), has_variables) {
+            return Err(mistake(problem));
+        }
+
         match first {
             _ if code.is_empty() => return Err(mistake("an empty `{{ }}`")),
             _ if BLOCKS.contains(&first) => blocks.push(offset),
@@ -51,17 +60,10 @@ pub(super) fn check(content: &str) -> Result<Reach, Mistake> {
             }
             "end" => _ = blocks.pop(),
             _ if first.starts_with(char::is_alphabetic)
-                && (is_alone || is_misspelling(first, "env"))
+                && is_alone
                 && !STAND_ALONE.split(' ').any(|it| it == first) =>
             {
                 return Err(mistake("an unknown word in `{{ }}`"));
-            }
-            // Traefik gives the template no data.
-            "" if command.len() > 1
-                && (code.starts_with('.') && blocks.is_empty()
-                    || code.starts_with('$') && !has_variables) =>
-            {
-                return Err(mistake("an unknown field or variable in `{{ }}`"));
             }
             _ => {}
         }
@@ -72,6 +74,67 @@ pub(super) fn check(content: &str) -> Result<Reach, Mistake> {
     blocks
         .pop()
         .map_or(Ok(reach), |offset| Err(Mistake { offset, problem: "a block without `{{ end }}`" }))
+}
+
+/// Returns the mistake in the words of an action. Go looks up fields and arguments only if the action `runs`.
+fn check_words(code: &str, runs: bool, has_variables: bool) -> Option<&'static str> {
+    if code.starts_with("/*") {
+        return None;
+    }
+
+    let words = words(code);
+    // These functions can skip their later arguments.
+    let runs = runs && !words.iter().any(|it| matches!(*it, "and" | "or"));
+    for word in &words {
+        let name = word.split('.').next().unwrap_or(word);
+        let mut known = FUNCTIONS.split_ascii_whitespace().chain(KEYWORDS).chain(BLOCKS);
+        if name.starts_with(char::is_alphabetic) && !known.any(|it| it == name) {
+            return Some("an unknown word in `{{ }}`");
+        }
+
+        // Traefik gives the template no data.
+        let is_field = word
+            .trim_start_matches('$')
+            .strip_prefix('.')
+            .is_some_and(|it| it.starts_with(char::is_alphabetic));
+        let is_variable = name.starts_with('$') && name.len() > 1;
+        if is_field && runs || is_variable && !has_variables {
+            return Some("an unknown field or variable in `{{ }}`");
+        }
+    }
+
+    let has_wrong_arguments = match words[..] {
+        ["env", "\"", "\"", ..] => true,
+        ["env", argument, ..] => argument.starts_with(|it: char| it.is_ascii_digit()),
+        _ => false,
+    };
+    (runs && has_wrong_arguments).then_some("an `env` that does not get exactly one name")
+}
+
+/// Splits an action into words and signs. A string becomes its opening quote, and a field stays with what it follows.
+fn words(code: &str) -> Vec<&str> {
+    let is_in_word = |it: char| it.is_alphanumeric() || "_.$".contains(it);
+    let mut words = Vec::new();
+    let mut characters = code.char_indices().peekable();
+    while let Some((start, first)) = characters.next() {
+        let mut end = start + first.len_utf8();
+        if matches!(first, '"' | '\'' | '`') {
+            while let Some((_, next)) = characters.next().filter(|(_, it)| *it != first) {
+                if next == '\\' && first != '`' {
+                    characters.next();
+                }
+            }
+        } else if is_in_word(first) || first == ')' {
+            while let Some((at, next)) = characters.next_if(|(_, it)| is_in_word(*it)) {
+                end = at + next.len_utf8();
+            }
+        }
+
+        if !first.is_whitespace() {
+            words.push(&code[start..end]);
+        }
+    }
+    words
 }
 
 /// Splits the text after `{{` into the action and what follows its `}}`.

@@ -4,6 +4,7 @@ use swarm_plan_core::sentence::Sentence;
 use swarm_plan_core::stack::nodes::Holds;
 
 use crate::rules::calls::Call;
+use crate::rules::calls::route::RouteFault;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity, Spot};
 use crate::rules::framework::finding::Origin;
@@ -17,6 +18,7 @@ pub(super) struct Facts {
     pub(super) assumptions: Vec<Assumption>,
     pub(super) level: Option<Severity>,
     pub(super) is_mild_unless_added: bool,
+    pub(super) route_faults: Vec<RouteFault>,
     pub(super) stops: Option<Stops>,
     pub(super) origin: Option<Origin>,
     pub(super) removed_service: Option<String>,
@@ -77,6 +79,12 @@ impl<'f> Draft<'f, '_> {
 
     pub(crate) fn about(mut self, subject: impl Into<Option<Subject>>) -> Self {
         self.facts.subject = subject.into();
+        self
+    }
+
+    /// Says which faults of the routing table the finding is about.
+    pub(crate) fn of_route_faults(mut self, faults: impl IntoIterator<Item = RouteFault>) -> Self {
+        self.facts.route_faults.extend(faults);
         self
     }
 

@@ -341,6 +341,7 @@ impl<'a> Findings<'a> {
         let mut finding = Finding::new(diagnostic);
         finding.subjects.extend(facts.subject);
         finding.assumptions = facts.assumptions;
+        finding.route_faults = facts.route_faults;
         if let Some(Fact::ExternalMissing { name, .. }) = self.problem.map(|it| &it.fact) {
             finding.values = step(0, name);
         }

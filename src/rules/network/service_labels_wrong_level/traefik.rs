@@ -3,6 +3,7 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::calls::route::RouteFault;
 use crate::rules::fixes::labels_to_deploy;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
@@ -41,6 +42,7 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
     // Moving the labels would take every route from a proxy that reads containers.
     let is_sure =
         table.proxies().any(|it| it.provider().is_some()) && table.proxies().all(|it| !it.is_open);
+    let fault = RouteFault::ContainerLabels(service.name.value.clone());
     if is_sure {
         let patch =
             if deployed.is_none() { labels_to_deploy(found, service, is_label) } else { None };
@@ -51,6 +53,8 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
             && table.proxies().all(Proxy::is_known)
             && table.views.iter().any(|it| it.would_read(&all));
         let finding = found
+            .draft()
+            .of_route_faults([fault])
             .report(
                 first.name.place,
                 "Traefik ignores labels under `labels`; it reads `deploy.labels`",
@@ -63,7 +67,7 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
         }
     } else if deployed.is_none() {
         found
-            .draft()
+            .draft().of_route_faults([fault])
             .assuming(Assumption::Likely)
             .report(
                 first.name.place,

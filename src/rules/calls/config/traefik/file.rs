@@ -1,6 +1,7 @@
 //! Reads one of Traefik's files, in YAML or TOML, into a tree.
 
 use std::borrow::Cow;
+use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::Arc;
 
@@ -15,6 +16,9 @@ use crate::rules::calls::config::traefik::tree::{
 /// Stands for a text that a template or a conversion decides.
 const UNKNOWN: &str = "${…}";
 
+/// The sections of a file that Traefik certainly reads.
+const SECTIONS: [&str; 5] = ["entryPoints", "http", "tcp", "tls", "udp"];
+
 /// As much of a file as could be read.
 #[derive(Default)]
 pub(crate) struct Parsed {
@@ -27,6 +31,8 @@ pub(crate) struct Parsed {
     pub duplicate: Option<(String, usize)>,
     /// The byte offset of the first item of a list that has no value, in a section that Traefik reads.
     pub empty_item: Option<usize>,
+    /// The byte offset of the first date without quotes in such a section.
+    pub date: Option<usize>,
 }
 
 /// Where a file comes from, and how it is read.
@@ -58,36 +64,99 @@ pub(crate) fn parse(content: &str, source: Source) -> Parsed {
     let reader = Reader { content, source, path: source.path.into(), breaks };
     let text = if source.is_template { without_actions(content) } else { content.into() };
     if source.is_toml {
-        let (table, errors) = DeTable::parse_recoverable(&text);
-        let tree = reader.toml(&DeValue::Table(table.into_inner()), 0..0, 0);
-        let error = errors.first().map(|it| it.span().map_or(0, |it| it.start));
-        return Parsed { tree, error, ..Parsed::default() };
+        return reader.parse_toml(&text);
     }
     let document = yaml::parse(SourceId::default(), &text);
     let error = document.errors.first();
-    let sections = ["entryPoints", "http", "tcp", "tls", "udp"];
+    let find = |is_wanted| {
+        SECTIONS.iter().find_map(|it| first_in_yaml(document.root.get(it)?, is_wanted, 0))
+    };
     Parsed {
         tree: reader.yaml(&document.root, 0),
         error: error.map(|it| it.span.start()),
         is_beyond_limits: error.is_some_and(|it| !it.docker.starts_with("yaml:")),
         duplicate: document.duplicates.first().map(|it| (it.key.clone(), it.again.start())),
-        empty_item: sections.iter().find_map(|it| empty_item(document.root.get(it)?, 0)),
+        empty_item: find(empty_item),
+        date: find(date),
     }
 }
 
-fn empty_item(node: &yaml::Node, depth: usize) -> Option<usize> {
-    match &node.value {
+/// Returns the first byte offset that `find` gives for a node, or for one below it.
+fn first_in_yaml(
+    node: &yaml::Node,
+    find: fn(&yaml::Node) -> Option<usize>,
+    depth: usize,
+) -> Option<usize> {
+    let below = |it| first_in_yaml(it, find, depth + 1);
+    find(node).or_else(|| match &node.value {
         yaml::Value::Map(map) if depth < MAX_DEPTH => {
-            map.entries.iter().find_map(|it| empty_item(&it.node, depth + 1))
+            map.entries.iter().map(|it| &it.node).find_map(below)
         }
-        yaml::Value::List(items) if depth < MAX_DEPTH => {
-            items.iter().find_map(|it| match it.value {
-                yaml::Value::Null => Some(it.span().start()),
-                _ => empty_item(it, depth + 1),
-            })
-        }
+        yaml::Value::List(items) if depth < MAX_DEPTH => items.iter().find_map(below),
+        _ => None,
+    })
+}
+
+fn empty_item(node: &yaml::Node) -> Option<usize> {
+    let yaml::Value::List(items) = &node.value else { return None };
+    items.iter().find(|it| matches!(it.value, yaml::Value::Null)).map(|it| it.span().start())
+}
+
+fn date(node: &yaml::Node) -> Option<usize> {
+    matches!(node.value, yaml::Value::Timestamp(_)).then(|| node.span().start())
+}
+
+fn date_in_toml(value: &toml::Spanned<DeValue>, depth: usize) -> Option<usize> {
+    let below = |it| date_in_toml(it, depth + 1);
+    match value.get_ref() {
+        DeValue::Datetime(_) => Some(value.span().start),
+        DeValue::Table(table) if depth < MAX_DEPTH => table.values().find_map(below),
+        DeValue::Array(items) if depth < MAX_DEPTH => items.iter().find_map(below),
         _ => None,
     }
+}
+
+/// Splits TOML before each header of a table.
+fn tables(text: &str) -> Vec<&str> {
+    let line_starts = text.match_indices('\n').map(|(at, _)| at + 1);
+    let headers =
+        line_starts.filter(|at| text[*at..].trim_start_matches([' ', '\t']).starts_with('['));
+    let bounds: Vec<_> = [0].into_iter().chain(headers).chain([text.len()]).collect();
+    bounds.windows(2).map(|it| &text[it[0]..it[1]]).collect()
+}
+
+/// Whether TOML is valid, except that headers and dotted keys fill the same table. Traefik's parser accepts that.
+fn only_reopens_tables(text: &str) -> bool {
+    let mut headers = BTreeSet::new();
+    let mut values = BTreeSet::new();
+    for part in tables(text) {
+        let Ok(table) = DeTable::parse(part) else { return false };
+        // Each item of a list of tables has keys of its own.
+        if part.trim_start().starts_with("[[") {
+            continue;
+        }
+
+        let header = part.trim_start().strip_prefix('[').and_then(|it| it.split(']').next());
+        let is_repeated = header.is_some_and(|it| !headers.insert(it.replace([' ', '"'], "")));
+        if is_repeated || !add_values(table.get_ref(), "", part, &mut values) {
+            return false;
+        }
+    }
+    true
+}
+
+/// Adds the paths of the values below a table that was parsed from `text`. Returns false if one is already taken.
+fn add_values(table: &DeTable, path: &str, text: &str, values: &mut BTreeSet<String>) -> bool {
+    table.iter().all(|(key, value)| {
+        let path = format!("{path}\n{}", key.get_ref());
+        let is_inline = text.get(value.span()).is_some_and(|it| it.starts_with('{'));
+        match value.get_ref() {
+            DeValue::Table(inner) if !is_inline => {
+                !values.contains(&path) && add_values(inner, &path, text, values)
+            }
+            _ => values.insert(path),
+        }
+    })
 }
 
 /// Whether a line has only actions of a template, which can add or remove keys.
@@ -116,6 +185,20 @@ fn without_actions(content: &str) -> Cow<'_, str> {
 }
 
 impl Reader<'_> {
+    fn parse_toml(&self, text: &str) -> Parsed {
+        let (table, errors) = DeTable::parse_recoverable(text);
+        let table = table.into_inner();
+        let error = errors.first().map(|it| it.span().map_or(0, |it| it.start));
+
+        Parsed {
+            date: SECTIONS.iter().find_map(|it| date_in_toml(table.get(*it)?, 0)),
+            tree: self.toml(&DeValue::Table(table), 0..0, 0),
+            error,
+            is_beyond_limits: error.is_some() && only_reopens_tables(text),
+            ..Parsed::default()
+        }
+    }
+
     fn location(&self, range: Range<usize>) -> Location {
         let line = self.breaks.partition_point(|it| *it < range.start) + 1;
         let part =
