@@ -3,14 +3,46 @@
 use std::cmp::Reverse;
 
 use indexmap::IndexMap;
+use swarm_plan_core::plural::count;
 
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::{Finding, Origin};
+use crate::rules::framework::subject::Subject;
 use crate::rules::traefik::route_change::{RouteChange, RouteEvent};
 use crate::rules::{COVERED, id};
 
 /// The most other effects that a finding lists.
 const MAX_EFFECTS: usize = 8;
+
+/// Joins the conflicts that the ports of one range have with one stack into that of the first port.
+pub(super) fn join_port_ranges(findings: &mut Vec<Finding>) {
+    let is_of_port = |it: &mut Finding| {
+        [id::PORT_CONFLICT, id::PORT_HELD_BY_ANOTHER_SERVICE].contains(&it.rule)
+            && it.origin != Origin::Change
+    };
+    let mut ranges: IndexMap<_, Vec<Finding>> = IndexMap::new();
+    for finding in findings.extract_if(.., is_of_port) {
+        let stacks = match finding.conflict() {
+            Some(Subject::Shared { stacks, .. }) => Some(stacks.clone()),
+            _ => None,
+        };
+        let key = (finding.rule, finding.span, finding.severity, finding.service.clone(), stacks);
+        ranges.entry(key).or_default().push(finding);
+    }
+
+    for mut others in ranges.into_values() {
+        let mut first = others.remove(0);
+        if !others.is_empty() {
+            first.add_effect(format!(
+                "the same goes for {} of this range",
+                count(others.len(), "more port")
+            ));
+        }
+        // With the subject of each port, a wider range is a new finding.
+        first.subjects.extend(others.into_iter().flat_map(|it| it.subjects));
+        findings.push(first);
+    }
+}
 
 /// Joins the findings about the removal of a service into the worst of them.
 pub(super) fn join_removals(findings: &mut Vec<Finding>) {

@@ -233,6 +233,7 @@ impl<'a> Trial<'a, '_> {
         decide_all(&mut findings, levels);
         explain_invisible(&mut findings, sources);
         drop_covered(&mut findings);
+        causes::join_port_ranges(&mut findings);
         if let Some(change) = &change {
             // Unless old and new findings are told apart later, an error stands for the routes that it breaks.
             let is_cause =

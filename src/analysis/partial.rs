@@ -13,10 +13,10 @@ use crate::analysis::suppressions::directives;
 use crate::rules;
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::collected::Collected;
-use crate::rules::framework::diagnostic::Diagnostic;
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::{Finding, Origin};
 use crate::rules::framework::identity::{Identity, Marked};
-use crate::rules::framework::rule::{Deployment, Options, Subjects};
+use crate::rules::framework::rule::{Deployment, Options, Stops, Subjects};
 use crate::rules::framework::subject::Subject;
 use crate::rules::framework::suppression;
 
@@ -35,6 +35,11 @@ pub(crate) fn finding_in_file(
     finding.identities.push(Identity::of(&subject, Marked::default()));
     finding.subjects.push(subject);
     (finding.origin, finding.is_new) = (Origin::Change, true);
+    // The deploy does not get past a certain fault of its script.
+    if finding.severity == Severity::Error {
+        finding.stated_stops = Some(Stops::Deploy);
+    }
+
     let mut findings = vec![finding];
     decide_all(&mut findings, levels);
     let line_of = |span: Span| sources.get(span.source).line_of(span.start());

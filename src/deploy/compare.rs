@@ -132,8 +132,7 @@ fn observe(inputs: &Inputs, old: &OldState, prepared: &Prepared, diff: &Diff) ->
     if let Some(files) = old.stack.as_ref().and_then(OldStack::files)
         && !inputs.in_editor
     {
-        let started = started_services(diff);
-        facts.unfollowed = inputs.unfollowed_changes(stack, files, &|it| started.contains(it));
+        inputs.add_unfollowed(stack, files, diff, &mut facts);
     }
     if let Some(old) = old.stack.as_ref().and_then(|it| it.inputs.as_ref()) {
         facts.overridden = inputs.overridden_edits(stack, old);
@@ -227,6 +226,7 @@ pub(crate) fn not_checked(
         gaps.add(Kind::UnreadParts, inputs.large_mounts(stack, files, &|it| changed.contains(it)));
     }
     gaps.add(Kind::ChangedFiles, &change.unfollowed);
+    gaps.add(Kind::ChangedFiles, change.stale_configs.values().flatten());
     gaps.add_lost(&change.lost, &inputs.deploy.label());
     if old.stack.as_ref().is_some_and(|it| it.is_refused) {
         gaps.add(Kind::RunningState, [&inputs.name]);

@@ -1,11 +1,13 @@
 //! Finds the changed files that can affect a deploy, although a comparison of its specs cannot show how.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
+use indexmap::IndexSet;
+use swarm_plan_core::plan::diff::{Diff, Object, Outcome};
 use swarm_plan_core::source::{Files, clean, decode};
 use swarm_plan_core::stack::Stack;
-use swarm_plan_core::stack::model::text;
+use swarm_plan_core::stack::model::{Mount, text};
 use swarm_plan_core::stack::unknown::Partial;
 
 use crate::analysis::not_checked::GivenUp;
@@ -14,6 +16,8 @@ use crate::deploy::reach::Unknowns;
 use crate::repository::disk;
 use crate::repository::disk::changes::changes_below;
 use crate::repository::project::{Evidence, Origin, path};
+use crate::rules::framework::change::ChangeFacts;
+use crate::rules::{MountedFile, Uptake};
 
 /// The most files of one mount that are compared.
 const MAX_FILES: usize = 2000;
@@ -36,12 +40,65 @@ impl Inputs {
             .into_iter()
             .filter(|it| old.committed(it).len() <= MAX_FILES);
         let mounted = mounted.filter_map(|it| changes_below(&it, old, &*self.disk.0).next());
+        mounted.map(|it| self.shown_path(it)).chain(self.hidden_changes(stack, old)).collect()
+    }
+
+    /// Sorts the same files into those that a service keeps in their old form, and those whose effect is not known.
+    /// An edit that needs no restart is in neither list.
+    pub(crate) fn add_unfollowed(
+        &self,
+        stack: &Stack,
+        old: &dyn Files,
+        diff: &Diff,
+        facts: &mut ChangeFacts,
+    ) {
+        let replaced =
+            diff.changes().filter(|it| it.object == Object::Service && it.outcome > Outcome::Scale);
+        let replaced: BTreeSet<_> = replaced.filter_map(|it| it.key.as_ref()).collect();
+
+        let new = &*self.disk.0;
+        let mut unknown = IndexSet::new();
+        let mut edits = BTreeMap::new();
+        for service in stack.services.iter().filter(|it| !replaced.contains(&it.name.value)) {
+            for mount in &service.volumes {
+                let Some(source) = self.source_of(mount, Some(old)) else { continue };
+                for path in edits
+                    .entry(source.clone())
+                    .or_insert_with(|| edits_below(&source, old, new))
+                    .iter()
+                {
+                    let file = MountedFile {
+                        service,
+                        target: target_of(path, &source, mount),
+                        is_alone: *path == source,
+                    };
+                    if file.is_config() && differs_only_in_comments(path, old, new) {
+                        continue;
+                    }
+
+                    let shown = self.shown_path(path.clone());
+                    match file.uptake(stack) {
+                        Uptake::Applied => {}
+                        Uptake::Stale => facts
+                            .stale_configs
+                            .entry(service.name.value.clone())
+                            .or_default()
+                            .push(shown),
+                        Uptake::Unknown => _ = unknown.insert(shown),
+                    }
+                }
+            }
+        }
+
+        unknown.extend(self.hidden_changes(stack, old));
+        let stale: BTreeSet<_> = facts.stale_configs.values().flatten().collect();
+        facts.unfollowed = unknown.into_iter().filter(|it| !stale.contains(it)).collect();
+    }
+
+    /// Returns the paths of the changed files that can set a variable, or whose old content a Git filter hides.
+    fn hidden_changes(&self, stack: &Stack, old: &dyn Files) -> Vec<String> {
         let filtered = self.needed_files(stack).into_iter().filter(|it| old.hides_change(it));
-        mounted
-            .chain(filtered)
-            .chain(self.altered_sources(stack, old))
-            .map(|it| self.shown_path(it))
-            .collect()
+        filtered.chain(self.altered_sources(stack, old)).map(|it| self.shown_path(it)).collect()
     }
 
     /// Returns the mounts that have too many files for [`Self::unfollowed_changes`].
@@ -132,33 +189,63 @@ impl Inputs {
     }
 
     /// Returns the sources of the bind mounts, except those of the services that `restarts` accepts.
-    ///
-    /// The nodes often have a checkout. So a path outside the repository stands for the longest path of the commit
-    /// `old` in which it ends, if that has at least two parts.
     pub(super) fn mounted(
         &self,
         stack: &Stack,
         old: Option<&dyn Files>,
         restarts: &dyn Fn(&str) -> bool,
     ) -> BTreeSet<PathBuf> {
-        let root = &self.deploy.root;
-        let in_checkout = |path: &Path| {
-            let (old, parts) = (old?, path.iter().collect::<Vec<_>>());
-            let mut ends = (1..parts.len().saturating_sub(1))
-                .take(MAX_DEPTH)
-                .map(|at| root.join(parts[at..].iter().collect::<PathBuf>()));
-            ends.find(|it| !old.committed(it).is_empty())
-        };
         let services = stack.services.iter().filter(|it| !restarts(&it.name.value));
-        let sources = services.flat_map(|it| &it.volumes).filter_map(|mount| {
-            let source = mount.source.as_ref()?;
-            let path = Path::new(&source.value);
-            if source.place.is_unset() || !path.starts_with(root) {
-                in_checkout(path)
-            } else {
-                (text(mount.kind.as_ref()) == "bind").then(|| path.to_owned())
-            }
-        });
-        sources.collect()
+        services.flat_map(|it| &it.volumes).filter_map(|it| self.source_of(it, old)).collect()
     }
+
+    /// Returns the source of a bind mount in the repository.
+    ///
+    /// The nodes often have a checkout. So a path outside the repository stands for the longest path of the commit
+    /// `old` in which it ends, if that has at least two parts.
+    fn source_of(&self, mount: &Mount, old: Option<&dyn Files>) -> Option<PathBuf> {
+        let root = &self.deploy.root;
+        let source = mount.source.as_ref()?;
+        let path = Path::new(&source.value);
+        if !source.place.is_unset() && path.starts_with(root) {
+            return (text(mount.kind.as_ref()) == "bind").then(|| path.to_owned());
+        }
+
+        let old = old?;
+        let parts: Vec<_> = path.iter().collect();
+        let starts = (1..parts.len().saturating_sub(1)).take(MAX_DEPTH);
+        let mut ends = starts.map(|at| root.join(parts[at..].iter().collect::<PathBuf>()));
+        ends.find(|it| !old.committed(it).is_empty())
+    }
+}
+
+/// Returns the changed files at or below the source of a mount, unless it has too many to compare.
+fn edits_below(source: &Path, old: &dyn Files, new: &dyn Files) -> Vec<PathBuf> {
+    if old.committed(source).len() > MAX_FILES {
+        return Vec::new();
+    }
+    changes_below(source, old, new).take(MAX_FILES).collect()
+}
+
+/// Returns the path in the container of a file at or below the `source` of a mount.
+fn target_of(path: &Path, source: &Path, mount: &Mount) -> String {
+    let mut target = text(mount.target.as_ref()).trim_end_matches('/').to_owned();
+    for part in path.strip_prefix(source).into_iter().flatten() {
+        target.extend(["/", &part.to_string_lossy()]);
+    }
+    target
+}
+
+/// Whether a config has the same settings in both trees.
+fn differs_only_in_comments(path: &Path, old: &dyn Files, new: &dyn Files) -> bool {
+    // A template also runs in a comment.
+    let counts = |line: &&str| {
+        !line.is_empty() && (!line.trim_start().starts_with('#') || line.contains("{{"))
+    };
+    let settings = |files: &dyn Files| -> Option<Vec<String>> {
+        let content = decode(files.read(path).ok()?).ok()?;
+        Some(content.lines().map(str::trim_end).filter(counts).map(str::to_owned).collect())
+    };
+
+    settings(old).is_some_and(|before| Some(before) == settings(new))
 }

@@ -5,6 +5,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack, placeholder};
 
 use crate::rules::framework::assumption::Assumption;
+use crate::rules::mounts::is_writable;
 use crate::rules::services::known;
 
 /// Whether the stack, a script or a workflow builds the image of a service.
@@ -14,13 +15,29 @@ pub(super) fn is_built(service: &Service, stack: &Stack) -> bool {
     stack.images.is_built(service) || stack.surroundings.builds.of(&image).next().is_some()
 }
 
-/// Returns the product that the Dockerfile of a service starts from, or else the one that its image names.
+/// Returns the product that the Dockerfile of a service starts from, or else the one that its image names,
+/// or else the database that its settings show.
 pub(super) fn known_or_base<'a>(
     service: &'a Named<Service>,
     stack: &'a Stack,
 ) -> Option<Known<'a>> {
     let base = stack.images.dockerfile(service).and_then(|it| it.base.as_deref());
-    base.and_then(image::known).map(Known::as_base).or_else(|| known(service))
+    base.and_then(image::known)
+        .map(Known::as_base)
+        .or_else(|| known(service))
+        .or_else(|| private_database(service))
+}
+
+/// Returns the database whose variables a service has, and to whose data directory it can write.
+fn private_database(service: &Service) -> Option<Known<'static>> {
+    let names = service.environment.iter().map(|it| it.name.trim_end_matches("_FILE"));
+    let variables: Vec<_> = names.collect();
+    if variables.is_empty() {
+        return None;
+    }
+
+    let mut targets = service.volumes.iter().filter(|it| is_writable(it)).flat_map(|it| &it.target);
+    targets.find_map(|it| image::recognized(it.trim_end_matches('/'), &variables))
 }
 
 /// Returns what a finding assumes if it rests on the table of programs, and the image only looks like a copy.

@@ -70,20 +70,54 @@ pub(super) fn storage(mount: &Mount) -> &str {
     host_directory(mount).unwrap_or(&mount.source).trim_end_matches('/')
 }
 
-/// Returns the mounts with data: all volumes, and the bind mounts of data directories. Most other bind mounts hold
+/// Returns the mounts with data: all volumes but temporary ones, and the bind mounts of data directories. Most other bind mounts hold
 /// configuration or sockets.
 pub(super) fn data_mounts(spec: &ServiceSpec) -> impl Iterator<Item = &Mount> {
     let known = image::known(&spec.task_template.container_spec.image);
     let usual = known.iter().flat_map(|it| it.product.data).map(|(_, path)| *path);
     let paths: Vec<&str> =
         usual.chain(known.as_ref().and_then(|it| moved_directory(spec, it))).collect();
-    lasting(spec).filter(move |mount| {
-        let target = mount.target.trim_end_matches('/');
-        let is_data = paths
-            .iter()
-            .any(|path| holds(target, path) || holds(path, target) && ending(target).is_none())
-            || image::keeping(target).is_some()
-            || target.rsplit('/').next().is_some_and(|it| DATA_DIRECTORIES.contains(&it));
-        mount.kind == "volume" || mount.kind == "bind" && is_data
+    lasting(spec).filter(move |mount| match mount.kind.as_str() {
+        "volume" => !is_scratch(&mount.target),
+        "bind" => is_data_directory(&mount.target, &paths),
+        _ => false,
     })
+}
+
+/// Whether a directory of a container has a name for data, or overlaps the `paths` in which its program keeps it.
+pub(super) fn is_data_directory(target: &str, paths: &[&str]) -> bool {
+    let target = target.trim_end_matches('/');
+    paths.iter().any(|path| holds(target, path) || holds(path, target) && ending(target).is_none())
+        || image::keeping(target).is_some()
+        || target.rsplit('/').next().is_some_and(|it| DATA_DIRECTORIES.contains(&it))
+}
+
+/// Whether a directory of a container is for temporary files or sockets. Some programs keep data below `/tmp`.
+pub(super) fn is_scratch(target: &str) -> bool {
+    matches!(target.trim_end_matches('/'), "/tmp" | "/var/tmp")
+        || holds("/run", target)
+        || holds("/var/run", target)
+}
+
+/// Whether the program of the `new` spec finds the files that the one of the `old` spec has written.
+pub(super) fn gets_same_data(old: &ServiceSpec, new: &ServiceSpec) -> bool {
+    let Some((was, is)) = DataDirectory::of(old).zip(DataDirectory::of(new)) else {
+        // The directory is not known, so each mount with data has to stay.
+        return data_mounts(old).next().is_some()
+            && data_mounts(old)
+                .all(|before| lasting(new).any(|it| storage(it) == storage(before)));
+    };
+    let Some((before, after)) = was.location().zip(is.location()) else { return false };
+
+    // A version whose directory is above that of another looks for the other's files below it.
+    let is_below =
+        was.path.strip_prefix(is.path).is_some_and(|it| before == format!("{after}{it}"));
+    let is_above =
+        is.path.strip_prefix(was.path).is_some_and(|it| after == format!("{before}{it}"));
+    before == after || (is_below || is_above) && chosen_directory(old) == chosen_directory(new)
+}
+
+/// Returns the data directory that the variables of a known program choose.
+pub(super) fn chosen_directory(spec: &ServiceSpec) -> Option<&str> {
+    moved_directory(spec, &image::known(&spec.task_template.container_spec.image)?)
 }

@@ -105,6 +105,7 @@ pub(crate) use rollout::change_effect_unknown::{is_doubt, join_doubts, of_file a
 pub(crate) use rollout::orphaned_service::of_stack as orphaned_stack;
 pub(crate) use secrets::secret_path_as_value::depends_on_source_code;
 pub(crate) use security::insecure_admin_interface::admin_ports;
+pub(crate) use storage::mounted_config_changed::{MountedFile, Uptake};
 
 /// The IDs of the rules that code outside of the rules treats in a special way.
 pub(crate) mod id {
@@ -122,6 +123,7 @@ pub(crate) mod id {
     pub(crate) const INSECURE_ADMIN_INTERFACE: &str = security::insecure_admin_interface::RULE.id;
     pub(crate) const MERGE_LOSES_ENTRY: &str = compose::merge_loses_entry::RULE.id;
     pub(crate) const MISSING_FILE: &str = refusals::MISSING_FILE.rule.id;
+    pub(crate) const PORT_CONFLICT: &str = refusals::PORT_CONFLICT.rule.id;
     pub(crate) const PORT_HELD_BY_ANOTHER_SERVICE: &str =
         swarm::port_held_by_another_service::RULE.id;
     pub(crate) const REQUIRED_VARIABLE_MISSING: &str = refusals::REQUIRED_VARIABLE_MISSING.rule.id;

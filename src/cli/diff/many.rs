@@ -87,8 +87,11 @@ pub(super) fn compare_all(
     };
     let mut as_json = Vec::new();
     let is_too_much = |level| args.fail_on.is_some_and(|it| Severity::from(it) <= level);
-    let mut clean =
-        !rest.findings.iter().flat_map(|it| &it.report.findings).any(|it| is_too_much(it.severity));
+    let mut clean = !rest
+        .findings
+        .iter()
+        .flat_map(|it| &it.report.findings)
+        .any(|it| is_too_much(it.severity) || it.fails_deploy());
     let mut stacks = Vec::new();
     for pair in pairs {
         let about =

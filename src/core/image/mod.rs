@@ -46,6 +46,8 @@ pub use official::is_official;
 #[doc(hidden)]
 pub use open::page_port;
 pub use open::{is_open, is_open_page};
+#[doc(hidden)]
+pub use product::recognized;
 pub use product::{Kind, Known, Product, Tool, keeping, known, newest, serving};
 #[doc(hidden)]
 pub use product::{has_role, program};

@@ -147,10 +147,25 @@ pub fn has_role(image: &str, role: Role) -> bool {
 pub fn keeping(folder: &str) -> Option<Known<'static>> {
     let is_named =
         ["/usr/share/", "/var/lib/", "/var/opt/"].iter().any(|it| folder.starts_with(it));
+    if is_named { copy_with_data(folder, &|_| true) } else { None }
+}
+
+/// Returns the single-writer product that stores its data in `folder`, and that one of the `variables` sets up. This
+/// identifies a database in an image with any name.
+#[doc(hidden)]
+pub fn recognized(folder: &str, variables: &[&str]) -> Option<Known<'static>> {
+    copy_with_data(folder, &|program| {
+        program.first_start.iter().any(|it| variables.contains(&it.as_str()))
+    })
+}
+
+/// Returns a copy of the first single-writer product that stores its data in `folder`, and that `fits`.
+fn copy_with_data(folder: &str, fits: &dyn Fn(&Program) -> bool) -> Option<Known<'static>> {
     let keeps =
         |it: &Row| it.product.single_writer && it.product.data.iter().any(|it| it.1 == folder);
-    let Row { program, product } =
-        is_named.then(|| table::with_path(folder).map(|it| it.usual).find(keeps))??;
+    let mut rows = table::with_path(folder).map(|it| it.usual);
+    let Row { program, product } = rows.find(|it| keeps(it) && fits(it.program))?;
+
     let name = product.names.first()?;
     Some(Known {
         product,

@@ -86,6 +86,9 @@ pub struct Program {
     /// The files and directories from which it reads settings. The first is the usual place.
     #[serde(default)]
     pub config: Vec<Config>,
+    /// The files that it reads again when they change.
+    #[serde(default)]
+    pub reloads: Vec<Reload>,
     /// The arguments that start a variant of it that rewrites its config file.
     #[serde(default)]
     pub rewrites_config: Vec<String>,
@@ -172,6 +175,16 @@ pub enum Role {
     StrictClient,
     /// Refuses an HTTP request whose `Host` contains `_`.
     StrictServer,
+}
+
+/// Files that a running program reads again. An empty field fits all.
+#[derive(Debug, Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct Reload {
+    /// The end of their names.
+    pub suffix: String,
+    /// A text that the command must have.
+    pub option: String,
 }
 
 /// A place from which a program reads settings.

@@ -17,7 +17,12 @@ pub(super) fn between(old: &StackDeploy, new: &StackDeploy) -> Option<NewDestina
     });
     let (from, to) = from.zip(to)?;
     let has_variable = [from, to].iter().filter_map(|it| it.name()).any(|it| it.contains("${"));
+    let changes_default = old.script() == new.script()
+        && (from.name().is_none() && to.selects_swarm()
+            || to.name().is_none() && from.selects_swarm());
+
     Some(NewDestination {
+        is_known: !has_variable && (from.differs_from(to) || changes_default),
         old: from.name().cloned(),
         new: to.name().cloned(),
         is_certain: from.differs_from(to) && !has_variable,

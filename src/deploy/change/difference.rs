@@ -302,7 +302,12 @@ impl Base {
             if let Some(deploy) = self.version(new.index) {
                 let (facts, now) =
                     (out.facts.entry(new.index).or_default(), &today.chosen[new.index]);
-                facts.lost = lost::inputs((deploy, old), (now, new), searched);
+                facts.lost = lost::inputs(
+                    (deploy, old),
+                    (now, new),
+                    searched,
+                    &*self.stacks.workspace.files,
+                );
                 facts.destination = destination::between(deploy, now);
                 facts.adds_removal = deploy.method.removal.is_none();
             }

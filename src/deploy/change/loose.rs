@@ -12,7 +12,7 @@ use crate::deploy::report::StackReport;
 use crate::deploy::{StackDeploy, full_path, relative};
 use crate::repository::project::{Inventories, Project};
 use crate::rules;
-use crate::rules::framework::diagnostic::Diagnostic;
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 
 /// One such finding, in the form of the report of a stack.
 #[derive(Clone, Debug)]
@@ -40,8 +40,11 @@ impl Change {
         project: &mut Project,
     ) -> Vec<LooseFinding> {
         let mut drafts = Vec::new();
-        for BrokenCommand { script, line, file, new_name, stack, .. } in &self.broken {
-            let diagnostic = rules::missing_stack_file(script, file, new_name.as_deref());
+        for BrokenCommand { script, line, file, new_name, stack, is_certain } in &self.broken {
+            let mut diagnostic = rules::missing_stack_file(script, file, new_name.as_deref());
+            if *is_certain {
+                diagnostic.at_least(Severity::Error);
+            }
             drafts.push(Draft {
                 diagnostic,
                 stack: stack.clone(),

@@ -2,7 +2,7 @@
 //! otherwise look harmless.
 
 use std::collections::BTreeSet;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use memchr::memmem;
 use swarm_plan_core::source::Files;
@@ -10,11 +10,12 @@ use swarm_plan_core::source::Files;
 use crate::analysis::not_checked::{Kind, NotChecked};
 use crate::deploy::change::prose::is_document;
 use crate::deploy::earlier::EarlierProject;
+use crate::deploy::reach::required::is_required;
 use crate::deploy::report::StackReport;
 use crate::deploy::{StackDeploy, full_path, relative};
 use crate::repository::disk::revision::Revision;
 use crate::repository::disk::{Checkout, ReadAhead};
-use crate::repository::project::{AbsentFile, Project};
+use crate::repository::project::{AbsentFile, Evidence, Project};
 use crate::rules::framework::change::LostInput;
 
 fn shown(path: &Path) -> String {
@@ -55,6 +56,8 @@ pub(super) struct BrokenCommand {
     pub new_name: Option<String>,
     /// The label of the stack that had the file; `None` if the change edits the command instead.
     pub stack: Option<String>,
+    /// Whether the change removes the file, and the command certainly fails without it.
+    pub is_certain: bool,
 }
 
 /// Returns the commands of `today` that deploy a missing file, unless they did so in vain before.
@@ -82,6 +85,10 @@ pub(super) fn broken_commands(
             line: command.line,
             file: shown(&today.path(file)),
             new_name: renamed().map(|(new, _)| shown(&today.path(new))),
+            is_certain: stack.is_some()
+                && command.is_needed
+                && !command.path().starts_with(['/', '~'])
+                && is_required(file, &command.script, &today.root, base, base.later()),
             stack,
         })
     };
@@ -101,7 +108,9 @@ impl NotChecked {
     pub(crate) fn add_lost(&mut self, inputs: &[LostInput], label: &str) {
         for input in inputs {
             match input {
-                LostInput::File(path) => self.add(Kind::LostInputs, [path]),
+                LostInput::File(path) | LostInput::RequiredFile(path) => {
+                    self.add(Kind::LostInputs, [path])
+                }
                 LostInput::Untracked(path) => self.add(Kind::UntrackedFiles, [path]),
                 LostInput::Variable(name) => self.add(Kind::LostInputs, [format!("${name}")]),
                 LostInput::Command(script) => {
@@ -113,11 +122,12 @@ impl NotChecked {
 }
 
 /// Returns the files, variables and commands that the deploy of a stack had, and lacks today. The stacks
-/// were found in the `searched` files.
+/// were found in the `searched` files, and `base` has those before the change.
 pub(super) fn inputs(
     (old, before): (&StackDeploy, &StackReport),
     (new, after): (&StackDeploy, &StackReport),
     searched: &ReadAhead,
+    base: &dyn Files,
 ) -> Vec<LostInput> {
     let root = &new.root;
     let checkout = &searched.checkout;
@@ -129,7 +139,11 @@ pub(super) fn inputs(
         let gaps = it.not_checked.iter().filter(|it| it.0 == Kind::Files).flat_map(|it| it.1);
         gaps.map(|it| full_path(Path::new(&it.name))).collect()
     };
-    let mut files = &absent(new) - &absent(old);
+    // A document shows one way to deploy, and need not show all of it.
+    let is_described = [old, new].iter().any(|it| it.evidence == Evidence::Described);
+    let unloaded = if is_described { BTreeSet::new() } else { &absent(new) - &absent(old) };
+
+    let mut files = unloaded.clone();
     files.extend(&(&elsewhere(after) - &elsewhere(before)) & &before.files);
     // A caller can still name the script that is gone, and the script its env file.
     let is_named = |path: &Path, by: &Path| {
@@ -147,13 +161,34 @@ pub(super) fn inputs(
 
     // Each of these is the cause of those after it.
     if !files.is_empty() {
-        files.iter().map(|it| LostInput::File(shown(it))).collect()
+        let lost = |file: &PathBuf| {
+            let is_certain = unloaded.contains(file)
+                && !base.committed(file).is_empty()
+                && new.script().is_some_and(|script| {
+                    is_named(file, &root.join(script))
+                        && is_required(
+                            &file.to_string_lossy().replace('\\', "/"),
+                            script,
+                            root,
+                            base,
+                            checkout,
+                        )
+                });
+            if is_certain {
+                LostInput::RequiredFile(shown(file))
+            } else {
+                LostInput::File(shown(file))
+            }
+        };
+        files.iter().map(lost).collect()
     } else if let (Some(script), None) = (old.script(), new.script()) {
         vec![LostInput::Command(shown(&root.join(script)))]
+    } else if is_described || new.given.others && !old.given.others {
+        Vec::new()
     } else {
         let unset = after.variables.iter().filter(|(_, is_set)| !**is_set).map(|(name, _)| name);
         unset
-            .filter(|it| before.variables.get(*it) == Some(&true))
+            .filter(|it| before.variables.get(*it) == Some(&true) && !new.given.names.contains(*it))
             .cloned()
             .map(LostInput::Variable)
             .collect()

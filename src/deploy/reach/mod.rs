@@ -6,6 +6,7 @@
 mod names;
 mod outline;
 mod purpose;
+pub(super) mod required;
 mod trace;
 mod versions;
 mod way;

@@ -216,6 +216,29 @@ fn is_implied(field: &document::Field) -> bool {
     }
 }
 
+/// Makes one edit of those that a range of ports brings.
+fn with_ranges_joined(edits: &[Edit]) -> Vec<Edit> {
+    let port =
+        |it: &Edit| it.name.strip_prefix("ports ")?.split([':', '/']).next()?.parse::<u32>().ok();
+    let continues = |one: &Edit, next: &Edit| {
+        let are_adjacent =
+            port(one).zip(port(next)).is_some_and(|(one, next)| one.abs_diff(next) == 1);
+        are_adjacent && one.lines == next.lines && one.place == next.place && one.note == next.note
+    };
+
+    let mut joined = Vec::new();
+    for range in edits.chunk_by(continues) {
+        match range {
+            [first, _, .., last] => {
+                let name = format!("{} to {}", first.name, last.name.trim_start_matches("ports "));
+                joined.push(Edit { name, ..first.clone() });
+            }
+            _ => joined.extend_from_slice(range),
+        }
+    }
+    joined
+}
+
 fn moves_tasks(change: &diff::Change) -> bool {
     let moves = |it: &diff::Field| {
         it.outcome == Outcome::Scale
@@ -283,6 +306,7 @@ impl Row {
         let has_others = !fields.iter().all(|it| is_implied(it));
         row.edits =
             fields.into_iter().filter(|it| !(has_others && is_implied(it))).map(Edit::of).collect();
+        row.edits = with_ranges_joined(&row.edits);
         let is_said = |note: &str| note.trim_end_matches('.') == row.effect;
         for edit in &mut row.edits {
             edit.note.take_if(|it| is_said(it));

@@ -38,6 +38,11 @@ impl Target {
         *self != Self::default()
     }
 
+    /// Whether it tells the Docker client where to connect. The environment of a CI job does not.
+    pub(crate) fn selects_swarm(&self) -> bool {
+        self.host.is_some() || self.context.is_some()
+    }
+
     /// Returns the most specific of its names.
     pub(crate) fn name(&self) -> Option<&String> {
         self.context.as_ref().or(self.host.as_ref()).or(self.environment.as_ref())

@@ -1,5 +1,7 @@
 //! What a change does to a deploy beyond its specs. The rules that compare two states report it.
 
+use std::collections::BTreeMap;
+
 use swarm_plan_core::stack::VariableUse;
 
 use crate::rules::calls::route::RouteChange;
@@ -14,6 +16,8 @@ pub(crate) struct ChangeFacts {
     pub lost: Vec<LostInput>,
     /// The paths of the changed files that may reach the stack in a way that is not known.
     pub unfollowed: Vec<String>,
+    /// The paths of the changed configs that a service mounts and does not read again, by the key of that service.
+    pub stale_configs: BTreeMap<String, Vec<String>>,
     /// A use of each variable whose edit has no effect here, because the caller sets it.
     pub overridden: Vec<VariableUse>,
     pub destination: Option<NewDestination>,
@@ -27,6 +31,8 @@ pub(crate) struct ChangeFacts {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum LostInput {
     File(String),
+    /// A file that the change removes, although a command certainly reads it.
+    RequiredFile(String),
     /// A file that Git neither tracks nor ignores, so that no clone has it.
     Untracked(String),
     Variable(String),
@@ -40,6 +46,8 @@ pub(crate) struct NewDestination {
     /// The names of the hosts, contexts or environments. `None` is wherever the Docker client points.
     pub old: Option<String>,
     pub new: Option<String>,
+    /// False if a variable, or a name of another kind, hides whether anything changes.
+    pub is_known: bool,
     /// False if both names can stand for one swarm.
     pub is_certain: bool,
     /// The path of the script that deploys.

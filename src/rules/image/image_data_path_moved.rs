@@ -81,13 +81,18 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
 }
 
 /// Returns the targets of the mounts with which this version of a program does not start.
-pub(super) fn refused_targets<'a>(service: &'a Service, known: &Known) -> Vec<&'a Text> {
-    let is_set = service.environment.iter().any(|it| it.name.value == "PGDATA");
-    let Some(path) = known.data() else { return Vec::new() };
-    if known.product.speaks != "PostgreSQL" || is_set {
+fn refused_targets<'a>(service: &'a Service, known: &Known) -> Vec<&'a Text> {
+    if service.environment.iter().any(|it| it.name.value == "PGDATA") {
         return Vec::new();
     }
-    let former = known.product.data.iter().map(|(_, path)| *path).take_while(|it| *it != path);
+
     let targets = service.volumes.iter().filter_map(|it| it.target.as_ref());
-    targets.filter(|target| former.clone().any(|it| it == target.trim_end_matches('/'))).collect()
+    targets.filter(|it| refuses_target(known, it)).collect()
+}
+
+/// Whether this version of a program does not start with a mount at `target`, if it has its default data directory.
+pub(super) fn refuses_target(known: &Known, target: &str) -> bool {
+    let Some(path) = known.data() else { return false };
+    let mut former = known.product.data.iter().map(|(_, path)| *path).take_while(|it| *it != path);
+    known.product.speaks == "PostgreSQL" && former.any(|it| it == target.trim_end_matches('/'))
 }

@@ -6,6 +6,8 @@
 //! format, MongoDB and Elasticsearch also the previous one; Nextcloud cannot skip a major version, and MySQL
 //! cannot skip 5.7, 8.0, 8.4 or 9.7. The new task does not start, and Swarm has already stopped the old one.
 //!
+//! What counts is the volume or directory that holds the data, also under another target or in a renamed service.
+//!
 //! ## Example
 //!
 //! ```yaml old.yml
@@ -50,11 +52,13 @@
 use swarm_plan_core::image;
 use swarm_plan_core::image::upgrade::Jump;
 use swarm_plan_core::plan::diff::{Diff, Object};
+use swarm_plan_core::swarm::spec::ServiceSpec;
 
+use crate::rules::data::{chosen_directory, gets_same_data};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
-use crate::rules::image::image_data_path_moved::refused_targets;
+use crate::rules::image::image_data_path_moved::refuses_target;
 use crate::rules::mounts::data_mount;
 use crate::rules::services;
 
@@ -72,28 +76,42 @@ pub(crate) const TRAITS: Traits = Traits { can_be_planned: true, ..Traits::STOPS
 
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     for change in diff.changes().filter(|it| it.object == Object::Service) {
-        let is_image = |path: &str| path == "TaskTemplate.ContainerSpec.Image";
-        let Some(field) = change.fields.iter().find(|it| is_image(&it.path)) else { continue };
         let Some(service) = change.key.as_ref().and_then(|it| deployment.stack.service(it)) else {
             continue;
         };
-        let mount = |path: &str| change.fields.iter().any(|it| it.path.contains(path));
-        let Some(known) = services::known(service) else { continue };
-        // If the mounts change, the new version might start with an empty volume.
-        if data_mount(service, &known).is_none() || mount("Mounts") {
+        let Some(known) = services::known(service).filter(|it| data_mount(service, it).is_some())
+        else {
             continue;
-        }
-        let old = field.old.as_ref().and_then(|it| it.as_str()).unwrap_or_default();
-        let new = services::image(service).map_or("", |it| it.value.as_str());
-        let Some(Jump { from: was, to: is, skipped }) = jump(old, new) else { continue };
-        // A version that does not start with these mounts has written no data.
-        if swarm_plan_core::image::known(old)
-            .is_some_and(|old| !refused_targets(service, &old).is_empty())
-        {
+        };
+        let Some((image, new)) = services::image(service).zip(deployment.spec(service)) else {
             continue;
-        }
+        };
+
+        let field = change.fields.iter().find(|it| it.path == "TaskTemplate.ContainerSpec.Image");
+        // Under a new name, it can get the data of a service that has left.
+        let writers: Vec<_> = match diff.running.services.get(&change.name) {
+            Some(_) if field.is_none() => continue,
+            Some(own) => vec![own],
+            None => {
+                let left = diff
+                    .running
+                    .services_of(diff.name)
+                    .filter(|(name, _)| diff.specs.services.values().all(|it| it.name != *name));
+                left.map(|(_, it)| it).collect()
+            }
+        };
+        let mut writers = writers
+            .iter()
+            .map(|it| &it.spec)
+            .filter(|old| gets_same_data(old, new) && can_start(old));
+        let Some(Jump { from: was, to: is, skipped }) =
+            writers.find_map(|old| jump(&old.task_template.container_spec.image, image))
+        else {
+            continue;
+        };
+
         let product = known.title();
-        let Some(span) = field.span.or(change.span) else { continue };
+        let span = field.and_then(|it| it.span).unwrap_or(image.span());
         // A copy in a private registry may migrate the data itself.
         let finding = found.draft().assuming_if(known.is_copy(), Assumption::Likely).report(
             span,
@@ -105,6 +123,14 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             None => "dump the data with the old version, and load it into a new volume".to_owned(),
         });
     }
+}
+
+/// Whether a version starts with its mounts. If not, it has written no data.
+fn can_start(spec: &ServiceSpec) -> bool {
+    let container = &spec.task_template.container_spec;
+    let Some(known) = image::known(&container.image) else { return true };
+    chosen_directory(spec).is_some()
+        || !container.mounts.iter().any(|it| refuses_target(&known, &it.target))
 }
 
 /// Returns why the image `new` does not start with the data of the image `old`.

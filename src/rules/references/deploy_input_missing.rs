@@ -5,6 +5,8 @@
 //! A script that names a deleted or renamed file fails, and so does a clone that lacks a file which was never added to Git.
 //! A variable that is no longer set gets its default, or becomes empty. Files that Git ignores are not reported.
 //!
+//! It is an error if the change removes a file that a command certainly reads, and that no step may create.
+//!
 //! ## Example
 //!
 //! This rule needs Git: `check --new`, the hook, or `diff` with a revision. `HEAD/` marks the files of the last commit.
@@ -47,7 +49,9 @@ use swarm_plan_core::source::Span;
 use crate::rules::files::mention;
 use crate::rules::framework::change::LostInput;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::rule::{
+    Check, Deployment, Findings, Group, Preset, Rule, Stops, Traits,
+};
 use crate::rules::framework::subject::Subject;
 use crate::rules::services::services_key;
 use crate::rules::words::{code, path, together};
@@ -72,7 +76,7 @@ fn check(_: &Diff, deployment: &Deployment, found: &mut Findings) {
                 variables.push(name.as_str());
                 continue;
             }
-            LostInput::File(file) => (
+            LostInput::File(file) | LostInput::RequiredFile(file) => (
                 file,
                 format!("the deploy needs {}, which is missing", path(file)),
                 "restore the file, or change what names it",
@@ -88,8 +92,17 @@ fn check(_: &Diff, deployment: &Deployment, found: &mut Findings) {
                 "restore the command, or list the stack under `[[stacks]]`",
             ),
         };
-        if let Some(span) = mention(file, stack).or_else(|| services_key(stack)) {
-            found.draft().about(Subject::named(file)).report_known_part(span, message).help(help);
+        let Some(span) = mention(file, stack).or_else(|| services_key(stack)) else { continue };
+
+        let draft = found.draft().about(Subject::named(file));
+        if matches!(input, LostInput::RequiredFile(_)) {
+            draft
+                .stopping(Stops::Deploy)
+                .report_known_part(span, message)
+                .help(help)
+                .at_least(Severity::Error);
+        } else {
+            draft.report_known_part(span, message).help(help);
         }
     }
     if let Some(first) = stack.variables.iter().find(|it| variables.contains(&it.name.as_str())) {

@@ -95,6 +95,15 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             )
             .help(BY_HAND);
     }
+    if let Some(moved) = change.destination.as_ref().filter(|it| !it.is_known) {
+        let [old, new] = [&moved.old, &moved.new]
+            .map(|it| it.as_deref().map_or_else(|| "the default".to_owned(), code));
+        found
+            .draft()
+            .about(Subject::named(&moved.script))
+            .report(top, format!("whether {new} is the same swarm as {old} is not known"))
+            .help("check where the deploy goes");
+    }
     for used in &change.overridden {
         let message = format!(
             "the edit of {} is not checked, because your own value overrides it",

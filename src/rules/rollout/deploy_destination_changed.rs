@@ -59,6 +59,10 @@ fn check(_: &Diff, deployment: &Deployment, found: &mut Findings) {
     let (Some(moved), Some(span)) = (&change.destination, services_key(deployment.stack)) else {
         return;
     };
+    if !moved.is_known {
+        return;
+    }
+
     let [old, new] = [&moved.old, &moved.new]
         .map(|it| it.as_deref().map_or_else(|| "the default swarm".to_owned(), code));
     let doubt = if moved.is_certain { "" } else { ", which may be another swarm" };

@@ -57,7 +57,7 @@ use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::{data_mount, has_one_writer};
-use crate::rules::services::{guessed_stack, replicas, start_first};
+use crate::rules::services::{self, guessed_stack, replicas, start_first};
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
@@ -81,7 +81,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     }
     let patch = found.site(order.place.span).and_then(|it| it.replace("stop-first"));
     // An image that is built on a database can be a tool that only reads its files.
-    let is_built = stack.images.dockerfile(service).is_some();
+    let is_built = stack.images.dockerfile(service).is_some() || services::known(service).is_none();
     found
         .draft()
         .assuming_if(is_built, Assumption::Likely)

@@ -6,6 +6,8 @@
 //! volumes stay on the nodes and fill their disks. The same happens for each `VOLUME` of the image
 //! at which the service mounts nothing.
 //!
+//! A temporary directory is not reported. With `read_only`, only a directory that is known to hold data is.
+//!
 //! ## Example
 //!
 //! ```yaml bad
@@ -40,11 +42,12 @@ use swarm_plan_core::stack::model::{is_true, text};
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::advice::Action;
+use crate::rules::data::{is_data_directory, is_scratch};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::{could_mount, holds, volume};
-use crate::rules::services::{head, known};
+use crate::rules::services::{head, known, variable};
 use crate::rules::words::{advice, code};
 
 pub(crate) const RULE: Rule = Rule {
@@ -127,11 +130,35 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         if target.rsplit('/').next().is_some_and(|it| PACKAGES.contains(&it)) {
             continue;
         }
+        // A read-only root needs a volume for each directory that the program writes to.
+        let may_be_scratch =
+            is_true(&service.read_only) || TRANSIENT.iter().any(|it| holds(it, target));
+        if is_scratch(target) || may_be_scratch && !holds_data(service, target) {
+            continue;
+        }
+
         found
             .report(mount.place, format!("each new task starts with an empty {}", code(target)))
             .note("The mount has no volume name, so Docker creates a new volume for each task.")
             .help(help(service, target, stack));
     }
+}
+
+/// Whether a directory of a service is known to hold data.
+fn holds_data(service: &Service, target: &str) -> bool {
+    let mut paths = Vec::new();
+    if let Some(known) = known(service) {
+        paths.extend(known.product.data.iter().map(|(_, path)| *path));
+        paths.extend(
+            known
+                .program()
+                .moved_by
+                .iter()
+                .filter_map(|it| variable(service, it))
+                .map(|it| it.as_str()),
+        );
+    }
+    is_data_directory(target, &paths)
 }
 
 /// Suggests a name that is free, because a second user of a volume would share its files.

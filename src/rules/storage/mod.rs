@@ -15,6 +15,7 @@ pub(super) mod local_volume_many_replicas;
 pub(super) mod local_volume_unpinned;
 pub(super) mod mount_target_relative;
 pub(super) mod mount_target_root;
+pub(super) mod mounted_config_changed;
 pub(super) mod nfs_volume_options;
 pub(super) mod rabbitmq_without_hostname;
 pub(super) mod relative_bind_mount;

@@ -65,6 +65,7 @@ use swarm_plan_core::swarm::spec::{Mode, Mount, ServiceSpec};
 use swarm_plan_core::value::constraint::{Constraint, Operator};
 
 use crate::rules::constraints::{constraints, pins};
+use crate::rules::data::is_scratch;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
@@ -169,8 +170,11 @@ fn moved(
         return false;
     };
     let kept = service.volumes.iter().filter(|mount| {
-        let is_old = |it: &Mount| it.target == text(mount.target.as_ref()) && !it.read_only;
-        mounts(old).iter().any(is_old)
+        let target = text(mount.target.as_ref());
+        let source = mounts(new).iter().find(|it| it.target == target).map(|it| &it.source);
+        let is_old =
+            |it: &Mount| !it.read_only && (it.target == target || Some(&it.source) == source);
+        !is_scratch(target) && mounts(old).iter().any(is_old)
     });
     let data = services::known(service).and_then(|known| data_mount(service, &known));
     let directory = data.filter(|data| kept.clone().any(|it| std::ptr::eq(it, *data)));

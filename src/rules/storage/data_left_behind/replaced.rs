@@ -1,6 +1,6 @@
 //! Finds data that a service no longer looks for where it is.
 
-use swarm_plan_core::image::repository;
+use swarm_plan_core::image;
 use swarm_plan_core::source::{Named, Span};
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::field::has_unknown;
@@ -8,7 +8,7 @@ use swarm_plan_core::stack::model::text;
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 use swarm_plan_core::swarm::spec::{Mount, ServiceSpec};
 
-use crate::rules::data::{DataDirectory, data_mounts, storage};
+use crate::rules::data::{DataDirectory, chosen_directory, data_mounts, gets_same_data, storage};
 use crate::rules::framework::rule::Findings;
 use crate::rules::words::{code, path};
 
@@ -28,7 +28,14 @@ pub(super) fn check(
     service: &Named<Service>,
     found: &mut Findings,
 ) {
-    let is_open = service.volumes.iter().any(|it| has_unknown(it.source.iter().chain(&it.target)));
+    // A mount with a variable may replace any other, unless it was already there.
+    let is_open = service.volumes.iter().any(|mount| {
+        let is_same = |it: &Mount| {
+            it.source == text(mount.source.as_ref()) && it.target == text(mount.target.as_ref())
+        };
+        has_unknown(mount.source.iter().chain(&mount.target))
+            && !old.task_template.container_spec.mounts.iter().any(is_same)
+    });
     let mut losses = replaced_mounts(old, new);
     losses.retain(|it| it.after.map_or(!is_open, |it| !it.source.contains('$')));
     if losses.is_empty() && !is_open {
@@ -99,8 +106,12 @@ fn moved_directory<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Option<Loss<'
     let (was, is) = (DataDirectory::of(old)?, DataDirectory::of(new)?);
     let [before, after] = [old, new].map(|it| &it.task_template.container_spec);
     // Other rules report what a new version alone does to the data.
-    let is_only_image = before.mounts == after.mounts && before.image != after.image;
-    if is_only_image || repository(&before.image) != repository(&after.image) {
+    let is_only_image =
+        before.mounts == after.mounts && chosen_directory(old) == chosen_directory(new);
+    let is_upgrade = before.image != after.image && (is_only_image || gets_same_data(old, new));
+    let [old_program, new_program] =
+        [before, after].map(|it| image::known(&it.image).map(|it| it.program().origin()));
+    if is_upgrade || old_program != new_program {
         return None;
     }
     let is_same_mount = was

@@ -11,6 +11,7 @@ use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::nodes::Holds;
 use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 
+use crate::rules::data::is_scratch;
 use crate::rules::framework::rule::{Deployment, Findings};
 use crate::rules::services::named;
 use crate::rules::words::code;
@@ -52,8 +53,9 @@ fn check(
     let Some(new) = deployment.spec(service) else { return };
     let has_tasks =
         |it: &ServiceSpec| matches!(&it.mode, Mode::Replicated(it) if it.replicas != Some(0));
-    let mut kept =
-        local_volumes(new).filter(|it| local_volumes(old).any(|old| old.source == it.source));
+    let mut kept = local_volumes(new).filter(|it| {
+        !is_scratch(&it.target) && local_volumes(old).any(|old| old.source == it.source)
+    });
     let Some(volume) = kept.next().filter(|_| has_tasks(old) && has_tasks(new)) else { return };
 
     let cluster = deployment.cluster;

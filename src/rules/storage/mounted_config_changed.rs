@@ -1,0 +1,175 @@
+//! Mounted config changes, but its service does not restart.
+//!
+//! ## Why
+//!
+//! Swarm does not look into a bind mount, so the deploy restarts nothing. Most programs read their settings only when they
+//! start, and the edit takes effect at some later restart. A program that is known to reload the file is not reported.
+//!
+//! ## Example
+//!
+//! This rule needs Git: `check --new`, the hook, or `diff` with a revision. `HEAD/` marks the files of the last commit.
+//!
+//! ```text HEAD/site.conf
+//! server { listen 80; }
+//! ```
+//!
+//! ```text site.conf
+//! server { listen 80; gzip on; }
+//! ```
+//!
+//! ```yaml HEAD/stack.yml
+//! services:
+//!   web:
+//!     image: nginx:1.28
+//!     volumes: ["./site.conf:/etc/nginx/conf.d/default.conf:ro"]
+//! ```
+//!
+//! ```yaml bad
+//! services:
+//!   web:
+//!     image: nginx:1.28
+//!     volumes: ["./site.conf:/etc/nginx/conf.d/default.conf:ro"]
+//! ```
+//!
+//! ## Fix
+//!
+//! Reload or restart the service after the deploy. With a config that gets a new name for each version, the deploy does that:
+//!
+//! ```yaml good
+//! services:
+//!   web:
+//!     image: nginx:1.28
+//!     configs: [{source: site_2, target: /etc/nginx/conf.d/default.conf}]
+//! configs:
+//!   site_2: {file: ./site.conf}
+//! ```
+//!
+//! ## Source
+//!
+//! Docker manual, "Bind mounts" and "Store configuration data using Docker Configs".
+
+use swarm_plan_core::plan::diff::Diff;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::built::known_or_base;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::mounts::ending;
+use crate::rules::services::{command_line, named, replicas};
+use crate::rules::traefik::proxy_of;
+use crate::rules::words::{path, together};
+
+pub(crate) const RULE: Rule = Rule {
+    id: "mounted-config-changed",
+    summary: "mounted config changes, but its service does not restart",
+    group: Group::Storage,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Change(check),
+    ..Rule::USUAL
+};
+
+pub(crate) const TRAITS: Traits = Traits { is_of_repository: true, ..Traits::STOPS_NOTHING };
+
+/// The endings of files that hold nothing but settings.
+const SETTINGS: [&str; 9] =
+    ["alloy", "cfg", "cnf", "conf", "hcl", "ini", "properties", "rules", "vcl"];
+
+/// The endings of files that hold settings or any other data.
+const DATA: [&str; 8] = ["config", "env", "json", "template", "toml", "xml", "yaml", "yml"];
+
+fn check(_: &Diff, deployment: &Deployment, found: &mut Findings) {
+    let change = found.change();
+    for (key, files) in &change.stale_configs {
+        let Some(service) = deployment.stack.service(key) else { continue };
+        let (subject, noun) = match &files[..] {
+            [only] => (format!("{} has", path(only)), "file"),
+            _ => (format!("{} have", together(files.iter().map(String::as_str))), "files"),
+        };
+        let message = format!(
+            "{subject} changed, but {} does not restart, and may keep the old {noun}",
+            named(service)
+        );
+
+        let finding =
+            found.report_known_part(service.key("volumes").unwrap_or(service.name.place), message);
+        finding.service = Some(key.clone());
+        finding.help("reload the service after the deploy, or use a config with a new name");
+    }
+}
+
+/// A file that a service gets through a bind mount.
+pub(crate) struct MountedFile<'a> {
+    pub service: &'a Named<Service>,
+    /// Its path in the container.
+    pub target: String,
+    /// Whether it is mounted without its directory. The container then misses a replacement, such as Git makes.
+    pub is_alone: bool,
+}
+
+/// What becomes of an edit to a mounted file if the spec of its service stays the same.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Uptake {
+    /// It needs no restart.
+    Applied,
+    /// The tasks may keep the old settings.
+    Stale,
+    Unknown,
+}
+
+impl MountedFile<'_> {
+    /// Says what the running tasks make of an edit.
+    pub(crate) fn uptake(&self, stack: &Stack) -> Uptake {
+        if replicas(self.service) == Some(0) {
+            return Uptake::Applied;
+        }
+        if let Some(uptake) = self.by_reloading(stack) {
+            return uptake;
+        }
+
+        if !self.is_config() {
+            let is_source_code = stack.surroundings.nodes.are_for_development();
+            return if is_source_code { Uptake::Applied } else { Uptake::Unknown };
+        }
+        // A tag that only the deploy knows is probably new each time.
+        let may_restart = self.service.image.iter().any(|it| it.place.is_unset());
+        if may_restart { Uptake::Unknown } else { Uptake::Stale }
+    }
+
+    /// Returns the uptake if the program may read the file again by itself.
+    fn by_reloading(&self, stack: &Stack) -> Option<Uptake> {
+        if self.is_alone {
+            return None;
+        }
+
+        if let Some(proxy) = proxy_of(self.service, stack) {
+            if proxy.watches_target(&self.target) && !proxy.unread.contains(&self.target) {
+                return Some(Uptake::Applied);
+            }
+            let is_read_once =
+                proxy.files.contains(&self.target) && !proxy.watches_target(&self.target);
+            return (!is_read_once).then_some(Uptake::Unknown);
+        }
+
+        let has_option = |option: &str| {
+            option.is_empty() || command_line(self.service).any(|it| it.contains(option))
+        };
+        let mut reloads = known_or_base(self.service, stack)?.program().reloads.iter();
+        reloads
+            .any(|it| self.target.ends_with(&it.suffix) && has_option(&it.option))
+            .then_some(Uptake::Applied)
+    }
+
+    /// Whether its name and its place show that it holds settings.
+    pub(crate) fn is_config(&self) -> bool {
+        let directory = self.target.rsplit_once('/').map_or("", |(directory, _)| directory);
+        let is_among_settings =
+            directory.split('/').any(|it| it == "etc" || it.starts_with("conf"));
+        match ending(&self.target) {
+            Some(ending) if DATA.contains(&ending) => self.is_alone || is_among_settings,
+            Some(ending) => SETTINGS.contains(&ending),
+            None => is_among_settings,
+        }
+    }
+}

@@ -1,0 +1,30 @@
+# A changed input that was not understood gets `?`, and fails only if the settings say so.
+. "$LIB/lib.sh"
+put stack.yml <<'END'
+services:
+  web:
+    image: example/web:${TAG}
+END
+put deploy.sh <<'END'
+export TAG=$(choose releases.json)
+docker stack deploy -c stack.yml shop
+END
+echo '{"web": "1.4"}' > releases.json
+commit
+echo '{"web": "2.0"}' > releases.json
+run check --new --fail-on warning; exits 0; says '^\? shop: .releases.json. has changed, and was not checked $'
+run check --new --format github; lacks '::'
+run diff HEAD --fail-on warning; exits 0; says '^\? shop: .releases'; lacks help
+run diff HEAD --format markdown; says '^### ❔ shop'
+run diff HEAD --format html; says 'aria-hidden="true">\?<'
+run diff HEAD --format json; says '"doubtful"'; says changed-files
+mkdir "$HOME/reports"
+run check --images=false --gate="$HOME/reports" --gate-base=HEAD --gate-only-new=true; exits 0; says '^\?'
+if grep -q releases.json "$HOME/reports/annotations.txt"; then fail 'it has an annotation'; fi
+
+echo '    volumes: [/data]' >> stack.yml
+run diff HEAD; says '^!.* \? .releases'
+
+printf '[rules]\nchange-effect-unknown = "error"\n' > swarm-plan.toml
+run check --new; exits 1
+run diff HEAD --fail-on error; exits 1
