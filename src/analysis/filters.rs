@@ -1,7 +1,7 @@
 //! Post-processes findings: limits syntax errors, explains invisible characters and drops redundant findings.
 
 use rustc_hash::FxHashMap;
-use swarm_plan_core::source::{SourceId, Sources, Span};
+use swarm_plan_core::source::{SourceId, Sources};
 use swarm_plan_core::stack::Stack;
 
 use crate::rules;
@@ -37,17 +37,12 @@ pub(super) fn limit_syntax_errors(findings: &mut Vec<Finding>, stack: &Stack) {
 
 /// Replaces the YAML errors of a file that has Git's conflict markers by one that names the unfinished merge.
 pub(super) fn explain_merges(findings: &mut Vec<Finding>, stack: &Stack, sources: &Sources) {
-    const MARKER: &str = "<<<<<<< ";
     for source in stack.files.iter().map(|it| it.source) {
-        let text = &sources.get(source).text;
         let is_of_syntax =
             |it: &Finding| it.span.source == source && it.rule == rules::id::YAML_SYNTAX;
-        let mut starts = text.match_indices(MARKER).map(|it| it.0);
-        let start = starts.find(|at| *at == 0 || text[..*at].ends_with('\n'));
-        let Some(start) = start.filter(|it| text[*it..].contains("\n>>>>>>> ")) else { continue };
+        let Some(span) = super::conflicts::first_marker(source, sources) else { continue };
         if findings.iter().any(is_of_syntax) {
             findings.retain(|it| it.span.source != source);
-            let span = Span::new(source, start, start + MARKER.trim_end().len());
             let message = "the file has a conflict of an unfinished merge";
             let mut found = Diagnostic::new(rules::id::YAML_SYNTAX, Severity::Error, span, message);
             found.help(

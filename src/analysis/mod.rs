@@ -7,6 +7,7 @@ pub(crate) mod causes;
 mod certainty;
 pub(crate) mod clearance;
 mod cluster_rules;
+mod conflicts;
 pub(crate) mod contents;
 mod engine;
 mod filters;

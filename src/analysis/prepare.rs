@@ -114,11 +114,13 @@ pub(crate) fn prepare<'a>(sources: &mut Sources, context: Context<'a>) -> Prepar
         #[expect(clippy::disallowed_methods, reason = "these paths are as the user sees them")]
         let paths =
             context.env_files.into_iter().flatten().filter_map(|it| std::path::absolute(it).ok());
-        for path in paths.map(|it| swarm_plan_core::source::clean(&it)).collect::<BTreeSet<_>>() {
+        let paths: BTreeSet<_> = paths.map(|it| swarm_plan_core::source::clean(&it)).collect();
+        for path in &paths {
             let found =
-                exposure::in_loaded_file(&path, &stack, request.environment, sources, request.disk);
+                exposure::in_loaded_file(path, &stack, request.environment, sources, request.disk);
             stack.exposures.extend(found);
         }
+        stack.surroundings.conflicts = super::conflicts::find(&stack, &context, &paths, sources);
     }
     adapt::adapt(&mut specs, &mut facts, &stack, &context);
     let names = &stack.unknown_values.names;

@@ -19,6 +19,14 @@ pub mod plural;
 /// Parsers for scalar values, such as images, ports, durations and constraints.
 pub mod value;
 
+/// Results that stacks with the same input share.
+#[doc(hidden)]
+pub mod memo;
+
+/// The syntax of shells, and the wrappers of commands.
+#[doc(hidden)]
+pub mod shell;
+
 /// Knowledge about popular images, such as where they store data and which files they read.
 pub mod image;
 

@@ -170,6 +170,8 @@ pub(crate) struct Method {
     pub(crate) created_networks: BTreeSet<String>,
     /// The env files that the deploy loads, but that the repository lacks.
     pub(crate) absent_env_files: Vec<String>,
+    /// The scripts with an unfinished merge, by their absolute paths, each with the index of its first such line.
+    pub(crate) conflicts: BTreeMap<PathBuf, usize>,
     /// Whether Compose runs the stack files too.
     pub(crate) compose_use: ComposeUse,
     /// The images that scripts of the repository build.

@@ -1,8 +1,10 @@
 //! The health check of a service as rules see it: from the stack file, the image, or both.
 
+use std::sync::Arc;
+
+use swarm_plan_core::shell::{CommandLine, Invocation, program_name};
 use swarm_plan_core::source::{Named, Place};
 use swarm_plan_core::stack::{Service, Stack};
-use swarm_plan_core::value::shell::is_shell;
 
 use crate::rules::calls::Call;
 use crate::rules::framework::rule::Findings;
@@ -13,13 +15,18 @@ pub(super) struct HealthCommand<'a> {
     service: &'a Named<Service>,
     /// The words after `CMD` or `CMD-SHELL`, joined by spaces.
     pub line: String,
+    parsed: Arc<CommandLine>,
 }
 
 impl<'a> HealthCommand<'a> {
     /// Returns the command that the Engine runs for a service, if one is known.
     pub(super) fn for_service(service: &'a Named<Service>, stack: &Stack) -> Option<Self> {
         let check = stack.images.health_check(service)?;
-        Some(Self { service, line: check.test.get(1..)?.join(" ") })
+        let (kind, words) = check.test.split_first()?;
+
+        let mut items = if kind == "CMD" { Vec::new() } else { vec!["sh", "-c"] };
+        items.extend(words.iter().map(String::as_str));
+        Some(Self { service, line: words.join(" "), parsed: CommandLine::of(&items) })
     }
 
     /// Returns whether the command comes from the image.
@@ -35,19 +42,18 @@ impl<'a> HealthCommand<'a> {
 
     /// Returns the words of the command, without quotes and the operators of a shell.
     pub(super) fn words(&self) -> impl Iterator<Item = &str> {
-        let is_separator = |c: char| c.is_whitespace() || "\"'`();|&,".contains(c);
-        self.line.split(is_separator).filter(|it| !it.is_empty())
+        self.parsed.words().map(|it| it.text.as_str())
     }
 
     /// Returns whether the command names a program, with or without a directory.
     pub(super) fn runs(&self, program: &str) -> bool {
-        self.words().any(|it| it.rsplit('/').next() == Some(program))
+        self.words().any(|it| program_name(it) == program)
     }
 
-    /// Returns the program that the check starts first, without its directory and a shell around it.
+    /// Returns the program that the check starts first, without its directory and its wrappers.
     pub(super) fn program(&self) -> Option<&str> {
-        let mut names = self.words().filter_map(|it| it.rsplit('/').next());
-        names.find(|it| !is_shell(it) && !matches!(*it, "exec" | "-c" | "-ec"))
+        let mut commands = self.parsed.commands.iter().filter(|it| !it.is_substitution);
+        commands.find(|it| it.program() != "set").map(Invocation::program)
     }
 
     /// Returns whether the check may pass although an address in it does not answer.
@@ -58,17 +64,15 @@ impl<'a> HealthCommand<'a> {
 
     /// Returns whether the check may pass although one of its commands fails.
     pub(super) fn has_fallback(&self) -> bool {
-        let fails = |rest: &str| {
-            let mut words =
-                rest.split(|it: char| !it.is_alphanumeric()).filter(|it| !it.is_empty());
-            match words.next() {
-                Some("exit") => words.next() != Some("0"),
-                other => matches!(other, Some("false" | "kill")),
-            }
+        let is_success = |it: &Invocation| {
+            it.program() == "exit" && it.words.get(1).is_some_and(|code| code.text == "0")
         };
-        !self.line.split("||").skip(1).all(fails)
-            || self.line.trim_end().ends_with("exit 0")
-            || self.words().any(|it| it == "if")
+        let fails =
+            |it: &Invocation| matches!(it.program(), "exit" | "false" | "kill") && !is_success(it);
+
+        let commands = &self.parsed.commands;
+        commands.iter().any(|it| it.is_fallback && !fails(it) || it.is_condition)
+            || commands.last().is_some_and(is_success)
     }
 }
 

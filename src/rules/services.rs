@@ -1,15 +1,14 @@
 //! Queries about a service that several rules share.
 
 pub(super) use crate::rules::calls::networks::{DEFAULT_NETWORK, networks};
+pub(super) use crate::rules::execution::has_unknown_option;
 
 use std::collections::BTreeMap;
 
 use swarm_plan_core::image::{self, Known};
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::source::{Named, Place, Span};
-use swarm_plan_core::stack::field::{
-    Field, could_start_with, has_unknown, known_items, known_start,
-};
+use swarm_plan_core::stack::field::{Field, could_start_with, has_unknown, known_items};
 use swarm_plan_core::stack::model::{Port, Text, UpdateConfig, text};
 use swarm_plan_core::stack::{Network, Service, Stack};
 use swarm_plan_core::value::constraint::{Key, Operator};
@@ -189,16 +188,9 @@ pub(super) fn has_unknown_variable(service: &Service) -> bool {
         || !(0..service.env_file.len()).all(is_read)
 }
 
-/// The words of the entrypoint, followed by those of the command.
+/// The items of the entrypoint and of the command, as they are written. To find an option, use `execution::words`.
 pub(super) fn command_line(service: &Service) -> impl Iterator<Item = &Text> + Clone {
     service.entrypoint.iter().chain(&service.command).flatten()
-}
-
-/// Whether an unknown word of the command line may be any option. In `--port=${PORT}`, only the value is
-/// unknown.
-pub(super) fn has_unknown_option(service: &Service) -> bool {
-    let mut starts = command_line(service).filter_map(known_start);
-    starts.any(|it| it.is_empty() || it.starts_with('-') && !it.contains('='))
 }
 
 /// The last part of the image's repository, such as `sonarr` of `lscr.io/linuxserver/sonarr:4`.

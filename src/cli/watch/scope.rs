@@ -10,16 +10,15 @@ use crate::cli::choose;
 use crate::cli::project::Projects;
 use crate::cli::watch::versions::Versions;
 use crate::deploy::StackDeploy;
+use crate::repository::project::kind::is_program;
+use crate::repository::project::mentions_rollout;
+use crate::repository::project::programs::Action;
 
 /// The size in bytes above which a file is not taken for a script.
 const MAX_SCRIPT: u64 = 256 * 1024;
 
 /// The most scripts that are read for one command.
 const MAX_SCRIPTS: usize = 50;
-
-/// Programs, each with a file from which it takes its commands.
-const RUNNERS: [(&str, &str); 4] =
-    [("just", "justfile"), ("make", "Makefile"), ("npm", "package.json"), ("task", "Taskfile.yml")];
 
 /// The services that changed while a command ran.
 #[derive(Default)]
@@ -94,14 +93,7 @@ impl Scripts {
         while let Some((directory, text)) = unread.pop() {
             let text = text.replace('\r', "").replace("\\\n", " ");
             for line in text.lines().filter(|it| !it.trim_start().starts_with('#')) {
-                let changes = [
-                    "stack deploy",
-                    "stack up",
-                    "service create",
-                    "service scale",
-                    "service update",
-                ];
-                if changes.iter().any(|it| line.contains(it)) {
+                if mentions_rollout(line) {
                     scripts.has_deploy = true;
                     scripts.names.extend(words(line).map(str::to_owned));
                 }
@@ -113,12 +105,10 @@ impl Scripts {
 
     /// Returns the directory and the text of the script that a word names, unless it has been read.
     fn open(&mut self, word: &str, directory: &Path) -> Option<(PathBuf, String)> {
-        let of_runner = RUNNERS.iter().find(|it| it.0 == word).map(|it| it.1);
+        let mut files = Action::of(word).command_files().iter().copied();
+        let of_runner = files.find(|it| Path::new(it).is_file() || directory.join(it).is_file());
         let written = Path::new(of_runner.unwrap_or(word));
-        let is_script = of_runner.is_some()
-            || written
-                .extension()
-                .is_none_or(|it| ["bash", "mk", "ps1", "py", "sh"].iter().any(|end| it == *end));
+        let is_script = of_runner.is_some() || is_program(word);
         if !is_script || self.paths.len() >= MAX_SCRIPTS {
             return None;
         }

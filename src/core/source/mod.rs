@@ -1,5 +1,7 @@
 //! Source files, spans, and values with their source location.
 
+#[doc(hidden)]
+pub mod conflict;
 mod files;
 mod json;
 mod lines;

@@ -9,7 +9,7 @@ use indexmap::IndexSet;
 
 use crate::image::build::Builds;
 use crate::image::quirks::keeps_newline;
-use crate::source::{Files, Named};
+use crate::source::{Files, Named, Span};
 use crate::stack::derived::Derived;
 use crate::stack::exposure::secret_file;
 use crate::stack::field::{has_unknown, known_items};
@@ -78,6 +78,8 @@ pub struct StackContext {
     pub config_targets: Vec<String>,
     /// The proxies of the stack with their files, and its routing table.
     pub routing: Derived,
+    /// The first marker of an unfinished merge in each input that has one.
+    pub conflicts: Vec<Span>,
 }
 
 impl StackContext {

@@ -54,6 +54,8 @@ pub struct Directory {
     relate: Relate,
     /// The proxies of the stacks with their files, by the indexes of the stacks.
     routing: OnceLock<FxHashMap<usize, Derived>>,
+    /// The decoded labels of the services.
+    labels: Derived,
     /// An [`Index`] for each type of key.
     indexes: Mutex<FxHashMap<TypeId, Box<dyn Any + Send>>>,
 }
@@ -69,6 +71,7 @@ impl Directory {
             left_out,
             relate,
             routing: OnceLock::new(),
+            labels: Derived::default(),
             indexes: Mutex::default(),
         })
     }
@@ -145,6 +148,11 @@ impl Neighborhood {
     /// Returns `true` if the stack certainly has no neighbors. `false` does not imply that it has any.
     pub fn is_alone(&self) -> bool {
         self.directory.is_none()
+    }
+
+    /// Returns the place in which all stacks of the run keep the decoded labels of their neighbors.
+    pub fn labels(&self) -> Option<&Derived> {
+        self.directory.as_ref().map(|it| &it.labels)
     }
 
     /// Whether a conflict with the neighbors of these names needs a stack that the deploy commands leave out.

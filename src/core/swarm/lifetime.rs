@@ -3,11 +3,10 @@
 //! Swarm cannot tell: it takes any task that exits with 0 for complete.
 
 use crate::image::{self, Kind, Known};
+use crate::shell::{CommandLine, Invocation, program_name};
 use crate::stack::Service;
 use crate::stack::field::known_items;
 use crate::swarm::spec::ServiceSpec;
-use crate::value::shell::is_shell;
-use crate::value::shell::script_index;
 
 /// How long the program of a service is meant to run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -94,9 +93,11 @@ impl<'a> Signs<'a> {
             .filter(|it| it.product.kind != Kind::Other || !it.product.ports.is_empty())?;
         let products =
             [known.name(), known.program().origin()].map(|it| it.rsplit('/').next().unwrap_or(it));
-        let starts_server = |step: &str| {
-            let mut words = step.split_whitespace().map(|it| it.rsplit('/').next().unwrap_or(it));
-            let first = words.find(|it| !is_wrapper(it)).unwrap_or_default();
+        let starts_server = |command: &Invocation| {
+            let mut words = command.words.iter().map(|it| program_name(&it.text));
+            // The start script of an image executes its arguments.
+            let first = words.find(|it| !it.starts_with('-') && !it.contains("entrypoint"));
+            let first = first.unwrap_or_default();
             SERVER_COMMANDS.contains(&first)
                 || products
                     .iter()
@@ -104,7 +105,7 @@ impl<'a> Signs<'a> {
         };
         let has_only_options =
             self.entrypoint.is_empty() && self.command.first().is_none_or(|it| it.starts_with('-'));
-        (has_only_options || self.words().join(" ").split([';', '&', '\n']).any(starts_server))
+        (has_only_options || CommandLine::of(&self.words()).commands.iter().any(starts_server))
             .then_some(known)
     }
 }
@@ -112,11 +113,6 @@ impl<'a> Signs<'a> {
 /// The programs and subcommands that start the server of an image, unless they are named after it.
 const SERVER_COMMANDS: [&str; 8] =
     ["agent", "apache2-foreground", "mariadbd", "mysqld", "serve", "server", "start", "start-dev"];
-
-/// Whether a word of a command line only leads to the program.
-fn is_wrapper(word: &str) -> bool {
-    is_shell(word) || word == "exec" || word.starts_with('-') || word.contains("entrypoint")
-}
 
 /// Whether a service runs a server that is known to exit with 0 when Docker stops it.
 pub fn stops_cleanly(service: &Service) -> bool {
@@ -144,8 +140,8 @@ const QUEUE_WORKERS: [&[&str]; 8] = [
 
 /// Whether a command line runs a queue worker, and has no option that ends it with the queue.
 fn is_queue_worker(line: &[&str]) -> bool {
-    let words = || line.iter().flat_map(|it| it.split_whitespace());
-    let has = |wanted: &&str| words().any(|it| it.rsplit('/').next() == Some(wanted));
+    let line = CommandLine::of(line);
+    let has = |wanted: &&str| line.words().any(|it| program_name(&it.text) == *wanted);
     QUEUE_WORKERS.iter().any(|it| it.iter().all(has))
         && !["--burst", "--once", "--stop-when-empty"].iter().any(has)
 }
@@ -214,24 +210,23 @@ const ONE_SHOT_COMMANDS: &[(&str, &[&str])] = &[
 /// Returns the index of the word that holds the container's last command, if that command runs once and exits.
 /// `words` are those of the entrypoint and of the command.
 pub fn one_shot_word(words: &[&str]) -> Option<usize> {
-    let script = words.iter().position(|it| it.starts_with('-') && it.ends_with('c'));
-    let script = script.and_then(|at| Some(at + script_index(&words[at..])?));
-    if let Some(at) = script.filter(|at| words.get(*at).is_some_and(|it| it.trim().contains(' '))) {
-        let steps = words[at].split([';', '\n']).flat_map(|it| it.split("&&"));
-        let steps = steps.map(|it| it.split("||").next().unwrap_or(it).trim());
-        // Ignore trailing steps that do not keep the container running.
-        let is_closing = |it: &&str| {
-            let word = it.split_whitespace().next().unwrap_or_default();
-            matches!(word, "" | "echo" | "exit" | "true" | "fi")
-        };
-        return steps.filter(|it| !is_closing(it)).last().is_some_and(is_one_shot).then_some(at);
-    }
-    is_one_shot(&words.join(" ")).then(|| words.len() - 1)
+    let line = CommandLine::of(words);
+
+    // These do not keep the container running.
+    let is_closing = |it: &Invocation| {
+        it.is_fallback
+            || it.is_substitution
+            || matches!(it.program(), "echo" | "exit" | "true" | "tee")
+    };
+    let last = line.commands.iter().rfind(|it| !is_closing(it))?;
+
+    let item = last.words.last()?.item;
+    is_one_shot(last).then_some(item)
 }
 
-/// Returns whether a command line runs one of the known one-shot commands.
-fn is_one_shot(line: &str) -> bool {
-    let words: Vec<_> = line.split_whitespace().collect();
+/// Returns whether a command is one of the known one-shot commands.
+fn is_one_shot(command: &Invocation) -> bool {
+    let words: Vec<_> = command.words.iter().map(|it| it.text.as_str()).collect();
     let known = |word: &&str| {
         let program = word.rsplit('/').next().unwrap_or(word);
         ONE_SHOT_COMMANDS.iter().find(|it| it.0 == program)

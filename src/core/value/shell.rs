@@ -6,24 +6,6 @@ pub fn is_shell(program: &str) -> bool {
     matches!(program.rsplit('/').next(), Some("ash" | "bash" | "dash" | "ksh" | "sh" | "zsh"))
 }
 
-/// Returns the index of the script among the arguments of a shell: the first that is no option, if one option is `-c`.
-#[doc(hidden)]
-pub fn script_index(arguments: &[&str]) -> Option<usize> {
-    let (mut at, mut has_script) = (0, false);
-    while let Some(letters) = arguments.get(at)?.strip_prefix(['-', '+']) {
-        at += 1;
-        if matches!(letters, "" | "-") {
-            break;
-        }
-        if !letters.starts_with('-') {
-            has_script |= letters.contains('c');
-            // These take a value, as in `-o pipefail`.
-            at += letters.matches(['o', 'O']).count();
-        }
-    }
-    (has_script && at < arguments.len()).then_some(at)
-}
-
 /// Quotes `name` if necessary, so that a shell reads it as one literal word.
 pub fn word(name: &str) -> String {
     let is_plain = |c: char| c.is_alphanumeric() || "_-./:=@%+,".contains(c);

@@ -6,6 +6,7 @@
 mod names;
 mod outline;
 mod purpose;
+pub(super) mod refused;
 pub(super) mod required;
 mod trace;
 mod versions;
@@ -21,7 +22,7 @@ use swarm_plan_core::source::{Files, decode};
 
 use crate::deploy::StackDeploy;
 use crate::deploy::reach::names::references;
-use crate::deploy::reach::purpose::{is_content, is_illustration};
+use crate::deploy::reach::purpose::is_content;
 use crate::deploy::reach::versions::Versions;
 use crate::deploy::reach::way::{Call, Way};
 use crate::repository::disk::revision::Revision;
@@ -71,6 +72,8 @@ pub(crate) struct Reach {
     env_files: BTreeSet<String>,
     deploying: BTreeSet<String>,
     runs: BTreeSet<String>,
+    /// The files that a shell sources on the way.
+    sourced: BTreeSet<String>,
     /// The names of the stack files, without their directories.
     stack_names: BTreeSet<String>,
     /// The changed files that no longer exist.
@@ -103,6 +106,7 @@ impl Reach {
                 && kind(it) != Some(Kind::Document)
                 && (!is_content(it) || is_named(it))
         });
+        let loaded = deploys.iter().flat_map(|it| &it.method.loaded.files);
         (!changed.is_empty()).then(|| Self {
             root: project.root.clone(),
             base: Arc::clone(base),
@@ -121,6 +125,7 @@ impl Reach {
             env_files: stacks().flat_map(|it| it.env_files.clone()).collect(),
             deploying: stacks().filter_map(|it| deployed_by(&it.from)).map(str::to_owned).collect(),
             runs: deploys.iter().flat_map(|it| &it.routes).map(|it| it.run.clone()).collect(),
+            sourced: loaded.filter(|it| it.is_sourced()).map(|it| it.path.clone()).collect(),
             by_name: OnceLock::new(),
             settings: OnceLock::new(),
             ways: Mutex::default(),
@@ -155,11 +160,12 @@ impl Reach {
         };
         let is_read = |file: &&String| {
             gaps.iter().any(|it| it.reads.contains(*file))
-                || !is_illustration(file) && is_template(file)
+                || !self.is_illustration(file) && is_template(file)
         };
         let read = self.changed.iter().filter(is_read).filter(|it| self.versions(it).differ());
         let mut found: BTreeSet<_> = read.map(|it| self.root.join(it)).collect();
         found.extend(gaps.iter().flat_map(|it| self.of_deploy(&self.unknowns_of(it))));
+        found.extend(self.refused_scripts());
         found.retain(|it| reason(&project.relative(it)) != Some(&Reason::Excluded));
         found
     }
@@ -189,7 +195,7 @@ impl Reach {
                 !(self.env_files.contains(*it)
                     || self.deploying.contains(*it)
                     || is_content(it)
-                    || is_illustration(it))
+                    || self.is_illustration(it))
             });
             // A script keeps its variables to itself, unless it is the deploy that was not recognized.
             let may_set = |it: &Arc<Versions>| {
@@ -198,6 +204,10 @@ impl Reach {
             let files = files.map(|it| self.versions(it)).filter(may_set);
             files.filter(|it| it.differ() && !it.has_own_variables).collect()
         })
+    }
+
+    fn is_illustration(&self, file: &str) -> bool {
+        self.overview.purposes.is_illustration(file)
     }
 
     /// Returns the nearest directory of a stack above a file, with a slash at its end.

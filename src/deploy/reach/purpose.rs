@@ -1,26 +1,11 @@
-//! The files that give no value to a deploy unless a command names them. Any other file may.
+//! Tells scripts and the content of images from the files that can have settings.
 
-use crate::repository::project::kind::{Kind, is_vendored, kind};
-use crate::repository::project::{is_retired, path, words};
+use crate::repository::project::kind::{Kind, kind};
+use crate::repository::project::path;
 
 /// The endings of source code and media. An image contains them, and a name in them is no variable of a deploy.
 const CONTENT: &str = "c cc cjs cpp cs css dart ex exs gif go h html ico ipynb java jpeg jpg js jsx kt lock \
     mjs pdf php png po py rb rs scala scss snap sql svelte svg swift ts tsx vue webp woff2";
-
-/// Words in the paths of manuals, samples and tests.
-const ILLUSTRATING: &str = "changelog cookiecutter dist doc docs e2e example examples fixtures readme sample \
-    samples spec test testdata tests";
-
-/// Whether a file is a manual, a sample, a test or a retired copy.
-pub(super) fn is_illustration(file: &str) -> bool {
-    kind(file) == Some(Kind::Document)
-        || is_vendored(file)
-        || is_retired(file)
-        || file.contains("env.template")
-        || words(file)
-            .iter()
-            .any(|word| word == "bak" || ILLUSTRATING.split(' ').any(|it| it == word))
-}
 
 /// Whether a file is a part of an application or of its image.
 pub(super) fn is_content(file: &str) -> bool {

@@ -9,7 +9,7 @@ use rustc_hash::FxBuildHasher;
 
 use crate::deploy::reach::names::{is_telling, paths, references, words};
 use crate::deploy::reach::outline::{Effect, Outline, Statement};
-use crate::deploy::reach::purpose::{is_content, is_illustration};
+use crate::deploy::reach::purpose::is_content;
 use crate::deploy::reach::versions::Versions;
 use crate::deploy::reach::way::{Station, Way};
 use crate::deploy::reach::{Reach, Unknowns};
@@ -63,8 +63,7 @@ pub(super) fn reaching_files(reach: &Reach, unknowns: &Unknowns) -> BTreeSet<Str
             || !others.is_empty() && way.uses_changed_name(reach)
     };
     // Most changes come nowhere near most deploys.
-    if !ways.iter().any(has_change) && others.iter().all(|it| it.changed_names().is_disjoint(&own))
-    {
+    if !ways.iter().any(has_change) && !others.iter().any(|it| it.changes_any(&own)) {
         return trace.found;
     }
     let stations = ways.iter().flat_map(|it| &it.stations);
@@ -79,12 +78,11 @@ pub(super) fn reaching_files(reach: &Reach, unknowns: &Unknowns) -> BTreeSet<Str
     }
     if unknowns.lacks_source {
         let below =
-            ways[0].changed_below.iter().filter(|it| !is_illustration(it) && !is_content(it));
+            ways[0].changed_below.iter().filter(|it| !reach.is_illustration(it) && !is_content(it));
         trace.found.extend(below.filter(|it| reach.versions(it).differ()).cloned());
     }
     let others = others.into_iter().filter(|file| {
-        !file.changed_names().is_disjoint(&trace.inherited)
-            && stations.iter().all(|(it, _)| it.path != file.path)
+        file.changes_any(&trace.inherited) && stations.iter().all(|(it, _)| it.path != file.path)
     });
     trace.found.extend(others.map(|it| it.path.clone()));
     trace.found
@@ -168,6 +166,10 @@ impl<'a> Trace<'a> {
         station: &Station,
         stations: &[(Arc<Versions>, &Station)],
     ) -> bool {
+        if !may_have(file, need) {
+            return false;
+        }
+
         let (mut is_set, mut versions) = (false, [Vec::new(), Vec::new()]);
         for (outline, deciding) in file.outlines().iter().zip(&mut versions) {
             is_set = false;
@@ -270,12 +272,11 @@ impl<'a> Trace<'a> {
         let is_read = |file: &&Arc<Versions>| {
             // A command such as `jq .version` reads only the key that it names.
             let keys = words(text).map(|(_, key)| key);
-            let mut keys =
-                keys.filter(|it| is_value && file.outline().values.contains_key(*it)).peekable();
+            let mut keys = keys.filter(|it| is_value && file.sets(it)).peekable();
             file.is_script
                 || is_content(&file.path) && !is_value
                 || *need != Need::Environment
-                    && (keys.peek().is_none() || keys.any(|it| file.changed_names().contains(it)))
+                    && (keys.peek().is_none() || keys.any(|it| file.changes(it)))
         };
         let files = files.into_iter().map(|(it, _)| it).filter(|it| it.differ()).filter(is_read);
         let below = named.below.iter().filter(|it| reach.versions(it).differ());
@@ -285,6 +286,10 @@ impl<'a> Trace<'a> {
 
     /// Whether a script now names other files that set a needed variable.
     fn names_other_setters(&self, file: &Versions, station: &Station) -> bool {
+        if self.setters.is_empty() {
+            return false;
+        }
+
         let [old, new] = [&file.outlines()[0], file.outline()].map(|outline| {
             let statements = outline.statements.iter().filter(|it| station.has(it));
             statements
@@ -303,7 +308,7 @@ impl<'a> Trace<'a> {
         let path = file.path.as_str();
         // A template has the name of its result, and one more ending.
         if path::name(path).rsplit_once('.').is_some_and(|(name, _)| products.contains(name)) {
-            return !is_illustration(path);
+            return !self.reach.is_illustration(path);
         }
         if file.is_script || is_content(path) {
             // Only the commands of shells and pipelines can be told apart.
@@ -319,8 +324,18 @@ impl<'a> Trace<'a> {
         station.is_loaded
             && !env_files.contains(path)
             && !service_files.contains(path)
-            && !is_illustration(path)
+            && !self.reach.is_illustration(path)
             && (*lacks_source || may_set())
+    }
+}
+
+/// Whether a file can have [`candidates`] for a need. Searching its text is much cheaper than outlining it.
+fn may_have(file: &Versions, need: &Need) -> bool {
+    match need {
+        _ if file.is_script => true,
+        Need::Variable(name) | Need::Mark(name) => file.mentions(name),
+        // Only a script has commands.
+        _ => false,
     }
 }
 

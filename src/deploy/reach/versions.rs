@@ -1,10 +1,16 @@
 //! A file before and after the change.
 
 use std::collections::BTreeSet;
-use std::sync::OnceLock;
+use std::sync::{Mutex, OnceLock};
+
+use rustc_hash::FxHashMap;
 
 use crate::deploy::reach::outline::{Outline, without_comment};
 use crate::deploy::reach::purpose::is_script;
+use crate::deploy::reach::remembered;
+
+/// The size in bytes of the largest file of settings whose values are all kept to find the changed ones.
+const MAX_OUTLINED: usize = 64 << 10;
 
 /// The versions of a file, the old one first. An unchanged file has only one. One that is absent or too large is empty.
 #[derive(Debug)]
@@ -15,7 +21,8 @@ pub(super) struct Versions {
     /// Whether it is a file of Compose or Kubernetes, whose variables are those of containers.
     pub has_own_variables: bool,
     outlines: OnceLock<Vec<Outline>>,
-    changed_names: OnceLock<BTreeSet<String>>,
+    /// The answers of [`Self::changes`].
+    changes: Mutex<FxHashMap<String, bool>>,
 }
 
 impl Versions {
@@ -35,7 +42,7 @@ impl Versions {
             has_own_variables: !is_script && texts.iter().any(has_containers),
             texts,
             outlines: OnceLock::new(),
-            changed_names: OnceLock::new(),
+            changes: Mutex::default(),
         }
     }
 
@@ -61,18 +68,40 @@ impl Versions {
         &self.outlines()[self.texts.len() - 1]
     }
 
-    /// Returns the variables that a changed line sets.
-    pub(super) fn changed_names(&self) -> &BTreeSet<String> {
-        self.changed_names.get_or_init(|| {
-            let [old, new] = self.outlines() else { return BTreeSet::new() };
-            let differs = |name: &&String| {
-                let [before, after] = [old, new].map(|it| {
-                    it.at(it.values.get(*name)).map(|it| (&it.text, it.scope.conditions))
-                });
-                !before.eq(after)
-            };
-            old.values.keys().chain(new.values.keys()).filter(differs).cloned().collect()
+    /// Whether a test holds for the text of one of the versions.
+    pub(super) fn any(&self, test: impl Fn(&str) -> bool) -> bool {
+        self.texts.iter().any(|it| test(it))
+    }
+
+    /// Whether one of the versions has a text.
+    pub(super) fn mentions(&self, text: &str) -> bool {
+        self.any(|it| it.contains(text))
+    }
+
+    /// Whether the file sets a variable after the change.
+    pub(super) fn sets(&self, name: &str) -> bool {
+        self.mentions(name) && self.outline().values.contains_key(name)
+    }
+
+    /// Whether a changed line sets a variable.
+    pub(super) fn changes(&self, name: &str) -> bool {
+        let [old, new] = &self.texts[..] else { return false };
+        remembered(&self.changes, name, || {
+            if !self.is_script && !self.mentions(name) {
+                return false;
+            }
+            if self.is_script || old.len().max(new.len()) <= MAX_OUTLINED {
+                return !self.outlines()[0].agrees_on(name, self.outline());
+            }
+
+            // A file of data can have a million keys, so only the wanted one is kept.
+            !Outline::of_name(old, name).agrees_on(name, &Outline::of_name(new, name))
         })
+    }
+
+    /// Like [`Self::changes`], for any of several variables.
+    pub(super) fn changes_any(&self, names: &BTreeSet<String>) -> bool {
+        names.iter().any(|it| self.changes(it))
     }
 
     /// Whether each changed line sets a variable whose name is in upper case.

@@ -6,10 +6,11 @@ use std::sync::{Arc, OnceLock};
 
 use crate::deploy::reach::names::{is_telling, references};
 use crate::deploy::reach::outline::{Effect, Named, Outline, Statement};
-use crate::deploy::reach::purpose::{is_content, is_illustration};
+use crate::deploy::reach::purpose::is_content;
 use crate::deploy::reach::versions::Versions;
 use crate::deploy::reach::{Reach, Unknowns, remembered};
 use crate::repository::project::kind::{Kind, kind};
+use crate::repository::project::programs::Action;
 use crate::repository::project::{is_match, is_specific, path};
 
 /// The most files that one computed name stands for, besides the changed ones.
@@ -37,7 +38,7 @@ impl Way {
             let mut names = files
                 .flat_map(|it| references(reach.versions(it).text()))
                 .filter(|it| is_telling(it));
-            names.any(|name| reach.settings().iter().any(|it| it.changed_names().contains(&name)))
+            names.any(|name| reach.settings().iter().any(|it| it.changes(&name)))
         })
     }
 }
@@ -112,7 +113,7 @@ impl Reach {
         if !versions.is_script
             || self.runs.contains(script)
             || !versions.text().contains(name)
-            || is_illustration(script)
+            || self.is_illustration(script)
         {
             return Vec::new();
         }
@@ -205,12 +206,8 @@ impl Reach {
 
     /// Returns the files of either tree that a word of `script` can mean.
     fn files_at(&self, script: &str, word: &str) -> Vec<&String> {
-        let tail = match word {
-            "make" => "Makefile",
-            "just" => "justfile",
-            "task" => "Taskfile.yml",
-            _ => word,
-        };
+        let mut of_runner = Action::of(word).command_files().iter().copied();
+        let tail = of_runner.find(|it| self.files_named(it).next().is_some()).unwrap_or(word);
         let name = path::name(tail);
         let namesakes: Vec<&String> = if !name.contains('*') {
             self.files_named(name).collect()

@@ -3,11 +3,11 @@
 //! This module looks at single lines. `repository/project/shell/` runs the files that a deploy sources.
 
 pub(crate) mod misread;
-pub(crate) mod quote;
 mod word;
 
 use std::ops::Range;
 
+use swarm_plan_core::shell::quote;
 use swarm_plan_core::stack::loader::Misreading;
 pub(crate) use word::Formula;
 

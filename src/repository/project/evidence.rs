@@ -4,8 +4,6 @@ use rustc_hash::FxHashSet;
 
 use crate::repository::project::deployment::Deployment;
 use crate::repository::project::facts::Discovered;
-use crate::repository::project::kind::{Kind, kind};
-use crate::repository::project::path;
 use crate::repository::project::world::World;
 
 /// The evidence for a stack, from the weakest to the strongest.
@@ -131,25 +129,6 @@ fn supply(chosen: &mut [Discovered], weaker: &Deployment, explained: &mut Explai
         stack.name = Some(name.clone());
         stack.given.names.extend(weaker.given.names.iter().cloned());
         explained.add(stack);
-    }
-}
-
-/// Returns whether a file is a test. Its commands deploy nothing.
-pub(super) fn is_test(file: &str) -> bool {
-    let name = path::name(file).to_ascii_lowercase();
-    let words: Vec<&str> = name.split(|it: char| !it.is_alphanumeric()).collect();
-    let is_named = words.iter().any(|it| matches!(*it, "test" | "tests" | "spec"));
-    let mut folders = path::folder(file).split('/');
-    match kind(file) {
-        Some(Kind::Code) if is_named => true,
-        // A directory or a script called `test` may be for an environment of that name.
-        Some(Kind::Code | Kind::Shell | Kind::Make | Kind::Just) => {
-            folders.any(|it| {
-                matches!(it, "tests" | "__tests__" | "testdata" | "spec" | "e2e")
-                    || it == "test" && is_named
-            }) || name.contains(".test.")
-        }
-        _ => false,
     }
 }
 

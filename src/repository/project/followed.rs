@@ -53,7 +53,7 @@ impl Search {
         let without_files = |(path, it): (&'_ String, &StackFile)| {
             (path.clone(), StackFile { files: Vec::new(), ..it.clone() })
         };
-        if (&tree.root, &old.commands) != (&world.tree.root, &world.commands)
+        if tree.root != world.tree.root
             || old.search_cost() != world.search_cost()
             || !old
                 .stack_files
@@ -65,7 +65,9 @@ impl Search {
             return FxHashMap::default();
         }
         self.answers.keep_those_of(world.tree.texts);
-        let has_same_files = tree.files == world.tree.files && old.stack_files == world.stack_files;
+        let has_same_files = tree.files == world.tree.files
+            && old.stack_files == world.stack_files
+            && old.scripts.keys().eq(world.scripts.keys());
         let agrees = |it: &Lookup| {
             has_same_files && !matches!(it, Lookup::Script(_)) || old.agrees_with(world, it)
         };
@@ -202,6 +204,7 @@ mod tests {
     fn a_script_is_followed_again_only_if_its_inputs_change() {
         assert!(after_writing("notes.txt", "").0.is_empty());
         assert_eq!(after_writing("apps/wiki.txt", "wiki\n").0, ["all.sh"]);
+        assert_eq!(after_writing("new.sh", "docker stack deploy -c a.yml new\n").0, ["new.sh"]);
 
         let (again, names) = after_writing("size.env", "TAG=2\n");
         assert_eq!(again, ["sized.sh"]);

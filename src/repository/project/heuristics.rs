@@ -14,10 +14,10 @@ use crate::repository::disk::discover::{Kind, kind_of};
 use crate::repository::project::Evidence;
 use crate::repository::project::deployment::{Deployment, LeftOut, Origin, Reason};
 use crate::repository::project::facts::Discovered;
-use crate::repository::project::kind::is_vendored;
 use crate::repository::project::marks::without_template_ending;
 use crate::repository::project::path;
-use crate::repository::project::role::{LOCAL, Role, is_named_for_swarm, needs_swarm};
+use crate::repository::project::purpose::{Meaning, Purposes, is_vendored, means};
+use crate::repository::project::role::{Role, is_named_for_swarm, needs_swarm};
 use crate::repository::project::stack_file::StackFile;
 use crate::repository::project::world::World;
 use crate::rules;
@@ -35,27 +35,10 @@ pub(super) struct RepositoryContext {
     pub(super) instructed: BTreeSet<String>,
     /// Whether the path of a stack file names production or staging.
     pub(super) has_production: bool,
+    pub(super) purposes: Purposes,
     /// Whether no deploy command was resolved to a stack.
     pub(super) nothing_deployed: bool,
 }
-
-/// Directory names that suggest that the files inside are not deployed.
-const SAMPLES: [&str; 14] = [
-    "template",
-    "templates",
-    "example",
-    "examples",
-    "sample",
-    "samples",
-    "test",
-    "tests",
-    "fixtures",
-    "testdata",
-    "demo",
-    "demos",
-    "docs",
-    "backup",
-];
 
 /// Returns the reason to skip a file, or `None` if it looks like a stack.
 pub(super) fn skip_reason(
@@ -119,8 +102,10 @@ pub(super) fn is_sample(file: &str, stack_file: &StackFile, context: &Repository
     let is_among_stacks = folder.split('/').any(|it| it == "stacks");
     // Under `stacks`, these are names of stacks.
     let is_stack_name = |it: &str| is_among_stacks && matches!(it, "docs" | "backup");
-    let is_sample =
-        |it: &str| SAMPLES.contains(&it) && !is_stack_name(it) || it.starts_with("legacy");
+    let is_sample = |it: &str| {
+        context.purposes.shows(it, Meaning::SampleDirectory) && !is_stack_name(it)
+            || it.starts_with("legacy")
+    };
     // A hidden directory such as `.deploy` can have real stacks, but not one such as `.stack_tests`.
     let is_hidden = |it: &str| {
         it.starts_with('.')
@@ -129,9 +114,7 @@ pub(super) fn is_sample(file: &str, stack_file: &StackFile, context: &Repository
     is_vendored(file)
         || file.split('/').any(is_hidden)
         || !is_near && folder.split('/').any(|it| is_sample(&it.to_ascii_lowercase()))
-        || name
-            .split(|it: char| !it.is_alphanumeric())
-            .any(|it| matches!(it, "example" | "sample" | "template"))
+        || name.split(|it: char| !it.is_alphanumeric()).any(|it| means(it, Meaning::SampleFile))
 }
 
 /// Returns whether Compose runs the files of a stack too.
@@ -148,7 +131,8 @@ pub(super) fn compose_use(stack: &Deployment, context: &RepositoryContext) -> Co
 /// Returns whether a file builds unnamed images and its path suggests local use.
 pub(super) fn is_only_local(world: &World, file: &str) -> bool {
     let mut words = file.split(|it: char| !it.is_alphanumeric());
-    world.stack_files.get(file).is_some_and(|it| it.builds) && words.any(|it| LOCAL.contains(&it))
+    world.stack_files.get(file).is_some_and(|it| it.builds)
+        && words.any(|it| means(it, Meaning::Local))
 }
 
 /// Returns whether a file's name suggests that it is a Swarm stack.

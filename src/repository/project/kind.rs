@@ -1,6 +1,7 @@
 //! Decides from a file's name whether and how discovery reads it.
 
 use crate::repository::project::path;
+use crate::repository::project::purpose::is_vendored;
 
 /// The format in which a file is read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -19,22 +20,6 @@ pub(crate) enum Kind {
     Data,
 }
 
-/// The names of directories that contain third-party code.
-const VENDORED: [&str; 12] = [
-    "node_modules",
-    "vendor",
-    "third_party",
-    "third-party",
-    "thirdparty",
-    "external",
-    "bower_components",
-    "site-packages",
-    ".venv",
-    "venv",
-    ".terraform",
-    "dist",
-];
-
 /// Words in a program's file name that suggest that it deploys.
 const DEPLOYS: [&str; 12] = [
     "deploy",
@@ -51,8 +36,32 @@ const DEPLOYS: [&str; 12] = [
     "rollout",
 ];
 
-pub(crate) fn is_vendored(path: &str) -> bool {
-    path::folder(path).split('/').any(|it| VENDORED.contains(&it))
+/// The endings of programs and build files in other languages.
+const CODE: [&str; 18] = [
+    "py",
+    "js",
+    "mjs",
+    "cjs",
+    "ts",
+    "rb",
+    "php",
+    "pl",
+    "go",
+    "groovy",
+    "toml",
+    "exs",
+    "rake",
+    "jenkinsfile",
+    "xml",
+    "kts",
+    "gradle",
+    "cs",
+];
+
+/// Whether a file that a command names can have commands of its own.
+pub(crate) fn is_program(path: &str) -> bool {
+    matches!(kind(path::name(path)), Some(Kind::Shell | Kind::Make | Kind::Just))
+        || path.rsplit_once('.').is_some_and(|(_, ending)| CODE.contains(&ending))
 }
 
 /// Returns the format of a file, or `None` if discovery does not need to read it.
@@ -80,12 +89,7 @@ pub(crate) fn kind(path: &str) -> Option<Kind> {
         "tf" => Kind::Terraform,
         "md" | "mdx" | "markdown" | "rst" | "adoc" | "org" if !is_history(stem) => Kind::Document,
         "json" if name == "package.json" || name == "composer.json" => Kind::Code,
-        "py" | "js" | "mjs" | "cjs" | "ts" | "rb" | "php" | "pl" | "go" | "groovy" | "toml"
-        | "exs" | "rake" | "jenkinsfile" | "xml" | "kts" | "gradle" | "cs"
-            if may_deploy(path, name) =>
-        {
-            Kind::Code
-        }
+        ending if CODE.contains(&ending) && may_deploy(path, name) => Kind::Code,
         "toml" => Kind::Data,
         "json" if path.contains("template") || path.contains("portainer") => Kind::Data,
         "" => match name.to_ascii_lowercase().as_str() {

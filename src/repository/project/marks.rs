@@ -8,6 +8,7 @@ use memchr::memmem;
 use regex::Regex;
 
 use crate::repository::project::locate::TEMPLATES;
+use crate::repository::project::programs::Action;
 use crate::repository::project::shell::{Substitution, substitutions, used};
 use crate::rules::words::typos;
 
@@ -36,7 +37,7 @@ const MAX_MARKS: usize = 200;
 /// A program that is not understood may replace everything that is spelled like a mark.
 pub(super) fn replaced_by(words: &[String], text: &str) -> BTreeSet<String> {
     let Some((program, arguments)) = words.split_first() else { return BTreeSet::new() };
-    if program == "envsubst" {
+    if Action::of(program) == Action::Renders {
         let names: Vec<String> = arguments.iter().flat_map(|it| used(it)).collect();
         let is_replaced = |key: &&str| {
             !key.contains(':') && (names.is_empty() || used(key).all(|it| names.contains(&it)))
@@ -47,7 +48,7 @@ pub(super) fn replaced_by(words: &[String], text: &str) -> BTreeSet<String> {
             .map(str::to_owned)
             .collect();
     }
-    if matches!(program.as_str(), "grep" | "egrep" | "head" | "tail" | "tr") {
+    if matches!(Action::of(program), Action::Selects | Action::Recodes) {
         return BTreeSet::new();
     }
     let lines: Vec<&str> = text.lines().filter(|it| !it.trim_start().starts_with('#')).collect();

@@ -16,6 +16,7 @@
 
 mod absent;
 mod builds;
+mod conflicts;
 mod deployment;
 mod earlier;
 mod evidence;
@@ -37,6 +38,8 @@ mod overview;
 pub(crate) mod path;
 mod pattern;
 mod placeholder;
+pub(crate) mod programs;
+mod purpose;
 mod read;
 mod resolve;
 mod role;
@@ -68,17 +71,15 @@ pub use neighbors::{Home, deployed_by, neighbors};
 pub(crate) use neighbors::{Member, ingress_ports, related_stacks};
 pub use open::{Failure, Project, root_of};
 pub(crate) use overview::{DeployGap, Overview};
+pub(crate) use purpose::is_retired;
 pub(crate) use resolve::is_template;
-pub(crate) use role::is_retired;
 pub(crate) use route::{Route, Site};
-pub(crate) use script::{mentions_deploy, recipes};
+pub(crate) use script::{mentions_deploy, mentions_rollout, recipes};
 pub(crate) use settings::Configuration;
 pub use settings::{NAME, SettingsCache, SettingsFile, Unreadable, is_repository};
-pub(crate) use shell::{command as syntax, is_assignment, parse as parse_shell};
 pub(crate) use stack_file::resembles_stack;
-pub(crate) use steps::only_reads;
 pub use tree::Tree;
-pub(crate) use words::{EnvironmentSet, words};
+pub(crate) use words::EnvironmentSet;
 pub(crate) use world::{is_match, is_specific};
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -151,6 +152,7 @@ fn discover(tree: &Tree) -> Discovery {
     left_out.sort_by(|a, b| a.path.cmp(&b.path));
     complete_stacks(&world, &facts, &tools, &context, &mut stacks);
 
+    conflicts::record(tree, &all_scripts, &mut stacks);
     forgotten::record_commands(&world, &mut stacks);
     unknown::record(&world, &all_scripts, &facts, &left_out, &mut stacks);
 
@@ -162,7 +164,8 @@ fn discover(tree: &Tree) -> Discovery {
         scripts.into_iter().chain(possible_callers).filter(|it| it.kind != Kind::Document);
     let scripts = scripts.map(|it| (it.path, it.text)).collect();
     let gaps = DeployGap::of_all(&world, &facts, &gaps);
-    let overview = Overview { files: tree.files.clone(), scripts, gaps };
+    let overview =
+        Overview { files: tree.files.clone(), scripts, purposes: context.purposes, gaps };
     let absent = absent::find(&world, &facts, &stacks);
     Discovery { stacks, left_out, nodes, given_up, absent, overview }
 }
@@ -174,7 +177,8 @@ fn callable_scripts(scripts: &[Script], possible_callers: &[Script]) -> BTreeMap
         script::mentions_deploy(text)
             || script::mentions_removal(text)
             || builds::mentions_build(text)
-            || ["sed -i", "envsubst", "stack config"].iter().any(|word| text.contains(word))
+            || programs::mentions_renderer(text)
+            || ["sed -i", "stack config"].iter().any(|word| text.contains(word))
     });
     found.into_iter().map(|it| (it.path.clone(), it.text.clone())).collect()
 }
@@ -212,7 +216,7 @@ fn interpret_scripts(
     let all = scripts.iter().chain(possible_callers.iter().filter(is_caller));
     // A file that a pipeline includes is read as a part of it.
     let included = script::gitlab::included_files(world);
-    let all = all.filter(|it| !evidence::is_test(&it.path) && !included.contains(&it.path));
+    let all = all.filter(|it| !purpose::is_test(&it.path) && !included.contains(&it.path));
     let callable =
         scripts.iter().chain(possible_callers).filter(|it| world.scripts.contains_key(&it.path));
     let deploying = with_callers(callable, script::mentions_deploy);
@@ -276,6 +280,7 @@ fn repository_context(
         started: started_files(world, facts),
         instructed: instructions::started_with_compose(world, scripts, deployed.is_empty()),
         has_production: world.stack_files.keys().any(|it| role::is_for_production(it)),
+        purposes: purpose::Purposes::of(deployed, scripts),
         nothing_deployed: deployed.is_empty(),
     }
 }

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use indexmap::IndexMap;
 use rustc_hash::FxHashSet;
 
+use crate::repository::project::purpose::Purposes;
 use crate::repository::project::script_facts::{DeployCommand, Made, ScriptFacts, Wanted};
 use crate::repository::project::world::{Among, World, is_specific};
 use crate::repository::project::{path, placeholder};
@@ -17,6 +18,7 @@ pub(crate) struct Overview {
     /// The texts of the scripts and pipelines, by their paths.
     pub scripts: BTreeMap<String, String>,
     pub gaps: Vec<DeployGap>,
+    pub purposes: Purposes,
 }
 
 /// A deploy command that leads to no stack that can be checked.

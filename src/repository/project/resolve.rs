@@ -21,7 +21,7 @@ use crate::repository::project::kind::{Kind, kind};
 use crate::repository::project::locate::{self, TEMPLATES};
 use crate::repository::project::path::{self, is_yaml};
 use crate::repository::project::placeholder::{self, Part};
-use crate::repository::project::role::is_retired;
+use crate::repository::project::purpose::is_retired;
 use crate::repository::project::route::Route;
 use crate::repository::project::script_facts::{DeployCommand, Made, ScriptFacts, Wanted};
 use crate::repository::project::shell::{

@@ -7,11 +7,12 @@ use swarm_plan_core::stack::nodes::NodeSigns;
 use crate::deployers::Tool;
 use crate::repository::project::heuristics::{RepositoryContext, is_sample};
 use crate::repository::project::kind::{Kind, kind};
+use crate::repository::project::purpose::{Meaning, is_retired, is_test, means};
 use crate::repository::project::script::Script;
 use crate::repository::project::stack_file::StackFile;
-use crate::repository::project::words::{EnvironmentSet, GENERIC, words};
+use crate::repository::project::words::{EnvironmentSet, GENERIC, stem_words, words};
 use crate::repository::project::world::World;
-use crate::repository::project::{DeployFacts, Deployment, Route, evidence, path};
+use crate::repository::project::{DeployFacts, Deployment, Route, path};
 
 /// What a file with services is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -23,22 +24,6 @@ pub(super) enum Role {
     Retired,
     Compose,
 }
-
-/// Words in a file name that suggest local development or testing.
-pub(super) const LOCAL: [&str; 12] = [
-    "dev",
-    "devel",
-    "development",
-    "local",
-    "test",
-    "tests",
-    "testing",
-    "ci",
-    "debug",
-    "build",
-    "e2e",
-    "localhost",
-];
 
 impl Role {
     /// Returns the role of a file that no command deploys, and that the user has not named.
@@ -79,8 +64,7 @@ impl Role {
     /// Returns the role that the path of a stack file shows. Only in a repository that `has_production` is
     /// `dev/` or `dev.yml` an environment. Elsewhere, it often has tools for developers.
     fn of_path(file: &str, has_production: bool) -> Self {
-        let is_word =
-            |it: &str| matches!(it, "dev" | "devel" | "development" | "local" | "localhost");
+        let is_word = |it: &str| means(it, Meaning::Workstation);
         let name = stem_words(file);
         let has_suffix = matches!(&name[..], [_, .., last] if is_word(last));
         let mut own = name.iter().filter(|it| !GENERIC.contains(&it.as_str()));
@@ -91,55 +75,9 @@ impl Role {
     }
 }
 
-/// Returns the words in the name of a file, without its extension.
-fn stem_words(file: &str) -> Vec<String> {
-    let name = path::name(file);
-    words(name.rsplit_once('.').map_or(name, |it| it.0))
-}
-
 /// Whether the path of a file names production or staging.
 pub(super) fn is_for_production(file: &str) -> bool {
     EnvironmentSet::named_in([file]).has_servers()
-}
-
-/// Whether the path of a file shows that it is no longer in use.
-pub(crate) fn is_retired(file: &str) -> bool {
-    const CERTAIN: [&str; 9] = [
-        "archived",
-        "bak",
-        "decommissioned",
-        "deprecated",
-        "disabled",
-        "inactive",
-        "obsolete",
-        "retired",
-        "unused",
-    ];
-    // Next to another word, these are a part of a name, as in `mail-archive`.
-    const ALONE: [&str; 6] = ["archive", "archives", "attic", "graveyard", "legacy", "old"];
-
-    let is_filler = |it: &str| {
-        GENERIC.contains(&it)
-            || matches!(it, "stacks" | "apps" | "configs" | "files")
-            || it.chars().all(|it| it.is_ascii_digit() || it == 'z')
-    };
-    // Between other words, one says what the stack does, as in `prune-unused-images`.
-    let is_certain = |all: &[String]| {
-        let mut own = all.iter().filter(|it| !is_filler(it));
-        [own.next(), own.next_back()].iter().flatten().any(|it| CERTAIN.contains(&it.as_str()))
-    };
-    let is_alone = |all: &[String], among: &[&str]| {
-        let mut own = all.iter().filter(|it| !is_filler(it)).peekable();
-        own.peek().is_some() && own.all(|it| among.contains(&it.as_str()))
-    };
-    let name = stem_words(file);
-    is_certain(&name)
-        || is_alone(&name, &["old"])
-        || path::name(file).contains(".old.")
-        || path::folder(file)
-            .split('/')
-            .map(words)
-            .any(|it| is_certain(&it) || is_alone(&it, &ALONE))
 }
 
 /// Whether the name of a file says that it is for a swarm.
@@ -166,7 +104,7 @@ fn is_for_compose(
     let is_among_stacks =
         summary.signs > 1 && path::folder(file).split('/').any(|it| it == "stacks");
     let is_local = summary.builds && !is_among_stacks
-        || stem_words(file).iter().any(|it| LOCAL.contains(&it.as_str()));
+        || stem_words(file).iter().any(|it| means(it, Meaning::Local));
     let is_private = path::name(file).contains(".local.")
         && summary.comments.is_empty()
         && !is_named_for_swarm(file);
@@ -211,9 +149,7 @@ impl NodesByEnvironment {
                 && Role::of_path(file, has_production) == Role::Deployed
         });
         let joining = scripts.iter().filter(|it| {
-            it.kind != Kind::Document
-                && it.text.contains("swarm join")
-                && !evidence::is_test(&it.path)
+            it.kind != Kind::Document && it.text.contains("swarm join") && !is_test(&it.path)
         });
         let files = stacks.map(|it| it.0).chain(joining.map(|it| &it.path));
         Self {

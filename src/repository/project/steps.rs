@@ -1,26 +1,14 @@
 //! The steps of a deploy that get a stack file before Docker does, and that are not understood.
-//!
-//! Only the harmless programs are listed. Any other may change each file that it gets.
-
-use std::sync::LazyLock;
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use crate::repository::project::facts::Discovered;
+use crate::repository::project::programs::Action;
 use crate::repository::project::script_facts::{DeployCommand, Moment, ScriptFacts};
 use crate::repository::project::shell::{Processing, Source, substitutions};
 use crate::repository::project::world::{World, is_specific};
 use crate::repository::project::writes::ByFile;
 use crate::repository::project::{path, placeholder};
-
-/// Programs and modules of Ansible that leave the content of their files as it is.
-const READERS: &str = ": [ [[ base64 cat cd chgrp chmod chown cmp cp curl cut diff dos2unix du echo \
-    egrep file find git grep gzip head jq less ln ls md5sum mkdir mv printf read rg rm sha1sum \
-    sha256sum shasum slurp sort stat tail tar tee touch tr trap trivy type wc wget zip";
-
-/// Words in the name of a program, subcommand or action that say the same.
-const READING: &str = "artifact cache check checkout checkov conftest copy error host info log path \
-    paths rsync scan scp sftp ssh sshpass test upload validate verify warn";
 
 /// The most deploys without a stack whose steps are searched.
 const MAX_GAPS: usize = 16;
@@ -33,32 +21,17 @@ pub(super) struct UnreadStep {
     pub(super) moment: Moment,
 }
 
-/// Whether a program is known only to read, copy or check the files among its arguments.
-pub(crate) fn only_reads(program: &str, arguments: &[impl AsRef<str>]) -> bool {
-    static LISTS: LazyLock<[FxHashSet<&str>; 2]> =
-        LazyLock::new(|| [READERS, READING].map(|it| it.split(' ').collect()));
-    let first = arguments.first().map_or("", AsRef::as_ref);
-    let [readers, reading] = &*LISTS;
-    let says_so = |name: &str| {
-        let name = name.to_ascii_lowercase();
-        let mut words = name.split(|it: char| !it.is_alphanumeric());
-        words.any(|it| it.ends_with("lint") || reading.contains(it)) || name.contains("swarm-plan")
-    };
-    readers.contains(program)
-        || matches!(program, "docker" | "docker-compose") && first != "run"
-        || says_so(program)
-        || !first.contains(".y") && says_so(path::name(first))
-}
-
 /// Whether the effect of a filter on a stack file is known: it has none, or replaces marks or variables.
 pub(super) fn is_understood(words: &[String]) -> bool {
     let Some((program, arguments)) = words.split_first() else { return true };
     let mut scripts =
         arguments.iter().filter(|it| !it.starts_with('-') && it.contains(['/', ' ', '|']));
-    match program.as_str() {
-        "envsubst" | "template" | "tr" | "dos2unix" | "base64" | "ssh" => true,
-        "sed"
-            if scripts.clone().next().is_some() && scripts.clone().all(|it| replaces_marks(it)) =>
+    match Action::of(program) {
+        Action::Renders | Action::FillsMarks | Action::Recodes | Action::RunsRemotely => true,
+        Action::Edits
+            if program == "sed"
+                && scripts.clone().next().is_some()
+                && scripts.clone().all(|it| replaces_marks(it)) =>
         {
             true
         }
@@ -116,11 +89,7 @@ impl<'f> UnreadSteps<'f> {
             let is_above = |UnreadStep { file: own, .. }: &&UnreadStep| {
                 own.folders.iter().any(|it| path::join(it, &own.path) == path::folder(file))
             };
-            steps.extend(
-                self.by_file
-                    .of(file)
-                    .chain(named(path::folder(file)).chain(named(".")).filter(is_above)),
-            );
+            steps.extend(self.by_file.of(file).chain(named(path::folder(file)).filter(is_above)));
         }
         for path in deploy.paths().filter(|it| !is_specific(it)) {
             steps.extend(named(path).filter(|it| it.file.path == *path));

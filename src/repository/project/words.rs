@@ -1,13 +1,7 @@
 //! The words in the names of files, stacks and targets, and the environments that they stand for.
 
-/// The names of environments, grouped with their synonyms.
-const ENVIRONMENTS: &[&[&str]] = &[
-    &["prod", "production", "prd", "live"],
-    &["staging", "stage", "stg", "preprod", "preview"],
-    &["dev", "development", "develop", "local"],
-    &["test", "testing", "tests", "qa", "uat", "ci"],
-    &["demo", "example", "sample"],
-];
+use crate::repository::project::path;
+use crate::repository::project::purpose::stage;
 
 /// Other spellings of a word, each with that word.
 const SPELLINGS: [(&str, &str); 6] = [
@@ -28,9 +22,15 @@ pub(crate) fn words(text: &str) -> Vec<String> {
     words.map(str::to_lowercase).collect()
 }
 
+/// Returns the words in the name of a file, without its extension.
+pub(super) fn stem_words(file: &str) -> Vec<String> {
+    let name = path::name(file);
+    words(name.rsplit_once('.').map_or(name, |it| it.0))
+}
+
 /// Returns a number for the kind of environment that a lowercase word names. It is less than 8.
 pub(super) fn environment(word: &str) -> Option<usize> {
-    ENVIRONMENTS.iter().position(|it| it.contains(&word))
+    stage(word).map(|it| it as usize)
 }
 
 /// The kinds of environments that some names mention, with a bit for each [`environment`].
@@ -49,7 +49,7 @@ impl EnvironmentSet {
         self.0 != 0 && other.0 != 0 && self.0 & other.0 == 0
     }
 
-    /// Whether it has production or staging, which are the first two of [`ENVIRONMENTS`].
+    /// Whether it has production or staging, which are the first two stages.
     pub(super) fn has_servers(self) -> bool {
         self.0 & 0b11 != 0
     }

@@ -12,7 +12,7 @@ use crate::repository::disk;
 use crate::repository::project::path;
 use crate::repository::project::pattern::compiled;
 use crate::repository::project::placeholder::{self, Part};
-use crate::repository::project::script::command_name;
+use crate::repository::project::script::{calls, command_name};
 use crate::repository::project::stack_file::StackFile;
 use crate::repository::project::tree::Tree;
 
@@ -26,7 +26,7 @@ pub(super) struct World<'t> {
     /// The contents of the shell scripts and Makefiles whose calls are followed, by path. Scripts must use [`World::script`].
     pub(super) scripts: BTreeMap<String, String>,
     /// The words with which `scripts` are called.
-    pub(super) commands: BTreeSet<String>,
+    commands: BTreeSet<String>,
     /// Matches the names of the files and directories that stack files need and the tree lacks.
     missing: OnceLock<Option<Regex>>,
     folders: OnceLock<Vec<String>>,
@@ -46,6 +46,10 @@ pub(super) enum Lookup {
     Below(String, bool),
     Find(Query),
     Script(String),
+    /// Whether a script is called with this word.
+    Command(String),
+    /// Whether this text has such a word.
+    Call(String),
     Missing,
 }
 
@@ -103,6 +107,8 @@ impl<'t> World<'t> {
                 self.find(folders, path, *among) == other.find(folders, path, *among)
             }
             Lookup::Script(path) => self.scripts.get(path) == other.scripts.get(path),
+            Lookup::Command(word) => self.is_command(word) == other.is_command(word),
+            Lookup::Call(text) => self.has_call(text) == other.has_call(text),
             Lookup::Missing => {
                 self.missing().map(Regex::as_str) == other.missing().map(Regex::as_str)
             }
@@ -142,6 +148,18 @@ impl<'t> World<'t> {
     pub(super) fn script(&self, path: &str) -> Option<&str> {
         self.note(|| Lookup::Script(path.to_owned()));
         self.scripts.get(path).map(String::as_str)
+    }
+
+    /// Whether a word calls one of the scripts that are followed.
+    pub(super) fn is_command(&self, word: &str) -> bool {
+        self.note(|| Lookup::Command(word.to_owned()));
+        self.commands.contains(word)
+    }
+
+    /// Whether a text has a word that calls one of them.
+    pub(super) fn has_call(&self, text: &str) -> bool {
+        self.note(|| Lookup::Call(text.to_owned()));
+        self.commands.iter().any(|it| calls(text, it))
     }
 
     /// Returns whether `text` has the name of a stack file, or a glob for YAML files.

@@ -13,6 +13,7 @@ use crate::rules::calls::call::{Call, Role, Source};
 use crate::rules::calls::dns::Member;
 use crate::rules::calls::locate;
 use crate::rules::calls::script::Script;
+use crate::rules::services::command_line;
 
 /// Suffixes of the names of settings whose value can be a host without a port.
 const HOST_ENDINGS: &[&str] = &["ADDR", "ADDRESS", "BIND", "HOST", "HOSTNAME", "HOSTS", "SERVER"];
@@ -189,10 +190,6 @@ impl Reader<'_> {
         let call = Call::new(self.caller.id(), source, text.place, text, address);
         self.calls.push(Call { setting: setting.to_owned(), role, span, ..call });
     }
-}
-
-fn command_line(service: &Service) -> impl Iterator<Item = &Text> {
-    service.entrypoint.iter().chain(&service.command).flatten()
 }
 
 fn has_ending(name: &str, endings: &[&str]) -> bool {

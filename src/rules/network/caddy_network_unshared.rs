@@ -52,10 +52,11 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::advice::Action;
 use crate::rules::caddy::{is_label, proxies};
+use crate::rules::execution;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::reach::{Peer, is_called};
-use crate::rules::services::{command_line, named, networks, variable};
+use crate::rules::services::{named, networks, variable};
 use crate::rules::words::listed;
 
 pub(crate) const RULE: Rule = Rule {
@@ -97,9 +98,12 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     };
     let Some(proxy) = proxies.first().filter(|_| !proxies.iter().any(reaches)) else { return };
     let name = named(service);
-    let names = Some(ingress_networks(*proxy))
-        .filter(|it| !it.is_empty())
-        .unwrap_or_else(|| proxy.network_names());
+    let ingress = ingress_networks(*proxy);
+    let names = if ingress.is_empty() {
+        proxy.network_names()
+    } else {
+        ingress.iter().map(String::as_str).collect()
+    };
     let help = if names.is_empty() {
         format!("add {name} and Caddy to the same external network")
     } else {
@@ -114,8 +118,9 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 }
 
 /// The names in `CADDY_INGRESS_NETWORKS` or `--ingress-networks`. Empty if Caddy uses all its networks.
-fn ingress_networks(proxy: Peer<'_>) -> Vec<&str> {
-    let mut words = command_line(proxy.service());
+fn ingress_networks(proxy: Peer<'_>) -> Vec<String> {
+    let words = execution::words(proxy.service());
+    let mut words = words.iter();
     let option = words.find_map(|it| {
         Some((it, it.value.trim_start_matches('-').strip_prefix("ingress-networks")?))
     });
@@ -123,12 +128,15 @@ fn ingress_networks(proxy: Peer<'_>) -> Vec<&str> {
         Some(list) => Some((word, list)),
         None => words.next().map(|it| (it, it.value.as_str())),
     });
-    let option = option.filter(|(word, _)| !word.place.is_unset()).map(|(_, list)| list);
+    let option = option
+        .filter(|(word, _)| !word.place.is_unset() && !word.contains('$'))
+        .map(|(_, list)| list);
     let list = variable(proxy.service(), "CADDY_INGRESS_NETWORKS").map(|it| it.value.as_str());
     list.or(option)
         .into_iter()
         .flat_map(|it| it.split(','))
         .map(str::trim)
         .filter(|it| !it.is_empty())
+        .map(str::to_owned)
         .collect()
 }

@@ -48,12 +48,13 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::release::Version;
 
 use crate::rules::engines::{self, described};
+use crate::rules::execution;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::inventory_facts::managers;
 use crate::rules::placement::placing::eligible;
-use crate::rules::services::{command_line, has_unknown_variable, head, known, named};
+use crate::rules::services::{has_unknown_variable, head, known, named};
 use crate::rules::traefik::options;
 
 pub(crate) const RULE: Rule = Rule {
@@ -187,14 +188,15 @@ fn has_socket(service: &Service) -> bool {
 
 /// Whether a service has the socket of Docker, or the address of its API.
 fn uses_docker(service: &Named<Service>, stack: &Stack) -> bool {
+    let words = execution::words(service);
     // This command of Traefik 1 only saves its options.
-    if command_line(service).any(|it| it.value == "storeconfig") {
+    if words.iter().any(|it| it.value == "storeconfig") {
         return false;
     }
     has_socket(service)
         || options(service, stack)
             .iter()
             .any(|(it, _)| it.contains("docker.endpoint=") || it.contains("swarm.endpoint="))
-        || command_line(service).any(|it| it.starts_with("tcp://"))
+        || words.iter().any(|it| it.starts_with("tcp://"))
         || service.environment.iter().any(|it| it.name.value == "DOCKER_HOST")
 }

@@ -40,6 +40,7 @@ use swarm_plan_core::value::constraint::{Constraint, Key, Operator};
 
 use crate::rules::advice::{Action, Workload};
 use crate::rules::constraints::parsed_constraints;
+use crate::rules::execution;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{New, Patch};
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -66,12 +67,13 @@ pub(crate) fn needs_manager(service: &Named<Service>) -> bool {
     let Some(name) = image(service).map(|it| repository(&it.value)) else { return false };
     let socket = |it: &str| it.ends_with("/docker.sock");
     let mounted = service.volumes.iter().any(|it| socket(text(it.source.as_ref())));
-    let asks_swarm = service.command.iter().flatten().any(|it| {
+    let words = execution::words(service);
+    let asks_swarm = words.iter().any(|it| {
         let option = it.value.to_lowercase();
         option.starts_with("--providers.swarm") || option.contains("docker.swarmmode=true")
     });
     // With a `tcp://` address, Portainer queries its agents instead of the local socket.
-    let asks_others = service.command.iter().flatten().any(|it| it.value.contains("tcp://"));
+    let asks_others = words.iter().any(|it| it.value.contains("tcp://"));
     let asks_own =
         has_role(name, Role::ManagerClient) && !asks_others && !has_unknown_option(service);
     mounted && (asks_own || asks_swarm || exposes_manager_endpoints(name, service))

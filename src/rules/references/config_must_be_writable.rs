@@ -36,10 +36,12 @@
 //! The manual of Redis, "High availability with Redis Sentinel": it refuses to start if the file "is not writable".
 
 use swarm_plan_core::image::writes_settings;
+use swarm_plan_core::shell::Invocation;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::built::unchanged_copy;
+use crate::rules::execution::commands;
 use crate::rules::files::{config_path, secret_path};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -60,14 +62,17 @@ pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some(image) = image(service) else { return };
-    let words = || service.entrypoint.iter().chain(&service.command).flatten();
-    if !words().any(|it| writes_settings(&image.value, &it.value)) {
+    let line = commands(service);
+    let writes = |it: &&Invocation| {
+        !it.takes_text() && it.words.iter().any(|word| writes_settings(&image.value, &word.text))
+    };
+    let Some(writer) = line.commands.iter().find(writes) else {
         return;
-    }
+    };
     let configs = service.configs.iter().map(|it| (it, config_path(it)));
     let secrets = service.secrets.iter().map(|it| (it, secret_path(it)));
     for (reference, target) in configs.chain(secrets) {
-        if words().any(|it| it.value == target) {
+        if writer.words.iter().any(|it| it.text == target) {
             found
                 .draft()
                 .assuming(unchanged_copy(service))

@@ -6,6 +6,7 @@ pub(super) mod config_must_be_writable;
 pub(super) mod config_path_not_read;
 pub(super) mod deploy_input_missing;
 pub(super) mod localhost_for_service;
+pub(super) mod merge_conflict;
 pub(super) mod missing_external_volume;
 pub(super) mod misspelt_host;
 pub(super) mod nginx_upstream_stale;

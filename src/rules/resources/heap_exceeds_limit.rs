@@ -44,6 +44,7 @@ use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::amounts::bytes;
+use crate::rules::execution;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 
@@ -83,18 +84,13 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             if whole { size(&value.value, 1) } else { in_words(value.value.split_whitespace()) };
         report(value, found_size, limit, found);
     }
-    let words: Vec<_> = service.entrypoint.iter().chain(&service.command).flatten().collect();
-    for (at, it) in words.iter().enumerate() {
-        if Field::of(*it).is_unknown() {
-            continue;
-        }
+
+    let words = execution::words(service);
+    for (at, word) in words.iter().enumerate().filter(|(_, it)| starts(it)) {
         let next = words.get(at + 1).map_or("", |it| it.value.as_str());
-        report(
-            it,
-            in_words([it.value.as_str(), next].into_iter()).filter(|_| starts(&it.value)),
-            limit,
-            found,
-        );
+        if !Field::of(word).is_unknown() {
+            report(word, in_words([word.as_str(), next].into_iter()), limit, found);
+        }
     }
 }
 

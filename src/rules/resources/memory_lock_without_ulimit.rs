@@ -40,9 +40,10 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::execution;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::{command_line, named, variable};
+use crate::rules::services::{named, variable};
 
 pub(crate) const RULE: Rule = Rule {
     id: "memory-lock-without-ulimit",
@@ -69,8 +70,8 @@ const SMALLEST_HEAP: i64 = 128 << 20;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let mut values = VARIABLES.iter().filter_map(|it| variable(service, it));
-    let option =
-        || command_line(service).find(|it| it.value.ends_with("bootstrap.memory_lock=true"));
+    let words = execution::words(service);
+    let option = || words.iter().find(|it| it.value.ends_with("bootstrap.memory_lock=true"));
     let Some(setting) = values.find(|it| matches!(&*it.value, "true" | "yes")).or_else(option)
     else {
         return;

@@ -35,9 +35,10 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::execution;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::{command_line, named, replicas};
+use crate::rules::services::{named, replicas};
 
 pub(crate) const RULE: Rule = Rule {
     id: "scheduler-many-replicas",
@@ -56,11 +57,11 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     if replicas(service).is_none_or(|it| it < 2) {
         return;
     }
-    let words: Vec<_> = command_line(service).flat_map(|it| it.value.split_whitespace()).collect();
+    let words = execution::words(service);
     let mut arguments = words.iter().skip_while(|it| it.rsplit('/').next() != Some("celery"));
     // RedBeat takes a lock, so only one of its processes sends tasks.
     let has_lock = words.iter().any(|it| it.to_ascii_lowercase().contains("redbeat"));
-    if !has_lock && arguments.any(|it| matches!(*it, "beat" | "--beat" | "-B")) {
+    if !has_lock && arguments.any(|it| matches!(it.as_str(), "beat" | "--beat" | "-B")) {
         found
             .report(
                 count,

@@ -34,7 +34,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::is_true;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::execution::{ShellScript, shell_script};
+use crate::rules::execution::{ShellScript, commands, shell_script};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::may_be_job;
@@ -55,7 +55,9 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some(ShellScript { text: script, is_first: true, .. }) = shell_script(service) else {
         return;
     };
-    if !script.value.contains("exec ") && !is_true(&service.init) && !may_be_job(service) {
+    let is_replaced =
+        commands(service).commands.iter().any(|it| it.replaces_shell && !it.words.is_empty());
+    if !is_replaced && !is_true(&service.init) && !may_be_job(service) {
         found
             .report(script.place, "the shell might not forward the stop signal to the program")
             .help("write `exec` before the command, or add `init: true`");

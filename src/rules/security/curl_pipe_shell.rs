@@ -29,13 +29,15 @@
 //!
 //! CIS Docker Benchmark 4.x: trusted content in images. Reported in dockware/dockware#89.
 
+use rustc_hash::FxHashMap;
+use swarm_plan_core::shell::{Invocation, Target};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
-use swarm_plan_core::value::shell::is_shell;
 
+use crate::rules::execution::commands;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::named;
+use crate::rules::services::{command_line, named};
 
 pub(crate) const RULE: Rule = Rule {
     id: "curl-pipe-shell",
@@ -50,22 +52,28 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits::EXPOSES;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    for word in service.entrypoint.iter().chain(&service.command).flatten() {
-        let mut parts = word.value.split('|');
-        let loads = |part: &str| part.split_whitespace().any(|it| matches!(it, "curl" | "wget"));
-        let runs = |part: &str| {
-            let first = part.split_whitespace().find(|it| *it != "sudo").unwrap_or_default();
-            is_shell(first)
-                || matches!(first.rsplit('/').next(), Some("python" | "python3" | "perl"))
-        };
-        let loaded = parts.by_ref().any(loads);
-        if loaded && parts.any(runs) {
-            found
-                .report(
-                    word,
-                    format!("{} downloads a script and runs it at each start", named(service)),
-                )
-                .help("install the program in the image instead");
+    let line = commands(service);
+    let mut downloads = FxHashMap::default();
+
+    for command in &line.commands {
+        if matches!(command.program(), "curl" | "wget") {
+            downloads.insert(command.pipeline, command.words[0].item);
+        } else if runs_input(command)
+            && let Some(item) = downloads.get(&command.pipeline)
+            && let Some(script) = command_line(service).nth(*item)
+        {
+            let message =
+                format!("{} downloads a script and runs it at each start", named(service));
+            found.report(script, message).help("install the program in the image instead");
+            return;
         }
     }
+}
+
+/// Whether a command runs its standard input as a program.
+fn runs_input(command: &Invocation) -> bool {
+    let has_no_program = command.words.get(1).is_none_or(|it| it.text == "-");
+    command.target == Target::Input
+        || command.program() == "stdin"
+        || matches!(command.program(), "python" | "python3" | "perl") && has_no_program
 }

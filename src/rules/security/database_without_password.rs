@@ -42,6 +42,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::advice::Action;
 use crate::rules::built::unchanged_copy;
+use crate::rules::execution::commands;
 use crate::rules::files::may_exist;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -65,6 +66,8 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some((image, known)) = image(service).zip(known(service)) else { return };
     let command = service.command.iter().flatten().map(|it| it.value.as_str());
     let variables = service.environment.iter().map(|it| it.name.value.as_str());
+    let line = commands(service);
+    let variables = variables.chain(line.assignments.iter().map(|it| it.text.as_str()));
     let may_have_password = service.entrypoint.is_some()
         || known.program().open.iter().flat_map(|it| &it.files).any(|it| may_exist(service, it))
         || has_unknown_option(service)

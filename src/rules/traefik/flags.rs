@@ -10,6 +10,7 @@ use swarm_plan_core::stack::model::Text;
 use crate::rules::calls::config::traefik::tree::{
     Location, MAX_SETTINGS, Node, Origin, Value, has_unknown_part,
 };
+use crate::rules::execution;
 use crate::rules::services::{command_line, has_unknown_variable};
 use crate::rules::traefik::fault::{Effect, Fault, Topic};
 use crate::rules::words::code;
@@ -26,8 +27,8 @@ pub(super) struct Written {
 }
 
 /// Returns the words of any command that start with `--`, in lowercase and without the dashes.
-pub(crate) fn arguments(service: &Service) -> impl Iterator<Item = (String, &Text)> {
-    let words = command_line(service).filter(|it| it.starts_with("--"));
+pub(crate) fn arguments(service: &Service) -> impl Iterator<Item = (String, Text)> {
+    let words = execution::words(service).into_iter().filter(|it| it.starts_with("--"));
     words.map(|it| (it.trim_start_matches('-').to_ascii_lowercase(), it))
 }
 
@@ -48,11 +49,10 @@ impl Written {
             is_open: is_wrapped || words.len() > MAX_SETTINGS,
             ..Self::default()
         };
+        let parsed = if is_wrapped { execution::words(service) } else { Vec::new() };
         if is_wrapped {
-            let split = words.iter().flat_map(|&(text, word)| {
-                text.split_whitespace().map(move |it| (it.trim_matches(['"', '\'']), word))
-            });
-            words = split.filter(|it| it.0.starts_with("--") && it.0.len() > 2).collect();
+            let options = parsed.iter().filter(|it| it.starts_with("--") && it.len() > 2);
+            words = options.map(|it| (it.as_str(), it)).collect();
         }
         let located = |(text, word): (_, &Text)| {
             (text, Location { place: word.place, origin: Origin::Flag(Arc::from(text)) })
@@ -126,10 +126,8 @@ impl Written {
         let path = if self.tree.has(name) { name.to_ascii_lowercase() } else { name.to_owned() };
         let node = self.tree.insert(&path, name_at);
         node.value = match node.written() {
-            // A shell replaces variables and removes quotes.
-            _ if self.is_wrapped && value.contains(['$', '"', '\'', '\\', '(']) => {
-                Value::of("${…}")
-            }
+            // A shell replaces variables and commands.
+            _ if self.is_wrapped && value.contains(['$', '`']) => Value::of("${…}"),
             earlier
                 if !earlier.is_empty()
                     && Key::options().find(name).is_some_and(|it| it.kind == Type::List) =>

@@ -121,7 +121,7 @@ pub(crate) fn options(service: &Named<Service>, stack: &Stack) -> Vec<(String, T
     let Some(proxy) = proxy_of(service, stack)
         .filter(|it| !it.options.children.is_empty() || !it.files.is_empty())
     else {
-        return arguments(service).map(|it| (it.0, it.1.clone())).collect();
+        return arguments(service).collect();
     };
     let set = proxy
         .options

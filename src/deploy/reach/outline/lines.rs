@@ -1,8 +1,9 @@
 //! Finds the lines that give a value to a name, in a file of any language.
 
+use swarm_plan_core::shell::quote;
+
 use crate::deploy::reach::names::words;
 use crate::deploy::reach::outline::{Outline, Scope};
-use crate::deployers::shell_file::quote;
 
 /// The most lines of one value.
 const MAX_LINES: usize = 200;
@@ -28,6 +29,9 @@ impl Outline {
             conditions.retain(|(outer, _)| *outer < depth);
             let scope = conditions.last().map_or(scope, |(_, scope)| scope);
             for (count, (name, value)) in assignments(line).enumerate() {
+                if self.wanted.as_ref().is_some_and(|it| it != name) {
+                    continue;
+                }
                 let following = if count < 2 { &lines[index + 1..] } else { &[] };
                 self.value(name, continued(value, depth, following), scope);
             }
@@ -109,6 +113,11 @@ fn indentation(line: &str) -> usize {
 pub(in crate::deploy::reach) fn without_comment(line: &str) -> &str {
     let (mut quote, mut previous) = (None, b' ');
     for (at, byte) in line.bytes().enumerate() {
+        if previous == b'\\' && quote != Some(b'\'') {
+            // The escaped byte has no special meaning, not even for the next one.
+            previous = b'_';
+            continue;
+        }
         match (quote, byte) {
             (None, b'#') if previous.is_ascii_whitespace() => return line[..at].trim_end(),
             (None, b'"' | b'\'') => quote = Some(byte),

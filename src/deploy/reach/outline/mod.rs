@@ -11,8 +11,11 @@ use rustc_hash::{FxBuildHasher, FxHashMap};
 
 pub(super) use lines::without_comment;
 
+use swarm_plan_core::shell::without_wrappers;
+
 use crate::deploy::reach::names::{paths, words};
 use crate::repository::project::kind::{Kind, kind};
+use crate::repository::project::programs::Action;
 use crate::repository::project::{path, recipes};
 
 /// The most bytes in the statements of a script. One that grows beyond them is read line by line.
@@ -102,6 +105,10 @@ pub(super) struct Outline {
     pub commands: FxHashMap<String, Vec<usize>>,
     /// The indexes of the commands that are seen to write each path.
     pub writers: FxHashMap<String, Vec<usize>>,
+    /// The job or target of each script that has a syntax error.
+    pub refused: Vec<Option<Arc<str>>>,
+    /// The only variable whose values are kept, if not all are.
+    wanted: Option<String>,
     is_script: bool,
     size: usize,
 }
@@ -121,6 +128,21 @@ impl Outline {
             outline.lines(text, &Scope::default());
         }
         outline
+    }
+
+    /// Returns the outline of a file of settings with only the values of one variable.
+    pub(super) fn of_name(text: &str, name: &str) -> Self {
+        let mut outline = Self { wanted: Some(name.to_owned()), ..Self::default() };
+        outline.settings(text, &Scope::default());
+        outline
+    }
+
+    /// Whether another outline gives a variable the same values, under the same conditions.
+    pub(super) fn agrees_on(&self, name: &str, other: &Self) -> bool {
+        let [own, others] = [self, other].map(|outline| {
+            outline.at(outline.values.get(name)).map(|it| (&it.text, it.scope.conditions))
+        });
+        own.eq(others)
     }
 
     /// Returns the statements with these indexes.
@@ -169,7 +191,7 @@ impl Outline {
             if kind == Kind::Make && target.len() < 256 {
                 script = script.replace("$@", target).replace("$$", "$");
             }
-            self.script(&yaml::with_uniform_expressions(&script), &scope);
+            self.run(&yaml::with_uniform_expressions(&script), &scope);
             scopes.insert(target.to_owned(), scope);
         }
         // The line of a target can set variables for it alone.
@@ -218,7 +240,9 @@ impl Outline {
         let targets =
             [" > ", " -o ", " --output", " tee "].iter().filter_map(|it| text.rsplit_once(it));
         let targets = targets.filter_map(|(_, target)| self::paths(target).into_iter().next());
-        let is_copy = ["cp ", "mv ", "ln "].iter().any(|it| text.starts_with(it));
+        let words: Vec<&str> = text.split(' ').collect();
+        let program = words.get(without_wrappers(&words).start).copied().unwrap_or_default();
+        let is_copy = matches!(Action::of(program), Action::Copies(_)) && !text.contains(':');
         for target in targets.chain(if is_copy { paths.last().cloned() } else { None }) {
             self.writers.entry(target).or_default().push(index);
         }

@@ -2,9 +2,12 @@
 
 use std::slice::from_ref;
 
+use swarm_plan_core::shell::command::{Command, Redirect, Simple};
+use swarm_plan_core::shell::{Target, parse, without_wrappers};
+
 use crate::deploy::reach::outline::{Effect, Outline, Scope};
-use crate::repository::project::syntax::{Command, Redirect, Simple};
-use crate::repository::project::{is_assignment, only_reads, parse_shell, path};
+use crate::repository::project::path;
+use crate::repository::project::programs::{Action, only_reads};
 
 /// The most scripts within the strings of each other.
 const MAX_DEPTH: usize = 4;
@@ -12,16 +15,28 @@ const MAX_DEPTH: usize = 4;
 /// The most characters of a block's redirections that each of its commands repeats.
 const MAX_REDIRECTIONS: usize = 256;
 
-/// Commands that turn their arguments into variables.
-const EXPORTING: [&str; 8] =
-    [".", "declare", "env", "eval", "export", "include", "local", "source"];
-
 impl Outline {
-    pub(super) fn script(&mut self, text: &str, scope: &Scope) {
-        if scope.depth < MAX_DEPTH && !self.is_full() {
-            let (commands, _) = parse_shell(text);
-            self.block(&commands, &Scope { depth: scope.depth + 1, ..scope.clone() });
+    /// Adds a text that a shell certainly runs.
+    pub(super) fn run(&mut self, text: &str, scope: &Scope) {
+        if self.add_parsed(text, scope).is_some() {
+            self.refused.push(scope.part.clone());
         }
+    }
+
+    /// Adds a text that may be a script.
+    pub(super) fn script(&mut self, text: &str, scope: &Scope) {
+        self.add_parsed(text, scope);
+    }
+
+    /// Returns the offset of the first syntax error.
+    fn add_parsed(&mut self, text: &str, scope: &Scope) -> Option<usize> {
+        if scope.depth >= MAX_DEPTH || self.is_full() {
+            return None;
+        }
+
+        let script = parse(text);
+        self.block(&script.commands, &Scope { depth: scope.depth + 1, ..scope.clone() });
+        script.error
     }
 
     fn block(&mut self, commands: &[Command], scope: &Scope) {
@@ -86,15 +101,23 @@ impl Outline {
         let text = written(stages) + &scope.redirections;
         let is_exported = scope.is_exported || text.contains("GITHUB_ENV") && !text.contains('=');
         for stage in stages {
-            let is_prefix = |it: &&String| {
-                is_assignment(it)
-                    || it.starts_with('-')
-                    || ["sudo", "exec", "time"].contains(&it.as_str())
+            let command = without_wrappers(&stage.words);
+            // The arguments of `env` can be the output of a command.
+            let exporter =
+                command.wrappers.iter().find(|it| Action::of(it.name) == Action::Exports);
+            let start = match exporter {
+                Some(it) if text.contains("$(") => it.words.start,
+                _ => command.start,
             };
-            let words = &stage.words[stage.words.iter().take_while(is_prefix).count()..];
+            let words = &stage.words[start..];
             let program = words.first().map_or("", |it| path::name(unquoted(it)));
-            effect =
-                effect.max(effect_of(program, words.get(1..).unwrap_or_default(), is_exported));
+            if command.target != Target::Nothing {
+                effect =
+                    effect.max(effect_of(program, words.get(1..).unwrap_or_default(), is_exported));
+            }
+            if command.target == Target::ScriptFile {
+                effect = effect.max(if is_exported { Effect::Provides } else { Effect::Unknown });
+            }
             if program == "read" {
                 for name in words.iter().skip(1).take(16) {
                     self.value(name, format!("({text:.1024})"), scope);
@@ -107,8 +130,7 @@ impl Outline {
 
     /// Adds the values and the scripts in a command. Returns the command without those scripts.
     fn without_scripts(&mut self, command: &Simple, program: &str, scope: &Scope) -> Simple {
-        let is_shell = |it: &String| ["ssh", "bash", "sh", "eval", "su"].contains(&path::name(it));
-        let has_shell = command.words.iter().any(is_shell);
+        let has_shell = command.words.iter().any(|it| runs_script(it));
         let prints = only_reads(program, &[""]);
         let is_script =
             |it: &str| it.contains(' ') && (has_shell || !prints && it.contains("docker "));
@@ -118,7 +140,9 @@ impl Outline {
             let output = text
                 .strip_prefix(['$', '<'])
                 .and_then(|it| it.strip_prefix('(')?.strip_suffix(')'));
-            if let Some(script) = output.filter(|_| EXPORTING.contains(&program)) {
+            if let Some(script) = output
+                && Action::of(program) == Action::Exports
+            {
                 self.script(script, &Scope { is_exported: true, ..scope.clone() });
             } else if text != word && is_script(text) {
                 self.script(&text.replace("\\$", "$").replace("\\\"", "\""), scope);
@@ -144,14 +168,22 @@ impl Outline {
     }
 }
 
+/// Whether a word names a program that takes a script as an argument or as its input.
+fn runs_script(word: &str) -> bool {
+    word == "eval"
+        || without_wrappers(&[word]).target == Target::Input
+        || Action::of(path::name(word)) == Action::RunsRemotely
+}
+
 fn effect_of(program: &str, arguments: &[String], is_exported: bool) -> Effect {
     let is_unknown = arguments.first().is_some_and(|it| it != "install" && !it.ends_with('='))
-        && !EXPORTING.contains(&program)
+        && Action::of(program) != Action::Exports
         && !only_reads(program, arguments);
     let before_docker = arguments.windows(2).position(|it| it == ["docker", "stack"]);
     let is_wrapper =
         before_docker.is_some_and(|at| arguments[..at].concat().contains(char::is_alphabetic));
-    let is_filter = matches!(program, "awk" | "envsubst" | "sed" | "xargs");
+    let is_filter =
+        matches!(Action::of(program), Action::Edits | Action::Renders | Action::SplitsWords);
     match (is_unknown, is_exported) {
         (true, _) if !is_filter && (is_exported || is_wrapper) => Effect::Provides,
         (true, _) => Effect::Unknown,

@@ -4,7 +4,7 @@ use swarm_plan_core::source::Sources;
 use swarm_plan_core::yaml::{self, Map, Node, Value};
 
 use crate::deploy::reach::outline::{Effect, Outline, Scope};
-use crate::repository::project::only_reads;
+use crate::repository::project::programs::only_reads;
 
 /// The most levels of a file that are read.
 const MAX_DEPTH: usize = 32;
@@ -83,6 +83,9 @@ impl Outline {
             return;
         }
         match &node.value {
+            Value::Text(text) if matches!(key, "run" | "script" | "shell" | "cmds") => {
+                self.run(&with_uniform_expressions(text), scope)
+            }
             Value::Text(text) => self.script(&with_uniform_expressions(text), scope),
             Value::List(items) => items.iter().for_each(|it| self.node(it, key, scope, depth + 1)),
             Value::Map(map) => {
@@ -108,13 +111,7 @@ impl Outline {
             if let Some(id) = text("id") {
                 self.value(&format!("steps.{id}"), format!("({inputs})"), scope);
             }
-            let only_prepares =
-                ["actions/", "docker/", "setup"].iter().any(|it| action.contains(it));
-            let effect = if only_prepares || only_reads(action, &[""]) {
-                Effect::Reads
-            } else {
-                Effect::Unknown
-            };
+            let effect = if only_reads(action, &[""]) { Effect::Reads } else { Effect::Unknown };
             let name = action.to_lowercase();
             self.command(
                 format!("{name} {action} {action}/action.yml {action}/action.yaml {inputs}"),

@@ -7,6 +7,7 @@ use crate::deployers::loaded::{LoadedFile, Syntax};
 use crate::deployers::shell_file::Formula;
 use crate::repository::project::path;
 use crate::repository::project::placeholder;
+use crate::repository::project::programs::mentions_renderer;
 use crate::repository::project::script::budget::{Budget, COMMAND, MAX_VALUE, SEARCH};
 use crate::repository::project::script::{Script, read_script, start, starts};
 use crate::repository::project::script_facts::{Place, ScriptFacts};
@@ -341,7 +342,8 @@ impl<'s, 't> Scope<'s, 't> {
         self.state.clone_from(&self.base);
         let text = self.expand(command.trim_start().trim_start_matches(['@', '-', '+']), 0);
         // Only Docker and the scripts that run it need the environment.
-        if ["stack", "compose", "envsubst"].iter().any(|it| text.contains(it))
+        if ["stack", "compose"].iter().any(|it| text.contains(it))
+            || mentions_renderer(&text)
             || starts(self.world, &text)
         {
             self.export();

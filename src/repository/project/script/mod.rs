@@ -69,6 +69,12 @@ pub(crate) fn mentions_deploy(text: &str) -> bool {
     WORDS[0].find_iter(bytes).any(|at| after(at + 5)) || WORDS[1].find(bytes).is_some()
 }
 
+/// Returns whether `text` contains a command that creates or updates services.
+pub(crate) fn mentions_rollout(text: &str) -> bool {
+    mentions_deploy(text)
+        || ["service create", "service scale", "service update"].iter().any(|it| text.contains(it))
+}
+
 /// Returns whether `text` contains a command that removes a stack.
 pub(super) fn mentions_removal(text: &str) -> bool {
     ["stack rm", "stack remove", "stack down"].iter().any(|it| text.contains(it))
@@ -95,7 +101,7 @@ pub(super) fn calls(text: &str, command: &str) -> bool {
 
 /// Returns whether `text` names one of the repository's deploy scripts.
 pub(super) fn starts(world: &World, text: &str) -> bool {
-    world.commands.iter().any(|it| calls(text, it))
+    world.has_call(text)
 }
 
 /// Returns whether `text` can have a command that writes a stack file or a file that a stack needs.

@@ -7,6 +7,7 @@ use swarm_plan_core::yaml::{Entry, Map, Node, Value};
 use crate::deployers::loaded::Syntax;
 use crate::repository::project::path;
 use crate::repository::project::placeholder;
+use crate::repository::project::programs::only_reads;
 use crate::repository::project::script::ansible;
 use crate::repository::project::script::budget::{Budget, SEARCH};
 use crate::repository::project::script::matrix::{self, Row};
@@ -15,7 +16,6 @@ use crate::repository::project::script::text::Dialect;
 use crate::repository::project::script::written::Written;
 use crate::repository::project::shell::Output;
 use crate::repository::project::shell::State;
-use crate::repository::project::steps::only_reads;
 use crate::repository::project::world::Among;
 use crate::repository::project::world::World;
 

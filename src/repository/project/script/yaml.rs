@@ -9,6 +9,7 @@ use crate::deployers::{Flags, Login, Method, ResolveImage, Tool};
 use crate::repository::project::builds::mentions_build;
 use crate::repository::project::path;
 use crate::repository::project::placeholder;
+use crate::repository::project::programs::{mentions_renderer, only_reads};
 use crate::repository::project::script::gitlab::{self, Pipeline};
 use crate::repository::project::script::reusable::with_inputs;
 use crate::repository::project::script::scope::{Scope, expressions, turns};
@@ -19,7 +20,6 @@ use crate::repository::project::script::{
 };
 use crate::repository::project::script_facts::{Place, ScriptFacts, Wanted};
 use crate::repository::project::shell::{FileEdit, Output, Runner, State, Trail};
-use crate::repository::project::steps::only_reads;
 use crate::repository::project::world::World;
 
 /// Parts of the names of actions that deploy a stack or build an image.
@@ -503,9 +503,10 @@ impl<'r, 't> Reader<'r, 't> {
 /// Returns whether a command can log in, set a variable, choose a context, remove a stack, or render or edit a stack file, for
 /// a deploy in a later step.
 fn prepares_deploy(text: &str) -> bool {
-    ["docker login", "context use", "yq -i", "GITHUB_ENV", "envsubst", "network create"]
+    ["docker login", "context use", "yq -i", "GITHUB_ENV", "network create"]
         .iter()
         .any(|it| text.contains(it))
+        || mentions_renderer(text)
         || mentions_removal(text)
         || mentions_build(text)
         || text.contains("service update")

@@ -2,10 +2,10 @@
 
 use crate::repository::project::path;
 use crate::repository::project::placeholder;
+use crate::repository::project::programs::only_reads;
 use crate::repository::project::shell::environment::MAX_PATH;
 use crate::repository::project::shell::run::{NESTING, Runner};
 use crate::repository::project::shell::state::{Flow, Output, State};
-use crate::repository::project::steps::only_reads;
 use crate::repository::project::world::has_glob;
 
 const NAMES: [&str; 24] = [

@@ -1,7 +1,11 @@
 //! Follows the calls of other scripts and of Makefiles in the repository.
 
+use swarm_plan_core::shell::{Target, Unwrapped, Variables, is_name};
+
 use crate::repository::project::kind::{Kind, kind};
 use crate::repository::project::path;
+use crate::repository::project::placeholder;
+use crate::repository::project::programs::{Action, mentions_renderer};
 use crate::repository::project::script::{make, mentions_deploy};
 use crate::repository::project::script_facts::Place;
 use crate::repository::project::shell::docker::{options, positionals};
@@ -13,23 +17,27 @@ const MAX_CALL_DEPTH: usize = 8;
 
 impl Runner<'_, '_> {
     /// Returns whether the command calls a script or a Makefile that deploys, and follows it if so.
-    pub(super) fn follow_call(&mut self, state: &mut State, words: &[String]) -> bool {
-        let is_shell =
-            |it: &str| matches!(it, "bash" | "sh" | "sudo" | "exec" | "zsh" | "time" | "-x" | "-e");
-        let Some(at) = words.iter().position(|it| !is_shell(it)) else { return false };
-        let (program, arguments) = (&words[at], &words[at + 1..]);
+    pub(super) fn follow_call(
+        &mut self,
+        state: &mut State,
+        words: &[String],
+        command: &Unwrapped,
+    ) -> bool {
+        let (wrappers, own) = words.split_at(command.start);
+        let Some((program, arguments)) = own.split_first() else { return false };
         // Without arguments, an example adds nothing to the script.
         if self.place.is_document && arguments.is_empty()
-            || !self.world.commands.contains(path::name(program))
+            || !self.world.is_command(path::name(program))
         {
             return false;
         }
-        let is_make = program == "make";
+        let is_make = path::name(program) == "make";
         let file = if is_make {
             self.makefile(state, arguments)
         } else {
             let found = self.find(state, program).into_iter().next().map(|it| it.path);
-            found.filter(|it| program.contains(['/', '.']) && kind(it) == Some(Kind::Shell))
+            let is_path = command.target == Target::ScriptFile || program.contains(['/', '.']);
+            found.filter(|it| is_path && kind(it) == Some(Kind::Shell))
         };
         let Some((path, text)) = file.as_ref().and_then(|it| Some((it, self.world.script(it)?)))
         else {
@@ -37,7 +45,7 @@ impl Runner<'_, '_> {
         };
         // A script that renders the files in its arguments is a filter like any other.
         let renders = !is_make
-            && ["envsubst", "stack config"].iter().any(|it| text.contains(it))
+            && (mentions_renderer(text) || text.contains("stack config"))
             && !text.contains("sed -i");
         if renders
             && (self.captures > 0 || arguments.iter().any(|it| it.contains(".y")))
@@ -53,12 +61,7 @@ impl Runner<'_, '_> {
         {
             return true;
         }
-        let mut inner = State { output: Output::default(), ..state.clone() };
-        inner.start_process();
-        inner.variables.retain(|it, _| state.given.contains(it));
-        for (name, value) in state.known_values() {
-            inner.variables.insert(&name, &value);
-        }
+        let mut inner = state_of_callee(state, wrappers, command.variables());
         self.facts.calls.push(call);
         let after = if is_make {
             let with_value = ["-C", "--directory", "-f", "--file"];
@@ -105,10 +108,32 @@ impl Runner<'_, '_> {
         let directory = options(arguments, &["-C", "--directory"]).pop().unwrap_or_default();
         let mut names = options(arguments, &["-f", "--file"]);
         if names.is_empty() {
-            names = ["GNUmakefile", "makefile", "Makefile"].map(str::to_owned).into();
+            names = Action::of("make").command_files().iter().map(ToString::to_string).collect();
         }
         let folders = state.folders.iter().map(|it| path::join(it, &directory));
         let mut files = folders.flat_map(|it| names.iter().map(move |name| path::join(&it, name)));
         files.find(|it| self.world.has_file(it))
     }
+}
+
+/// Returns the state in which a script starts behind the words of its `wrappers`.
+fn state_of_callee(caller: &State, wrappers: &[String], variables: Variables) -> State {
+    let mut state = State { output: Output::default(), ..caller.clone() };
+    state.start_process();
+    state.variables.retain(|it, _| caller.given.contains(it));
+    for (name, value) in caller.known_values() {
+        state.variables.insert(&name, &value);
+    }
+
+    if variables != Variables::Kept {
+        state.forget_literals();
+    }
+    for (name, value) in wrappers.iter().filter_map(|it| it.split_once('=')) {
+        if is_name(name) {
+            state.set(name, value);
+            state.give(name);
+            state.set_literal(name, placeholder::is_known(value).then_some(value));
+        }
+    }
+    state
 }

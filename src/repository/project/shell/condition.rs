@@ -1,7 +1,8 @@
 //! Evaluates the conditions of `if` statements as far as their values are known.
 
+use swarm_plan_core::shell::command::{Command, Simple};
+
 use crate::repository::project::placeholder::{self, Part};
-use crate::repository::project::shell::command::{Command, Simple};
 use crate::repository::project::shell::run::Runner;
 use crate::repository::project::shell::state::State;
 

@@ -2,16 +2,17 @@
 
 use std::sync::Arc;
 
+use swarm_plan_core::shell::{Variables, is_name, without_wrappers};
 use swarm_plan_core::stack::loader::{Loss, LostVariable};
 
 use crate::deployers::compose::{DEFAULT_FILES, OVERRIDE_FILES, Pipeline};
 use crate::deployers::{Flags, Login, Method, ResolveImage, Tool};
 use crate::repository::project::path;
 use crate::repository::project::placeholder::{self, Part};
+use crate::repository::project::programs::Action;
 use crate::repository::project::script::budget::SEARCH;
 use crate::repository::project::script_facts::Wanted;
 use crate::repository::project::shell::client::Client;
-use crate::repository::project::shell::environment::is_name;
 use crate::repository::project::shell::exported::Renderer;
 use crate::repository::project::shell::run::Runner;
 use crate::repository::project::shell::state::{Output, Source, State};
@@ -118,12 +119,7 @@ impl Runner<'_, '_> {
             }
             // A command in documentation does not rule out that a tool does the real deploy.
             let tool = (!self.place.is_document).then_some(Tool::Docker);
-            let lost_variables = if self.facts.is_example || state.is_opaque && before[0] != "sudo"
-            {
-                Vec::new()
-            } else {
-                self.lost_variables(state, before)
-            };
+            let lost_variables = self.lost_variables(state, before);
             let detach = words
                 .iter()
                 .rev()
@@ -143,15 +139,13 @@ impl Runner<'_, '_> {
 
     /// Returns the variables that are set but do not reach a Docker command, which starts with `words`.
     fn lost_variables(&self, state: &State, words: &[String]) -> Vec<LostVariable> {
-        let keeps = |it: &String| {
-            it.starts_with("--preserve-env") || it.starts_with('-') && it.contains('E')
+        let (names, cause) = match without_wrappers(words).variables() {
+            _ if self.facts.is_example => return Vec::new(),
+            Variables::Dropped => (&state.given, Loss::Sudo),
+            _ if state.is_opaque => return Vec::new(),
+            _ => (&state.unexported, Loss::NotExported),
         };
-        let (names, cause) =
-            if words.first().is_some_and(|it| it == "sudo") && !words.iter().any(keeps) {
-                (&state.given, Loss::Sudo)
-            } else {
-                (&state.unexported, Loss::NotExported)
-            };
+
         let is_passed = |name: &str| {
             words.iter().any(|it| {
                 it.split_once('=').is_some_and(|it| it.0 == name) || !placeholder::is_known(it)
@@ -293,9 +287,8 @@ impl Runner<'_, '_> {
 
 /// Returns the state of a Docker command that starts with `words`, which can include `sudo`, `ssh` or another wrapper.
 fn behind_wrappers(mut state: State, words: &[String]) -> State {
-    let program = words.first().map_or("", |it| path::name(it));
-    state.is_opaque |=
-        !matches!(program, "docker" | "docker.exe" | "exec" | "time" | "command" | "sudo" | "ssh");
+    let program = words.get(without_wrappers(words).start).map_or("", |it| path::name(it));
+    state.is_opaque |= !matches!(Action::of(program), Action::Docker | Action::RunsRemotely);
     if ssh_destination(words).is_some() {
         for name in state.given.clone().iter() {
             state.set_literal(name, None);

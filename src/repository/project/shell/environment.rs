@@ -1,6 +1,8 @@
 //! Variables that a script sets and exports.
 
-use crate::deployers::shell_file::{Formula, quote};
+use swarm_plan_core::shell::{is_name, quote};
+
+use crate::deployers::shell_file::Formula;
 use crate::repository::project::script::budget::{Budget, SEARCH};
 use crate::repository::project::script::gitlab;
 use crate::repository::project::shell::load::Usage;
@@ -208,7 +210,7 @@ impl Runner<'_, '_> {
                 .flat_map(|it| &it.from.sources)
                 .any(|it| path::name(&it.path) == name)
         };
-        if self.place.is_document || self.world.commands.contains(name) || is_copy() {
+        if self.place.is_document || self.world.is_command(name) || is_copy() {
             return self.world.find(&state.folders, path, Among::Files);
         }
         self.world.find_without_namesakes(&state.folders, path)
@@ -240,9 +242,4 @@ fn entry(state: &mut State, name: &str, key: &str, value: &str, budget: &Budget)
     let keys = if is_listed { keys.to_owned() } else { format!("{keys} {key}") };
     state.variables.insert(&list, keys.trim());
     state.variables.insert(&format!("{name}[{key}]"), value);
-}
-
-pub(in crate::repository::project) fn is_name(name: &str) -> bool {
-    name.starts_with(|it: char| it.is_ascii_alphabetic() || it == '_')
-        && name.bytes().all(|it| it.is_ascii_alphanumeric() || it == b'_')
 }

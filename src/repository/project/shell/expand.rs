@@ -2,7 +2,8 @@
 
 use std::borrow::Cow;
 
-use crate::deployers::shell_file::quote;
+use swarm_plan_core::shell::quote;
+
 use crate::repository::project::path;
 use crate::repository::project::placeholder::{self, Part};
 use crate::repository::project::script::budget::MAX_VALUE;

@@ -2,6 +2,7 @@
 
 use crate::repository::project::path::{self, is_yaml};
 use crate::repository::project::placeholder;
+use crate::repository::project::programs::{Action, is_own_program, only_reads};
 use crate::repository::project::script::budget::SEARCH;
 use crate::repository::project::shell::FileEdit;
 use crate::repository::project::shell::docker::{options, positionals};
@@ -10,20 +11,13 @@ use crate::repository::project::shell::filter::filtered;
 use crate::repository::project::shell::relevant::used;
 use crate::repository::project::shell::run::Runner;
 use crate::repository::project::shell::state::{Output, Source, State};
-use crate::repository::project::steps::{is_understood, only_reads};
-
-/// Interpreters that are commonly used to edit a stack file.
-const EDITORS: [&str; 5] = ["python", "perl", "ruby", "node", "awk"];
+use crate::repository::project::steps::is_understood;
 
 impl Runner<'_, '_> {
     /// Interprets a program as one that copies files, or transforms its input into its output.
     pub(super) fn filter(&mut self, state: &mut State, program: &str, words: &[String]) {
-        if let ("sudo", [program, words @ ..]) = (program, words)
-            && program != "sudo"
-        {
-            return self.filter(state, path::name(program), words);
-        }
-        if let Some(with_value) = copy_options(program) {
+        let action = Action::of(program);
+        if let Action::Copies(with_value) = action {
             return self.copy(state, &positionals(words, with_value));
         }
         let mut printed = std::mem::take(&mut *state.input);
@@ -43,13 +37,12 @@ impl Runner<'_, '_> {
             return;
         }
         let leaves_out = program == "grep" && words.iter().any(|it| it.starts_with("-v"));
-        let is_plain =
-            leaves_out || matches!(program, "cat" | "sort" | "tee" | "tac" | "uniq" | "xargs");
+        let is_plain = leaves_out || matches!(action, Action::Passes | Action::SplitsWords);
         if !is_plain {
             printed.text = None;
             printed.is_changed = true;
         }
-        if program == "envsubst" {
+        if action == Action::Renders {
             let format = words.iter().find(|it| it.contains('$') && placeholder::is_known(it));
             printed.renderings.push(
                 self.rendering(state, Renderer::Envsubst(format.map(|it| used(it).collect()))),
@@ -118,6 +111,34 @@ impl Runner<'_, '_> {
         }
     }
 
+    /// Records the files and the directory that a program of unknown effect gets.
+    fn record_unread_step(&mut self, state: &State, program: &str, words: &[String]) {
+        let is_interpreter = is_own_program(program) && !program.contains('.');
+        let is_script = |it: &str| it.contains('.') && !it.contains([' ', '=']) && !is_yaml(it);
+        let step = match words.first() {
+            Some(script) if is_interpreter && is_script(script) => path::name(script),
+            _ => program,
+        };
+
+        // The last word can be a directory, unless it is a target. A bare `.` names nothing in particular.
+        let has_targets = matches!(Action::of(program), Action::RunsTargets(_));
+        let directory = match words.last() {
+            Some(last) if !has_targets && !last.contains('.') => Some(format!("{last}/")),
+            _ => None,
+        };
+
+        let is_in_deploy = !self.facts.is_example && !self.facts.is_auxiliary;
+        for word in words.iter().chain(&directory) {
+            self.facts.unread_step(state, step, word);
+
+            // It may also create a file that a stack needs.
+            let file = word.rsplit('=').next().unwrap_or(word);
+            if is_in_deploy && file.contains('.') && self.world.mentions_missing(path::name(file)) {
+                self.facts.made(self.place, state.source(file), Output::default());
+            }
+        }
+    }
+
     /// Records a command that can edit the YAML files among its arguments.
     fn record_edits(&mut self, state: &State, program: &str, words: &[String]) {
         let is_option = |it: &String| {
@@ -127,36 +148,10 @@ impl Runner<'_, '_> {
         };
         let is_in_place = matches!(program, "sed" | "yq" | "perl") && words.iter().any(is_option);
         let only_prints =
-            matches!(program, "sed" | "yq" | "awk" | "envsubst") && !words.iter().any(is_option);
+            matches!(Action::of(program), Action::Edits | Action::Queries | Action::Renders)
+                && !words.iter().any(is_option);
         if !is_in_place && !only_prints && !only_reads(program, words) {
-            let script = words.first().filter(|it| {
-                is_own_program(program)
-                    && !program.contains('.')
-                    && it.contains('.')
-                    && !it.contains([' ', '='])
-                    && !is_yaml(it)
-            });
-            // The last word can be a directory, unless it is a target.
-            let folder = words
-                .last()
-                .filter(|it| {
-                    (!it.contains('.')
-                        || *it == "." && !words.iter().any(|it| it == "build" || it == "install"))
-                        && !matches!(program, "make" | "just" | "task" | "npm")
-                })
-                .map(|it| format!("{it}/"));
-            for word in words.iter().chain(&folder) {
-                self.facts.unread_step(state, script.map_or(program, |it| path::name(it)), word);
-                // It may also create a file that a stack needs.
-                let file = word.rsplit('=').next().unwrap_or(word);
-                let is_in_deploy = !self.facts.is_example && !self.facts.is_auxiliary;
-                if is_in_deploy
-                    && file.contains('.')
-                    && self.world.mentions_missing(path::name(file))
-                {
-                    self.facts.made(self.place, state.source(file), Output::default());
-                }
-            }
+            self.record_unread_step(state, program, words);
         }
         if !is_in_place && !is_own_program(program) {
             return;
@@ -186,35 +181,6 @@ impl Runner<'_, '_> {
             }
         }
     }
-}
-
-/// Returns whether a program is a script or an interpreter, which can do anything with its files.
-pub(in crate::repository::project) fn is_own_program(program: &str) -> bool {
-    program.contains('.') || EDITORS.iter().any(|it| program.starts_with(it))
-}
-
-/// Returns the options that take a value if `program` copies files.
-fn copy_options(program: &str) -> Option<&'static [&'static str]> {
-    Some(match program {
-        "cp" | "mv" | "ln" => &[],
-        "install" => &["-m", "-o", "-g"],
-        "scp" => &["-P", "-i", "-o", "-F", "-J", "-S", "-c", "-l"],
-        "rsync" => &[
-            "-e",
-            "--rsh",
-            "-f",
-            "--filter",
-            "--exclude",
-            "--exclude-from",
-            "--include",
-            "--chmod",
-            "--chown",
-            "--rsync-path",
-            "--port",
-            "--timeout",
-        ],
-        _ => return None,
-    })
 }
 
 /// Returns the files and directories that a program writes according to its arguments.

@@ -1,5 +1,7 @@
 //! The ways in which a deploy loads variables from files: `source`, `eval`, `export $(…)` and tools for env files.
 
+use swarm_plan_core::shell::command::Command;
+use swarm_plan_core::shell::is_name;
 use swarm_plan_core::stack::loader::Misreading;
 
 use crate::deployers::env_file;
@@ -7,10 +9,10 @@ use crate::deployers::loaded::{LoadedFile, Syntax};
 use crate::deployers::shell_file::{self, Formula};
 use crate::repository::project::path;
 use crate::repository::project::placeholder::{self, Part};
+use crate::repository::project::programs::Action;
 use crate::repository::project::script::budget::{Budget, COMMAND};
 use crate::repository::project::script::read_script;
-use crate::repository::project::shell::command::Command;
-use crate::repository::project::shell::environment::{MAX_PATH, is_name};
+use crate::repository::project::shell::environment::MAX_PATH;
 use crate::repository::project::shell::filter::{filtered, xargs};
 use crate::repository::project::shell::run::{DEPTH, Runner, distinct};
 use crate::repository::project::shell::state::{Flow, Output, State};
@@ -383,7 +385,7 @@ fn apply(filters: &[Vec<String>], paths: &[&String], text: &str) -> Option<Strin
             "xargs" => xargs(&arguments, &text),
             "dos2unix" => Some(text),
             "tr" if arguments == ["-d", "\\r"] => Some(text),
-            "envsubst" => (!text.contains('$')).then_some(text),
+            _ if Action::of(program) == Action::Renders => (!text.contains('$')).then_some(text),
             // This is the idiom that prints the lines with an assignment.
             "awk" if arguments.concat().replace(' ', "") == "/=/{print$1}" => {
                 let lines = text.lines().filter(|it| it.contains('='));

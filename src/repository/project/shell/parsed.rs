@@ -4,8 +4,9 @@ use std::rc::Rc;
 
 use rustc_hash::FxHashMap;
 
-use crate::repository::project::shell::command::Command;
-use crate::repository::project::shell::parse;
+use swarm_plan_core::shell::command::Command;
+use swarm_plan_core::shell::{Script, parse};
+
 use crate::repository::project::shell::relevant::Mentions;
 
 /// The total size in bytes of the texts after which all are forgotten.
@@ -35,7 +36,7 @@ impl ParsedScripts {
         if self.bytes > MAX_KEPT {
             *self = Self::default();
         }
-        let (commands, skipped) = parse::parse(text);
+        let Script { commands, skipped, .. } = parse(text);
         let parsed = Rc::new(Parsed { commands, skipped, mentions: Mentions::of(text) });
         self.by_text.insert(text.to_owned(), Rc::clone(&parsed));
         self.bytes += text.len();

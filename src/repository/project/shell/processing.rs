@@ -3,6 +3,7 @@
 use crate::deployers::compose::Pipeline;
 use crate::deployers::{Method, Tool};
 use crate::repository::project::path;
+use crate::repository::project::programs::Action;
 use crate::repository::project::shell::Source;
 use crate::repository::project::shell::filter::filtered;
 
@@ -65,7 +66,7 @@ impl Processing {
             .filter(|it| self.saved_as.iter().any(|name| name == path::name(&it.file.path)));
         for words in self.filters.iter().chain(edits.map(|it| &it.words)) {
             pipeline.add_filter(words, |sample| match words.split_first()? {
-                (program, _) if program == "envsubst" => Some(sample.to_owned()),
+                (program, _) if Action::of(program) == Action::Renders => Some(sample.to_owned()),
                 (program, arguments) => filtered(program, arguments, sample),
             });
         }

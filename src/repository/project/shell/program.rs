@@ -1,36 +1,16 @@
 //! Interprets a simple command: optional assignments, then a program and its arguments.
 
+use swarm_plan_core::shell::command::Simple;
+use swarm_plan_core::shell::{Target, Unwrapped, Variables, is_assignment, without_wrappers};
+
 use crate::repository::project::path;
 use crate::repository::project::placeholder;
+use crate::repository::project::programs::{Action, is_instant, mentions_renderer};
 use crate::repository::project::script::budget::COMMAND;
-use crate::repository::project::shell::command::Simple;
 use crate::repository::project::shell::docker::options;
 use crate::repository::project::shell::docker::ssh_destination;
-use crate::repository::project::shell::environment::is_name;
 use crate::repository::project::shell::run::{Runner, distinct};
 use crate::repository::project::shell::state::{Output, State};
-
-/// Programs that end at once, unlike `sleep` or a build.
-const INSTANT: [&str; 10] = ["tee", "[", "[[", "test", ":", "cat", "grep", "sed", "envsubst", "cp"];
-
-/// Programs that inject variables from an external source into the command that they run.
-const ENV_INJECTORS: [&str; 12] = [
-    "doppler",
-    "infisical",
-    "op",
-    "chamber",
-    "aws-vault",
-    "envconsul",
-    "direnv",
-    "vault",
-    "summon",
-    "teller",
-    "berglas",
-    "sops",
-];
-
-/// Programs that run a command with the variables of env files, by default those of `.env`.
-const ENV_LOADERS: [&str; 4] = ["dotenv", "dotenvx", "env-cmd", "godotenv"];
 
 impl Runner<'_, '_> {
     pub(super) fn simple(&mut self, mut state: State, command: &Simple) -> Vec<State> {
@@ -173,70 +153,120 @@ impl Runner<'_, '_> {
         let Some(first) = words.first().filter(|_| self.facts.budget.spend(COMMAND + size)) else {
             return vec![state];
         };
-        let program = path::name(first);
-        if self.functions.contains_key(&words[0]) {
-            return self.call(state, &words[0], &words[1..]);
+
+        // Of all wrappers, only `time` can start a function.
+        if let [name, arguments @ ..] = &words[usize::from(first == "time")..]
+            && self.functions.contains_key(name)
+        {
+            return self.call(state, name, arguments);
         }
-        if let Some(states) = self.builtin(&state, program, &words[1..]) {
+        if let Some(states) = self.builtin(&state, path::name(first), &words[1..]) {
             return states;
         }
-        let command = words.iter().position(|it| self.takes_variables(it));
-        let wrappers = &words[..command.unwrap_or_default()];
-        // Env files can be arguments of a wrapper, as in `sudo $(xargs < .env) docker …`.
-        let mut outputs = wrappers
-            .iter()
-            .enumerate()
-            .filter_map(|(at, it)| Some((at, self.output_in(&state, it)?)));
-        if let Some((at, output)) = outputs.next().filter(|_| wrappers.len() < 64) {
-            let ways = self.export_output(state.clone(), &output);
-            let mut words = words.to_vec();
-            // `sudo` passes the variables that are its arguments.
-            words.splice(at..=at, (program == "sudo").then(|| "-E".to_owned()));
-            return self.with_own_variables(state, ways, &words);
+
+        let command = without_wrappers(words);
+        if command.target == Target::Nothing {
+            return vec![state];
         }
-        if words.iter().take(2).any(|it| ENV_LOADERS.contains(&path::name(it))) {
-            match command.filter(|it| *it > 0) {
-                Some(at) => return self.with_env_files(&state, &words[..at], &words[at..]),
-                None => state.others = true,
+        if let Some(states) = self.with_loaded_variables(&mut state, words, &command) {
+            return states;
+        }
+
+        let (program, arguments) = match &words[command.start..] {
+            [program, arguments @ ..]
+                if matches!(command.target, Target::Program | Target::ScriptFile) =>
+            {
+                (path::name(program), arguments)
             }
-        }
-        state.others |= ENV_INJECTORS.contains(&program);
-        if matches!(program, "read" | "getopts" | "mapfile") {
-            for name in words {
-                state.set_literal(name, None);
-            }
-        }
-        // A program in front of Docker, such as `sudo` or `env`, can change the variables.
-        if !matches!(program, "docker" | "docker.exe" | "exec" | "time" | "command")
-            && words[1..].iter().any(|it| it.contains("docker ") || path::name(it) == "docker")
-        {
-            let is_opaque = state.is_opaque;
-            state.forget_literals();
-            state.is_opaque = is_opaque;
-        }
+            _ => (path::name(first), &words[1..]),
+        };
+        doubt_variables(&mut state, program, words, &command);
+
         if let Some(states) = self.docker(&state, words) {
             return states;
         }
-        if self.follow_call(&mut state, words) {
+        if self.follow_call(&mut state, words, &command) {
             return vec![state];
         }
-        let runs = matches!(program, "ssh" | "bash" | "sh");
-        if let Some(text) = state.input.text.clone().filter(|it| runs && is_script(it)) {
-            return self.within(state, words, &text);
+        if let Some((before, script)) = self.inner_script(&state, program, words, &command) {
+            return self.within(state, before, &script);
         }
-        let gets_stack = |it: &str| runs && it.contains(' ') && it.contains(".y");
-        if let Some(at) = words.iter().skip(1).position(|it| is_script(it) || gets_stack(it)) {
-            // `ssh` joins all its arguments into one script, as in `ssh host cd app '&&' docker …`.
-            let end = if program == "ssh" { words.len() } else { at + 2 };
-            return self.within(state, &words[..=at], &words[at + 1..end].join(" "));
-        }
+
         let is_object =
             |it: &String| matches!(it.as_str(), "stack" | "secret" | "config" | "network");
-        if !INSTANT.contains(&program) && !words.get(1).is_some_and(is_object) {
+        if !is_instant(program) && !arguments.first().is_some_and(is_object) {
             state.wait();
         }
-        self.filter(&mut state, program, &words[1..]);
+        self.filter(&mut state, program, arguments);
         vec![state]
+    }
+
+    /// Interprets a command whose first words load env files for the rest. Returns `None` for any other.
+    fn with_loaded_variables(
+        &mut self,
+        state: &mut State,
+        words: &[String],
+        command: &Unwrapped,
+    ) -> Option<Vec<State>> {
+        let is_loader = |it: &String| Action::of(path::name(it)) == Action::LoadsEnvFiles;
+        let has_loader = words[command.start..].iter().take(2).any(is_loader);
+        let mut first_words = words.iter().take(64).enumerate();
+        let output = first_words.find_map(|(at, it)| Some((at, self.output_in(state, it)?)));
+        if !has_loader && output.is_none() {
+            return None;
+        }
+        let receiver = words.iter().position(|it| self.takes_variables(it)).unwrap_or_default();
+
+        // Env files can be arguments of a wrapper, as in `sudo $(xargs < .env) docker …`.
+        if let Some((at, output)) = output
+            && at < receiver
+            && receiver < 64
+        {
+            let ways = self.export_output(state.clone(), &output);
+            let mut words = words.to_vec();
+            words.remove(at);
+            // `sudo` passes the variables that are its arguments.
+            if let Some(sudo) =
+                command.wrappers.iter().find(|it| it.variables == Variables::Dropped)
+            {
+                words.insert(sudo.words.start + 1, "--preserve-env=".to_owned());
+            }
+            return Some(self.with_own_variables(state.clone(), ways, &words));
+        }
+
+        if has_loader && receiver > command.start {
+            return Some(self.with_env_files(
+                state,
+                &words[command.start..receiver],
+                &words[receiver..],
+            ));
+        }
+        state.others |= has_loader;
+        None
+    }
+
+    /// Returns the script that a command gets as its input or as an argument, with the words before it.
+    fn inner_script<'c>(
+        &self,
+        state: &State,
+        program: &str,
+        words: &'c [String],
+        command: &Unwrapped,
+    ) -> Option<(&'c [String], String)> {
+        let is_remote = Action::of(program) == Action::RunsRemotely;
+        let runs = is_remote || matches!(command.target, Target::Script | Target::Input);
+        if runs && let Some(text) = state.input.text.as_ref().filter(|it| is_script(it)) {
+            return Some((words, text.clone()));
+        }
+        if command.target == Target::Script && self.world.has_call(&words[command.start]) {
+            return Some((&words[..command.start], words[command.start].clone()));
+        }
+
+        let gets_stack = |it: &str| runs && it.contains(' ') && it.contains(".y");
+        let at = 1 + words.iter().skip(1).position(|it| is_script(it) || gets_stack(it))?;
+        // `ssh` joins all its arguments into one script, as in `ssh host cd app '&&' docker …`.
+        let end = if is_remote { words.len() } else { at + 1 };
+        Some((&words[..at], words[at..end].join(" ")))
     }
 
     /// Interprets a `command` that runs with the env files that the words of a `loader` name.
@@ -266,8 +296,7 @@ impl Runner<'_, '_> {
     /// Whether a word names a program whose variables can reach a stack.
     fn takes_variables(&self, word: &str) -> bool {
         let name = path::name(word);
-        matches!(name, "docker" | "docker.exe" | "docker-compose" | "envsubst")
-            || self.world.commands.contains(name)
+        matches!(Action::of(name), Action::Docker | Action::Renders) || self.world.is_command(name)
     }
 
     /// Interprets a command in each of `ways`, and then continues with the variables of `state`.
@@ -305,14 +334,28 @@ impl Runner<'_, '_> {
     }
 }
 
-/// Returns whether a word looks like a script that runs Docker.
-fn is_script(word: &str) -> bool {
-    word.contains(' ') && (word.contains("docker") || word.contains("envsubst"))
+/// Makes the variables unknown that a command can set, or change on their way to Docker.
+fn doubt_variables(state: &mut State, program: &str, words: &[String], command: &Unwrapped) {
+    let action = Action::of(program);
+    state.others |= action == Action::ProvidesVariables;
+
+    if matches!(program, "read" | "getopts" | "mapfile") {
+        for name in words {
+            state.set_literal(name, None);
+        }
+    }
+
+    let is_direct = action == Action::Docker && command.variables() == Variables::Kept;
+    if !is_direct
+        && words[1..].iter().any(|it| it.contains("docker ") || path::name(it) == "docker")
+    {
+        let is_opaque = state.is_opaque;
+        state.forget_literals();
+        state.is_opaque = is_opaque;
+    }
 }
 
-/// Whether an unexpanded word assigns a variable.
-pub(crate) fn is_assignment(word: &str) -> bool {
-    let Some((name, _)) = word.split_once('=') else { return false };
-    let name = name.trim_end_matches('+').split('[').next().unwrap_or_default();
-    is_name(name)
+/// Returns whether a word looks like a script that runs Docker.
+fn is_script(word: &str) -> bool {
+    word.contains(' ') && (word.contains("docker") || mentions_renderer(word))
 }

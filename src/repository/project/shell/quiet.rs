@@ -1,6 +1,7 @@
 //! Recognizes the commands that only print a message or test something. They are most of what long scripts run.
 
-use crate::repository::project::shell::command::{Command, Redirect, Simple};
+use swarm_plan_core::shell::command::{Command, Redirect, Simple};
+
 use crate::repository::project::shell::run::Runner;
 
 /// The most calls of other functions through which a function is still recognized.

@@ -7,10 +7,12 @@ use std::sync::LazyLock;
 use aho_corasick::AhoCorasick;
 use rustc_hash::FxHashSet;
 
+use crate::repository::project::programs::renderers;
+
 /// Substrings that mark a line whose variables are relevant.
-const MARKS: [&str; 17] = [
-    "stack", "docker", "compose", "deploy", "cd ", "pushd", "source ", ". ", "envsubst", "cp ",
-    "mv ", "for ", "case ", "eval", "find ", "sed -i", "> ",
+const MARKS: [&str; 16] = [
+    "stack", "docker", "compose", "deploy", "cd ", "pushd", "source ", ". ", "cp ", "mv ", "for ",
+    "case ", "eval", "find ", "sed -i", "> ",
 ];
 
 /// The maximum number of assignments that are considered in one line.
@@ -27,7 +29,8 @@ pub(super) struct Mentions {
 
 impl Mentions {
     pub(super) fn of(text: &str) -> Self {
-        static MARK: LazyLock<Option<AhoCorasick>> = LazyLock::new(|| AhoCorasick::new(MARKS).ok());
+        static MARK: LazyLock<Option<AhoCorasick>> =
+            LazyLock::new(|| AhoCorasick::new(MARKS.into_iter().chain(renderers())).ok());
         let has_mark = |line: &str| MARK.as_ref().is_none_or(|it| it.is_match(line));
         let (mut found, mut functions) = (Self::default(), BTreeSet::new());
         let mut is_open = false;

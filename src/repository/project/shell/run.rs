@@ -6,9 +6,10 @@ use std::rc::Rc;
 
 use rustc_hash::FxHashSet;
 
+use swarm_plan_core::shell::command::{Command, Redirect};
+
 use crate::repository::project::script::budget::{COMMAND, FOR_ALL_PATHS, FOR_ONE_PATH};
 use crate::repository::project::script_facts::{Place, ScriptFacts};
-use crate::repository::project::shell::command::{Command, Redirect};
 use crate::repository::project::shell::condition::asks_for_stack;
 use crate::repository::project::shell::state::{Flow, Output, State};
 use crate::repository::project::shell::table::Table;

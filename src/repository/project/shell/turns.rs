@@ -1,10 +1,11 @@
 //! Interprets loops over words, files, directories and the lines of a file.
 
+use swarm_plan_core::shell::command::{Command, Simple};
+
 use crate::repository::project::path;
 use crate::repository::project::placeholder;
 use crate::repository::project::script::budget::SEARCH;
 use crate::repository::project::script::read_script;
-use crate::repository::project::shell::command::{Command, Simple};
 use crate::repository::project::shell::environment::MAX_PATH;
 use crate::repository::project::shell::run::{Runner, distinct};
 use crate::repository::project::shell::state::{Flow, State};

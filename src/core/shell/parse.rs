@@ -1,15 +1,25 @@
-//! Parses the subset of shell syntax that deploy scripts need, and skips anything else.
+//! Parses a shell script. It notes the first syntax error, and goes on after it.
 
-use crate::deployers::shell_file::quote;
-use crate::repository::project::shell::command::{Command, Redirect, Simple, fill};
+use crate::shell::command::{Command, Redirect, Simple, fill};
+use crate::shell::quote;
 
 /// The maximum nesting depth of commands.
 pub(super) const DEPTH: usize = 60;
 
-/// Parses a script. Also returns the offset of the first word that had to be skipped.
-pub(crate) fn parse(text: &str) -> (Vec<Command>, Option<usize>) {
+/// A parsed script. Offsets are in bytes.
+#[derive(Debug)]
+pub struct Script {
+    pub commands: Vec<Command>,
+    /// The offset of the first word that had to be skipped.
+    pub skipped: Option<usize>,
+    /// The offset of the first thing that Bash refuses. For a block or a quote that stays open, it is their start.
+    pub error: Option<usize>,
+}
+
+/// Parses a script, as far as that is possible.
+pub fn parse(text: &str) -> Script {
     let mut skipped = None;
-    let mut parser = Parser { text, at: 0, depth: 0, pending_here: Vec::new(), here: Vec::new() };
+    let mut parser = Parser { text, ..Parser::default() };
     let mut commands = Vec::new();
     while parser.at < text.len() {
         let before = parser.at;
@@ -17,6 +27,7 @@ pub(crate) fn parse(text: &str) -> (Vec<Command>, Option<usize>) {
         // Skip a closing keyword without a matching opener, such as a stray `done`.
         if parser.at == before || parser.at < text.len() {
             skipped.get_or_insert(parser.at);
+            parser.refuse(parser.at);
             parser.skip_word();
         }
         if parser.at == before {
@@ -27,9 +38,10 @@ pub(crate) fn parse(text: &str) -> (Vec<Command>, Option<usize>) {
     for it in &mut commands {
         fill(it, &here);
     }
-    (commands, skipped)
+    Script { commands, skipped, error: parser.error }
 }
 
+#[derive(Default)]
 pub(super) struct Parser<'t> {
     text: &'t str,
     pub(super) at: usize,
@@ -37,6 +49,9 @@ pub(super) struct Parser<'t> {
     /// The here-documents whose text starts after the next line break, as `(index, delimiter)`.
     pending_here: Vec<(usize, String)>,
     here: Vec<(usize, String)>,
+    error: Option<usize>,
+    /// Whether valid syntax may have been misread, so that later errors mean nothing.
+    is_lost: bool,
 }
 
 const ENDS: [&str; 8] = ["then", "fi", "done", "else", "elif", "esac", "}", "do"];
@@ -44,6 +59,13 @@ const ENDS: [&str; 8] = ["then", "fi", "done", "else", "elif", "esac", "}", "do"
 impl Parser<'_> {
     pub(super) fn rest(&self) -> &str {
         &self.text[self.at..]
+    }
+
+    /// Notes a syntax error at an offset.
+    pub(super) fn refuse(&mut self, at: usize) {
+        if !self.is_lost {
+            self.error.get_or_insert(at);
+        }
     }
 
     fn next_at(&self) -> usize {
@@ -76,12 +98,23 @@ impl Parser<'_> {
             let rest = self.rest();
             if rest.starts_with('\n') {
                 self.line_break();
-            } else if rest.starts_with(";;") || !rest.starts_with([';', '&']) {
+            } else if self.end_of_arm().is_some()
+                || rest.starts_with("&>")
+                || !rest.starts_with([';', '&'])
+            {
                 return;
             } else {
+                if rest.starts_with("&&") {
+                    self.refuse(self.at);
+                }
                 self.at += 1;
             }
         }
+    }
+
+    /// Returns the operator that ends an arm of `case`, if it comes next.
+    pub(super) fn end_of_arm(&self) -> Option<&'static str> {
+        [";;&", ";;", ";&"].into_iter().find(|it| self.rest().starts_with(it))
     }
 
     fn line_break(&mut self) {
@@ -121,19 +154,20 @@ impl Parser<'_> {
             && rest[word.len()..]
                 .chars()
                 .next()
-                .is_none_or(|it| it.is_whitespace() || matches!(it, ';' | '&' | '|' | ')' | '('))
+                .is_none_or(|it| it.is_whitespace() || ";&|()<>".contains(it))
     }
 
     /// Parses commands up to one of the keywords `ends`, or a closing parenthesis.
     pub(super) fn list(&mut self, ends: &[&str]) -> Vec<Command> {
         let mut commands: Vec<Command> = Vec::new();
         self.depth += 1;
+        self.is_lost |= self.depth > DEPTH;
         loop {
             self.separators();
             let rest = self.rest();
             if rest.is_empty()
                 || rest.starts_with(')')
-                || rest.starts_with(";;")
+                || self.end_of_arm().is_some()
                 || ends.iter().any(|it| self.is_at_keyword(it))
                 || (ends.is_empty() && ENDS.iter().any(|it| self.is_at_keyword(it)))
                 || self.depth > DEPTH
@@ -144,6 +178,7 @@ impl Parser<'_> {
             let Some(first) = self.pipe() else { break };
             let count = commands.len();
             self.chain(first, &mut commands);
+            self.expect_end_of_command();
             // A command in the background runs in a subshell.
             if self.rest().starts_with('&') && !self.rest().starts_with("&&") {
                 let body = commands.split_off(count);
@@ -157,11 +192,23 @@ impl Parser<'_> {
         commands
     }
 
+    fn expect_end_of_command(&mut self) {
+        self.skip_spaces();
+        let rest = self.rest();
+        let is_end = rest.is_empty()
+            || rest.starts_with(['\n', ';', '&', ')'])
+            || ENDS.iter().any(|it| self.is_at_keyword(it));
+        if !is_end {
+            self.refuse(self.at);
+        }
+    }
+
     /// Parses the `&&` and `||` operators after `first`, and appends the resulting commands.
     fn chain(&mut self, first: Command, commands: &mut Vec<Command>) {
         let mut last = first;
         // Each condition wraps the commands before it, so a long chain is split.
-        for _ in 0..DEPTH {
+        for length in 1..=DEPTH {
+            self.is_lost |= length == DEPTH;
             self.skip_spaces();
             let rest = self.rest();
             let (both, either) = (rest.starts_with("&&"), rest.starts_with("||"));
@@ -207,6 +254,12 @@ impl Parser<'_> {
             self.at += 1;
             self.skip_spaces();
         }
+        self.skip_time_of_block();
+        self.is_lost |= self.is_at_keyword("coproc");
+        if ENDS.iter().any(|it| self.is_at_keyword(it)) {
+            self.refuse(self.at);
+        }
+
         let command = self.compound();
         let Some(command) = command else { return self.simple().map(Command::Simple) };
         let mut redirects = Vec::new();
@@ -222,8 +275,53 @@ impl Parser<'_> {
         })
     }
 
+    /// Skips a `time` that measures a compound command. Before a program, it is a wrapper.
+    fn skip_time_of_block(&mut self) {
+        let start = self.at;
+        if self.is_at_keyword("time") {
+            self.at += "time".len();
+            self.skip_spaces();
+            if !self.rest().starts_with('(') && self.opening_keyword().is_none() {
+                self.at = start;
+            }
+        }
+    }
+
+    /// Parses `[[ … ]]`, in which operators and parentheses are words.
+    fn test_words(&mut self) -> Vec<String> {
+        let start = self.at;
+        let mut words: Vec<String> = Vec::new();
+        loop {
+            self.skip_spaces();
+            let last = words.last().map_or("", String::as_str);
+            if last == "]]" {
+                return words;
+            }
+
+            let rest = self.rest();
+            let next = rest.trim_start();
+            let continues = matches!(last, "[[" | "&" | "|" | "(")
+                || next.starts_with(['&', '|', ')', ']', '#']);
+            if rest.is_empty() || rest.starts_with("; ") || rest.starts_with('\n') && !continues {
+                self.refuse(start);
+                return words;
+            }
+
+            if rest.starts_with('\n') {
+                self.at += rest.len() - next.len();
+            } else {
+                let from = self.at;
+                self.skip_word();
+                words.push(self.text[from..self.at].to_owned());
+            }
+        }
+    }
+
     fn simple(&mut self) -> Option<Simple> {
         let mut command = Simple { at: self.at, ..Simple::default() };
+        if self.is_at_keyword("[[") {
+            command.words = self.test_words();
+        }
         loop {
             self.skip_spaces();
             if let Some(it) = self.redirect() {
@@ -234,7 +332,12 @@ impl Parser<'_> {
                 break;
             }
         }
-        (!command.words.is_empty() || !command.redirects.is_empty()).then_some(command)
+
+        if command.words.is_empty() && command.redirects.is_empty() {
+            self.refuse(command.at);
+            return None;
+        }
+        Some(command)
     }
 
     /// Parses a redirection. Irrelevant ones, such as `2>&1`, become [`Redirect::Other`].
@@ -254,6 +357,9 @@ impl Parser<'_> {
         self.skip_spaces();
         let at = self.at;
         let target = self.word().unwrap_or_default();
+        if target.is_empty() {
+            self.refuse(at);
+        }
         Some(match sign {
             "<<" | "<<-" => {
                 let end: String =
@@ -285,7 +391,24 @@ impl Parser<'_> {
     pub(super) fn word(&mut self) -> Option<String> {
         let start = self.at;
         self.at += quote::word(self.rest());
-        (self.at > start).then(|| self.text[start..self.at].to_owned())
+
+        // An extended pattern, such as `@(a|b)`, is a part of its word.
+        let is_assignment = self.text[start..self.at].contains('=');
+        while !is_assignment
+            && self.rest().starts_with('(')
+            && self.text[start..self.at].ends_with(['?', '*', '+', '@', '!'])
+        {
+            self.at += 1 + quote::bracket(&self.rest()[1..]);
+            self.at += quote::word(self.rest());
+        }
+
+        let word = &self.text[start..self.at];
+        // The `)` after a pattern of `case` seems to end a substitution.
+        self.is_lost |= word.split_once("$(").is_some_and(|(_, inner)| inner.contains("case "));
+        if self.rest().is_empty() && quote::word(&format!("{word}\n ")) > word.len() + 1 {
+            self.refuse(start);
+        }
+        (!word.is_empty()).then(|| word.to_owned())
     }
 }
 

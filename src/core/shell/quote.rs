@@ -3,9 +3,12 @@
 /// The maximum nesting depth of quotes and brackets.
 const DEPTH: usize = 30;
 
+/// The most bytes that are searched for the end of a here-document inside `$(…)`.
+const MAX_HERE_DOCUMENT: usize = 8192;
+
 /// Returns the length in bytes of the word at the start of `text`, or 0 if `text` does not start
 /// with one.
-pub(crate) fn word(text: &str) -> usize {
+pub fn word(text: &str) -> usize {
     let bytes = text.as_bytes();
     let mut at = 0;
     while at < bytes.len() {
@@ -15,6 +18,7 @@ pub(crate) fn word(text: &str) -> usize {
             b' ' | b'\t' | b'\n' | b'\r' | b';' | b'&' | b'|' | b')' | b'(' | b'<' | b'>' => {
                 return at;
             }
+            b'$' if bytes.get(at + 1) == Some(&b'\'') => at + escaped_string(&bytes[at..]),
             it if is_special(it) => at + step(&text[at..]),
             _ => at + 1,
         };
@@ -24,12 +28,12 @@ pub(crate) fn word(text: &str) -> usize {
 
 /// Returns the length in bytes of the first unit of `text`: a character, an escape, a quoted string
 /// or a substitution.
-pub(crate) fn step(text: &str) -> usize {
+pub fn step(text: &str) -> usize {
     deep_step(text, 0)
 }
 
 /// Returns the length in bytes up to and including the `)` that closes an already open parenthesis.
-pub(crate) fn bracket(text: &str) -> usize {
+pub fn bracket(text: &str) -> usize {
     until(text, b'(', b')', 0)
 }
 
@@ -71,6 +75,11 @@ fn until(text: &str, open: u8, close: u8, depth: usize) -> usize {
         match bytes[at] {
             it if it == open => open_ones += 1,
             it if it == close => open_ones -= 1,
+            b'#' if open == b'(' && at > 0 && bytes[at - 1].is_ascii_whitespace() => {
+                at += text[at..].find('\n').unwrap_or(text.len());
+            }
+            b'<' if open == b'(' => at += here_document(&bytes[at..]).unwrap_or_default(),
+            b'$' if bytes.get(at + 1) == Some(&b'\'') => at += escaped_string(&bytes[at..]) - 1,
             it if is_special(it) => {
                 at += deep_step(&text[at..], depth);
                 continue;
@@ -85,12 +94,41 @@ fn until(text: &str, open: u8, close: u8, depth: usize) -> usize {
     text.len()
 }
 
+/// Returns the length of the `$'…'` at the start of `text`, in which a backslash escapes a quote.
+fn escaped_string(text: &[u8]) -> usize {
+    let mut at = 2;
+    while at < text.len() && text[at] != b'\'' {
+        at += if text[at] == b'\\' { 2 } else { 1 };
+    }
+    text.len().min(at + 1)
+}
+
+/// Returns the offset of the last byte of the here-document that `text` starts with, as in `<<END`.
+fn here_document(text: &[u8]) -> Option<usize> {
+    let text = &text[..text.len().min(MAX_HERE_DOCUMENT)];
+    let after = text.strip_prefix(b"<<")?;
+    let name = &after[after.iter().position(|it| !b"- '\"\\".contains(it))?..];
+    let name = &name[..name.iter().position(|it| !it.is_ascii_alphanumeric() && *it != b'_')?];
+    if name.is_empty() {
+        return None;
+    }
+
+    let mut start = 0;
+    for end in memchr::memchr_iter(b'\n', text) {
+        if text[start..end].trim_ascii() == name {
+            return Some(end);
+        }
+        start = end;
+    }
+    None
+}
+
 /// Whether a byte can start an escape, a quoted string or an expansion.
-pub(crate) fn is_special(byte: u8) -> bool {
+pub fn is_special(byte: u8) -> bool {
     matches!(byte, b'\\' | b'\'' | b'"' | b'`' | b'$')
 }
 
 /// Whether all quotes and brackets of a word are closed.
-pub(crate) fn is_closed(text: &str) -> bool {
+pub fn is_closed(text: &str) -> bool {
     word(&format!("{text} ")) == text.len()
 }

@@ -2,50 +2,55 @@
 
 use std::rc::Rc;
 
-use crate::repository::project::shell::command::Command;
-use crate::repository::project::shell::parse::{DEPTH, Parser};
+use crate::shell::command::Command;
+use crate::shell::parse::{DEPTH, Parser};
+use crate::shell::quote;
 
 impl Parser<'_> {
+    /// Returns the reserved word that starts a compound command, if it comes next.
+    pub(super) fn opening_keyword(&self) -> Option<&'static str> {
+        ["{", "if", "for", "while", "until", "case", "function", "select"]
+            .into_iter()
+            .find(|it| self.is_at_keyword(it))
+    }
+
     pub(super) fn compound(&mut self) -> Option<Command> {
+        let start = self.at;
         let rest = self.rest();
         let group = |body, is_subshell| Some(Command::Group { body, is_subshell });
         if rest.starts_with("((") {
-            let end = rest.find("))").map_or(rest.len(), |it| it + 2);
-            self.at += end;
+            self.at += 1 + quote::bracket(&rest[1..]);
             return group(Vec::new(), false);
         }
         if rest.starts_with('(') {
             self.at += 1;
-            let body = self.list(&[]);
-            self.close();
+            let body = self.block(&[]);
+            self.close(start);
             return group(body, true);
         }
-        let word = ["{", "if", "for", "while", "until", "case", "function", "select"]
-            .into_iter()
-            .find(|it| self.is_at_keyword(it));
-        match word {
+        match self.opening_keyword() {
             Some("{") => {
                 self.at += 1;
-                let body = self.list(&["}"]);
-                self.eat_keyword("}");
+                let body = self.block(&["}"]);
+                self.expect("}", start);
                 group(body, false)
             }
             Some("if") => {
                 self.at += 2;
-                Some(self.condition())
+                Some(self.condition(start))
             }
             Some(word @ ("for" | "select")) => {
                 self.at += word.len();
-                Some(self.each())
+                Some(self.each(start))
             }
             Some(word @ ("while" | "until")) => {
                 self.at += word.len();
-                let head = self.list(&["do"]);
-                Some(Command::While { head, body: self.body() })
+                let head = self.block(&["do"]);
+                Some(Command::While { head, body: self.body(start) })
             }
             Some("case") => {
                 self.at += 4;
-                Some(self.case())
+                Some(self.case(start))
             }
             Some("function") => {
                 self.at += 8;
@@ -54,7 +59,8 @@ impl Parser<'_> {
                 self.function(name.trim_end_matches("()").to_owned())
             }
             _ => {
-                let end = rest.find(|it: char| !(it.is_alphanumeric() || "_-.:".contains(it)))?;
+                let end =
+                    rest.find(|it: char| !(it.is_alphanumeric() || "_-.:/+@".contains(it)))?;
                 let after = rest[end..].trim_start_matches([' ', '\t']);
                 if end == 0 || !after.starts_with('(') {
                     return None;
@@ -69,18 +75,37 @@ impl Parser<'_> {
         }
     }
 
-    fn close(&mut self) {
-        self.separators();
+    /// Parses a list that needs at least one command.
+    fn block(&mut self, ends: &[&str]) -> Vec<Command> {
+        let commands = self.list(ends);
+        if commands.is_empty() {
+            self.refuse(self.at);
+        }
+        commands
+    }
+
+    /// Consumes a reserved word that the command at the offset `start` needs.
+    fn expect(&mut self, keyword: &str, start: usize) {
+        if !self.eat_keyword(keyword) {
+            self.refuse(start);
+        }
+    }
+
+    /// Consumes the `)` for what begins at the offset `start`.
+    fn close(&mut self, start: usize) {
+        self.skip_spaces();
         if self.rest().starts_with(')') {
             self.at += 1;
+        } else {
+            self.refuse(start);
         }
     }
 
     fn function(&mut self, name: String) -> Option<Command> {
         self.skip_spaces();
-        if self.rest().starts_with('(') {
+        if self.rest().strip_prefix('(').is_some_and(|it| it.trim_start().starts_with(')')) {
             self.at += 1;
-            self.close();
+            self.close(self.at);
         }
         self.separators();
         self.depth += 1;
@@ -89,37 +114,46 @@ impl Parser<'_> {
         Some(Command::Function { name, body: Rc::new(vec![body?]) })
     }
 
-    fn condition(&mut self) -> Command {
+    fn condition(&mut self, start: usize) -> Command {
         let (mut arms, mut otherwise) = (Vec::new(), Vec::new());
         loop {
-            let head = self.list(&["then", "fi"]);
-            self.eat_keyword("then");
-            arms.push((head, self.list(&["elif", "else", "fi"])));
+            let head = self.block(&["then", "fi"]);
+            self.expect("then", start);
+            arms.push((head, self.block(&["elif", "else", "fi"])));
             if self.eat_keyword("elif") {
                 continue;
             }
             if self.eat_keyword("else") {
-                otherwise = self.list(&["fi"]);
+                otherwise = self.block(&["fi"]);
             }
-            self.eat_keyword("fi");
+            self.expect("fi", start);
             return Command::If { arms, otherwise };
         }
     }
 
-    fn body(&mut self) -> Vec<Command> {
-        self.eat_keyword("do");
-        let body = self.list(&["done"]);
-        self.eat_keyword("done");
+    fn body(&mut self, start: usize) -> Vec<Command> {
+        if self.eat_keyword("{") {
+            let body = self.block(&["}"]);
+            self.expect("}", start);
+            return body;
+        }
+
+        self.expect("do", start);
+        let body = self.block(&["done"]);
+        self.expect("done", start);
         body
     }
 
-    fn each(&mut self) -> Command {
+    fn each(&mut self, start: usize) -> Command {
         self.skip_spaces();
+        if self.rest().starts_with("((") {
+            let head = self.compound().into_iter().collect();
+            return Command::While { head, body: self.body(start) };
+        }
+
         let name = self.word().unwrap_or_default();
         let mut words = vec!["\"$@\"".to_owned()];
-        self.skip_spaces();
-        if self.is_at_keyword("in") {
-            self.at += 2;
+        if self.eat_keyword("in") {
             words.clear();
             loop {
                 self.skip_spaces();
@@ -127,17 +161,18 @@ impl Parser<'_> {
                 words.push(it);
             }
         }
-        Command::For { name, words, body: self.body() }
+        Command::For { name, words, body: self.body(start) }
     }
 
-    fn case(&mut self) -> Command {
+    fn case(&mut self, start: usize) -> Command {
         self.skip_spaces();
         let word = self.word().unwrap_or_default();
-        self.eat_keyword("in");
+        self.expect("in", start);
         let mut arms = Vec::new();
         loop {
             self.separators();
-            if self.rest().is_empty() || self.eat_keyword("esac") {
+            if self.rest().is_empty() || self.is_at_keyword("esac") {
+                self.expect("esac", start);
                 break;
             }
             let before = self.at;
@@ -151,15 +186,13 @@ impl Parser<'_> {
                 let Some(it) = self.word() else { break };
                 patterns.push(it);
             }
-            self.skip_spaces();
-            if self.rest().starts_with(')') {
-                self.at += 1;
+            if patterns.is_empty() {
+                self.refuse(before);
             }
+            self.close(before);
             let body = self.list(&["esac"]);
             self.skip_spaces();
-            if self.rest().starts_with(";;") {
-                self.at += if self.rest().starts_with(";;&") { 3 } else { 2 };
-            }
+            self.at += self.end_of_arm().map_or(0, str::len);
             arms.push((patterns, body));
             if self.at == before {
                 break;

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 /// A simple or compound command.
 #[derive(Clone, Debug)]
-pub(crate) enum Command {
+pub enum Command {
     Simple(Simple),
     /// A pipeline, such as `a | b | c`.
     Pipe(Vec<Command>),
@@ -40,15 +40,15 @@ pub(crate) enum Command {
 }
 
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Simple {
-    pub(crate) at: usize,
+pub struct Simple {
+    pub at: usize,
     /// The unexpanded words, starting with any assignments.
-    pub(crate) words: Vec<String>,
-    pub(crate) redirects: Vec<Redirect>,
+    pub words: Vec<String>,
+    pub redirects: Vec<Redirect>,
 }
 
 #[derive(Clone, Debug)]
-pub(crate) enum Redirect {
+pub enum Redirect {
     From(String),
     To(String),
     Append(String),

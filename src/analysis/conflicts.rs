@@ -1,0 +1,51 @@
+//! Finds the inputs of a deploy that have the markers of an unfinished merge.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::{Path, PathBuf};
+
+use swarm_plan_core::source::conflict::{MARKER, first_line};
+use swarm_plan_core::source::{SourceId, Sources, Span, decode};
+use swarm_plan_core::stack::Stack;
+
+use crate::analysis::Context;
+
+/// Returns the first marker of each input. `env_files` are the absolute paths of those that the deploy loads.
+///
+/// An `env_file` of a service needs no search, because Docker refuses the markers there.
+pub(super) fn find(
+    stack: &Stack,
+    context: &Context,
+    env_files: &BTreeSet<PathBuf>,
+    sources: &mut Sources,
+) -> Vec<Span> {
+    let mut lines: BTreeMap<PathBuf, usize> = context.method.conflicts.clone();
+
+    let contents = &stack.surroundings.config_contents;
+    for (path, text) in contents {
+        lines.extend(first_line(text).map(|line| (path.into(), line)));
+    }
+
+    // These have a hash because they are readable and small.
+    let configs = stack.beside.hashes.keys().filter(|it| !contents.contains_key(*it));
+    for path in configs.map(Path::new).chain(env_files.iter().map(PathBuf::as_path)) {
+        let Ok(Ok(text)) = context.request.disk.read(path).map(decode) else { continue };
+        lines.extend(first_line(&text).map(|line| (path.to_owned(), line)));
+    }
+
+    let mut markers: Vec<Span> =
+        stack.files.iter().filter_map(|it| first_marker(it.source, sources)).collect();
+    for (path, line) in lines {
+        // The secrets of these files are not located, so a report gets only the marker.
+        let file = sources.add(path.to_string_lossy(), format!("{}{MARKER}\n", "\n".repeat(line)));
+        markers.push(Span::new(file, line, line + MARKER.len()));
+    }
+    markers
+}
+
+/// Returns the marker that opens the first conflict of a file.
+pub(super) fn first_marker(file: SourceId, sources: &Sources) -> Option<Span> {
+    let text = &sources.get(file).text;
+    let before: usize = text.split_inclusive('\n').take(first_line(text)?).map(str::len).sum();
+    let start = before + text[before..].find(MARKER)?;
+    Some(Span::new(file, start, start + MARKER.len()))
+}

@@ -1,0 +1,90 @@
+//! Remembers what a pure function returned for a text, so that stacks with the same input share the work.
+
+use std::sync::{Mutex, PoisonError};
+
+use aho_corasick::{AhoCorasick, AhoCorasickKind, MatchKind};
+use rustc_hash::{FxBuildHasher, FxHashMap};
+
+/// The total size in bytes of the texts above which all results are forgotten. It bounds a long editor session.
+const MAX_BYTES: usize = 1 << 18;
+
+/// The results of one function, by the whole text of its input.
+pub struct Memo<V>(Mutex<Results<V>>);
+
+struct Results<V> {
+    by_text: FxHashMap<Vec<u8>, V>,
+    bytes: usize,
+}
+
+impl<V: Clone> Memo<V> {
+    #[expect(clippy::new_without_default, reason = "it is only used for statics")]
+    pub const fn new() -> Self {
+        Self(Mutex::new(Results { by_text: FxHashMap::with_hasher(FxBuildHasher), bytes: 0 }))
+    }
+
+    /// Returns the result for a text. `compute` must depend on nothing else. Other threads do not wait for it.
+    pub fn of(&self, text: &[u8], compute: impl FnOnce() -> V) -> V {
+        let lock = || self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(known) = lock().by_text.get(text) {
+            return known.clone();
+        }
+
+        let value = compute();
+
+        let mut results = lock();
+        if results.bytes > MAX_BYTES {
+            results.by_text.clear();
+            results.bytes = 0;
+        }
+        results.bytes += text.len();
+        results.by_text.insert(text.to_vec(), value.clone());
+        value
+    }
+
+    /// Like [`Self::of`], for a function of several texts.
+    pub fn of_list(
+        &self,
+        texts: impl IntoIterator<Item = impl AsRef<str>>,
+        compute: impl FnOnce() -> V,
+    ) -> V {
+        let mut joined = Vec::new();
+        for text in texts {
+            joined.extend_from_slice(text.as_ref().as_bytes());
+            // No text in UTF-8 has this byte.
+            joined.push(0xff);
+        }
+        self.of(&joined, compute)
+    }
+}
+
+/// The ways to search for several texts at once.
+#[derive(Clone, Copy, Debug)]
+pub enum Matching {
+    /// Of the matches that start first, the longest.
+    Longest,
+    /// All matches, also those that overlap.
+    All,
+    /// Like `All`, in any case of ASCII letters.
+    AllInAnyCase,
+}
+
+/// Returns a searcher for some texts. Stacks that load one env file all search for its passwords, and share one.
+pub fn searcher(
+    texts: impl IntoIterator<Item = impl AsRef<str> + AsRef<[u8]>> + Clone,
+    matching: Matching,
+) -> Option<AhoCorasick> {
+    static BUILT: [Memo<Option<AhoCorasick>>; 3] = [const { Memo::new() }; 3];
+
+    BUILT[matching as usize].of_list(texts.clone(), || {
+        let mut builder = AhoCorasick::builder();
+        // A DFA takes longer to build than it saves on a few short files.
+        builder.kind(Some(AhoCorasickKind::ContiguousNFA));
+        match matching {
+            Matching::Longest => builder.match_kind(MatchKind::LeftmostLongest),
+            Matching::All => &mut builder,
+            Matching::AllInAnyCase => builder.ascii_case_insensitive(true),
+        }
+        .build(texts)
+        .ok()
+    })
+}

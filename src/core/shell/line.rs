@@ -1,0 +1,285 @@
+//! The programs that the command line of a container starts, also from the script of `sh -c`.
+
+use std::sync::{Arc, LazyLock};
+
+use crate::memo::Memo;
+use crate::shell::command::{Command, Redirect, Simple};
+use crate::shell::{Target, is_assignment, parse, program_name, quote, without_wrappers};
+use crate::value::shell::is_shell;
+
+/// The most scripts within the words of each other.
+const MAX_DEPTH: usize = 4;
+
+/// An entrypoint with its command, or a health check.
+#[derive(Debug, Default)]
+pub struct CommandLine {
+    /// The commands in the order of the text. A substitution precedes the command that gets its output.
+    pub commands: Vec<Invocation>,
+    /// The index of the item that a shell gets as its script.
+    pub script: Option<usize>,
+    /// The words `NAME=value` with which it sets variables.
+    pub assignments: Vec<Word>,
+    /// Whether a part of a script could not be parsed.
+    pub is_incomplete: bool,
+}
+
+/// One command without its wrappers.
+#[derive(Debug)]
+pub struct Invocation {
+    /// The program or the script file, followed by its arguments.
+    pub words: Vec<Word>,
+    pub target: Target,
+    /// Whether it replaces the shell, with `exec`.
+    pub replaces_shell: bool,
+    /// The commands of one pipeline have the same number.
+    pub pipeline: usize,
+    /// Whether it runs only if the command before it fails.
+    pub is_fallback: bool,
+    /// Whether its result only chooses a branch.
+    pub is_condition: bool,
+    /// Whether its output becomes a word of another command.
+    pub is_substitution: bool,
+}
+
+/// A word without its quotes.
+#[derive(Clone, Debug)]
+pub struct Word {
+    pub text: String,
+    /// The index of the item of the command line that has it.
+    pub item: usize,
+    /// The offset in `text` of the first variable or substitution that a shell replaces.
+    pub expansion: Option<usize>,
+}
+
+impl AsRef<str> for Word {
+    fn as_ref(&self) -> &str {
+        &self.text
+    }
+}
+
+impl Invocation {
+    /// Returns the name of the program or the script file without its directory, or "" if there is none.
+    pub fn program(&self) -> &str {
+        match (self.target, self.words.first()) {
+            (Target::Program | Target::ScriptFile, Some(first)) => program_name(&first.text),
+            _ => "",
+        }
+    }
+
+    /// Whether its arguments are only text to print or to test, and so no options.
+    pub fn takes_text(&self) -> bool {
+        self.target == Target::Nothing
+            || matches!(self.program(), "echo" | "printf" | "grep" | "test" | "[" | "[[" | ":")
+    }
+}
+
+impl CommandLine {
+    /// Parses the items of a command line, unless the same ones have been parsed before.
+    pub fn of(items: &[&str]) -> Arc<Self> {
+        static EMPTY: LazyLock<Arc<CommandLine>> = LazyLock::new(Arc::default);
+        static PARSED: Memo<Arc<CommandLine>> = Memo::new();
+        if items.is_empty() {
+            return Arc::clone(&EMPTY);
+        }
+
+        PARSED.of_list(items, || {
+            let word = |(item, text): (usize, &&str)| Word {
+                text: (*text).to_owned(),
+                item,
+                expansion: None,
+            };
+            let mut reader = Reader::default();
+            match items {
+                // The entrypoint of the image must be a shell.
+                [script] | ["-c" | "-ec", script]
+                    if script.contains(' ')
+                        && !script.starts_with('-')
+                        && parse(script).error.is_none() =>
+                {
+                    reader
+                        .script(script, Position { item: items.len() - 1, ..Position::default() });
+                }
+                _ => reader
+                    .command(items.iter().enumerate().map(word).collect(), Position::default()),
+            }
+            Arc::new(reader.line)
+        })
+    }
+
+    /// Returns the words of all commands that can take options.
+    pub fn words(&self) -> impl Iterator<Item = &Word> {
+        self.commands.iter().filter(|it| !it.takes_text()).flat_map(|it| &it.words)
+    }
+}
+
+/// Where a command stands.
+#[derive(Clone, Copy, Default)]
+struct Position {
+    item: usize,
+    /// The number of scripts around it.
+    depth: usize,
+    pipeline: Option<usize>,
+    is_fallback: bool,
+    is_condition: bool,
+    is_substitution: bool,
+}
+
+#[derive(Default)]
+struct Reader {
+    line: CommandLine,
+    pipelines: usize,
+}
+
+impl Reader {
+    fn next_pipeline(&mut self) -> usize {
+        self.pipelines += 1;
+        self.pipelines
+    }
+
+    fn command(&mut self, mut words: Vec<Word>, at: Position) {
+        let unwrapped = without_wrappers(&words);
+        let is_export = words.first().is_some_and(|it| it.text == "export");
+        let settings = if is_export { &words[..] } else { &words[..unwrapped.start] };
+        self.line.assignments.extend(settings.iter().filter(|it| is_assignment(&it.text)).cloned());
+        words.drain(..unwrapped.start);
+
+        if unwrapped.target == Target::Script {
+            self.line.script.get_or_insert(words[0].item);
+            self.script(&words[0].text, Position { item: words[0].item, ..at });
+            return self.pass_arguments(&words);
+        }
+
+        let mut command = Invocation {
+            words,
+            target: unwrapped.target,
+            replaces_shell: unwrapped.has("exec"),
+            pipeline: at.pipeline.unwrap_or_else(|| self.next_pipeline()),
+            is_fallback: at.is_fallback,
+            is_condition: at.is_condition,
+            is_substitution: at.is_substitution,
+        };
+
+        // An unknown program can start a shell too, as in `wait-for db -- sh -c '…'`.
+        let shell = command.words.iter().position(|it| is_shell(&it.text));
+        let shell = shell.filter(|it| {
+            !command.takes_text()
+                && without_wrappers(&command.words[*it..]).target == Target::Script
+        });
+        let inner = shell.map(|it| command.words.split_off(it));
+        self.line.commands.push(command);
+        if let Some(inner) = inner {
+            self.command(inner, at);
+        }
+    }
+
+    /// Replaces `"$@"` in the last command of a script. `words` are the script, its `$0` and its arguments.
+    fn pass_arguments(&mut self, words: &[Word]) {
+        let [_, _, arguments @ ..] = words else { return };
+        let Some(last) = self.line.commands.last_mut() else { return };
+        if let Some(at) = last.words.iter().position(|it| it.text == "$@") {
+            last.words.splice(at..=at, arguments.iter().cloned());
+        }
+    }
+
+    fn script(&mut self, text: &str, at: Position) {
+        if at.depth >= MAX_DEPTH {
+            self.line.is_incomplete = true;
+            return;
+        }
+
+        let script = parse(text);
+        self.line.is_incomplete |= script.error.is_some() || script.skipped.is_some();
+        self.block(&script.commands, Position { depth: at.depth + 1, ..at });
+    }
+
+    fn block(&mut self, commands: &[Command], at: Position) {
+        for command in commands {
+            match command {
+                Command::Simple(simple) => self.simple(simple, at),
+                Command::Pipe(stages) => {
+                    let pipeline = Some(self.next_pipeline());
+                    self.block(stages, Position { pipeline, ..at });
+                }
+                Command::If { arms, otherwise } => {
+                    for (head, body) in arms {
+                        let is_fallback = at.is_fallback || head.is_empty();
+                        self.block(head, Position { is_condition: !body.is_empty(), ..at });
+                        self.block(body, Position { is_fallback, ..at });
+                    }
+                    // `[ … ] || a` has no other branch.
+                    let is_fallback =
+                        at.is_fallback || arms.iter().all(|(_, body)| body.is_empty());
+                    self.block(otherwise, Position { is_fallback, ..at });
+                }
+                Command::While { head, body } => {
+                    self.block(head, at);
+                    self.block(body, at);
+                    self.end_loop(at);
+                }
+                Command::Case { arms, .. } => {
+                    arms.iter().for_each(|(_, body)| self.block(body, at))
+                }
+                Command::For { body, .. } | Command::Group { body, .. } => self.block(body, at),
+                Command::Function { body, .. } => self.block(body, at),
+                Command::Redirected(inner, _) => self.block(std::slice::from_ref(inner), at),
+            }
+        }
+    }
+
+    /// Adds a command without words, because the last one of a loop need not be the last that runs.
+    fn end_loop(&mut self, at: Position) {
+        self.command(Vec::new(), at);
+    }
+
+    fn simple(&mut self, simple: &Simple, at: Position) {
+        let words: Vec<Word> = simple.words.iter().map(|it| self.word(it, at)).collect();
+
+        if let [Redirect::Here { text, .. }] = &simple.redirects[..]
+            && without_wrappers(&words).target == Target::Input
+        {
+            return self.script(text, at);
+        }
+        self.command(words, at);
+    }
+
+    /// Removes the quotes of a word, and adds the commands of its substitutions.
+    fn word(&mut self, written: &str, at: Position) -> Word {
+        let mut word = Word { text: String::new(), item: at.item, expansion: None };
+        let mut is_quoted = false;
+        let mut rest = written;
+
+        while let Some(first) = rest.chars().next() {
+            let is_single = first == '"' || first == '\'' && is_quoted;
+            let (piece, after) = rest.split_at(if is_single { 1 } else { quote::step(rest) });
+            rest = after;
+
+            match first {
+                '"' => is_quoted = !is_quoted,
+                '\'' if !is_quoted => word.text.push_str(piece.trim_matches('\'')),
+                '\\' if !is_quoted || piece.ends_with(['$', '`', '"', '\\', '\n']) => {
+                    word.text.push_str(piece[1..].trim_start_matches('\n'));
+                }
+                '$' | '`' => {
+                    word.expansion.get_or_insert(word.text.len());
+                    word.text.push_str(piece);
+                    if let Some(script) = substituted_script(piece) {
+                        self.script(
+                            script,
+                            Position { is_substitution: true, pipeline: None, ..at },
+                        );
+                    }
+                }
+                _ => word.text.push_str(piece),
+            }
+        }
+        word
+    }
+}
+
+/// Returns the script in `$(…)` or in backticks.
+fn substituted_script(piece: &str) -> Option<&str> {
+    if piece.starts_with("$((") {
+        return None;
+    }
+    piece.strip_prefix("$(").or(piece.strip_prefix('`'))?.strip_suffix([')', '`'])
+}

@@ -1,0 +1,32 @@
+//! Reads command lines and shell scripts, those of a deploy and those of a container alike.
+
+pub mod command;
+mod compound;
+mod line;
+mod parse;
+pub mod quote;
+#[cfg(test)]
+mod tests;
+mod wrappers;
+
+pub use line::{CommandLine, Invocation, Word};
+pub use parse::{Script, parse};
+pub use wrappers::{Target, Unwrapped, Variables, Wrapper, without_wrappers};
+
+/// Returns the name of a program without its directory.
+pub fn program_name(word: &str) -> &str {
+    word.rsplit('/').next().unwrap_or(word)
+}
+
+/// Whether a text can be the name of a variable.
+pub fn is_name(name: &str) -> bool {
+    name.starts_with(|it: char| it.is_ascii_alphabetic() || it == '_')
+        && name.bytes().all(|it| it.is_ascii_alphanumeric() || it == b'_')
+}
+
+/// Whether an unexpanded word assigns a variable.
+pub fn is_assignment(word: &str) -> bool {
+    let Some((name, _)) = word.split_once('=') else { return false };
+    let name = name.trim_end_matches('+').split('[').next().unwrap_or_default();
+    is_name(name)
+}

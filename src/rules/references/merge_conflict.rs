@@ -1,0 +1,62 @@
+//! Input of the deploy has a conflict of an unfinished merge.
+//!
+//! ## Why
+//!
+//! A shell stops at the first marker, and a program refuses its config. Other readers of env files take the
+//! last value, whichever was meant. The rule searches deploy scripts, their env files, configs and stack files.
+//!
+//! ## Example
+//!
+//! ```yaml stack.yml
+//! services:
+//!   web:
+//!     image: example/shop:4.2
+//!     configs: [{source: limits_v1, target: /etc/shop/limits.txt}]
+//! configs:
+//!   limits_v1: {file: limits.txt}
+//! ```
+//!
+//! ```text limits.txt bad
+//! <<<<<<< HEAD
+//! workers 4
+//! =======
+//! workers 8
+//! >>>>>>> release
+//! ```
+//!
+//! ## Fix
+//!
+//! Keep one version:
+//!
+//! ```text limits.txt good
+//! workers 8
+//! ```
+//!
+//! ## Source
+//!
+//! Git's manual, `git merge`: how conflicts are presented.
+
+use swarm_plan_core::stack::Stack;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+
+pub(crate) const RULE: Rule = Rule {
+    id: "merge-conflict",
+    summary: "input of the deploy has a conflict of an unfinished merge",
+    group: Group::References,
+    severity: Severity::Error,
+    preset: Preset::Default,
+    check: Check::Stack(check),
+    ..Rule::USUAL
+};
+
+pub(crate) const TRAITS: Traits = Traits::BREAKS;
+
+fn check(stack: &Stack, found: &mut Findings) {
+    for marker in &stack.surroundings.conflicts {
+        found
+            .report_known_part(*marker, "the file has a conflict of an unfinished merge")
+            .help("keep one version, and remove the lines with `<<<<<<<`, `=======` and `>>>>>>>`");
+    }
+}
