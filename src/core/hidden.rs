@@ -6,8 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
-use aho_corasick::{AhoCorasick, MatchKind};
-
+use crate::memo::{Matching, Memo, searcher};
 use crate::secret::{self, Context};
 use crate::source::{SourceId, Sources, Span};
 use crate::stack::environment::Environment;
@@ -178,7 +177,9 @@ impl Clues {
             add(file.source, found.iter().map(|it| start + it.start..start + it.end).collect());
         }
         for &file in &self.env_files {
-            add(file, secret::suspects(&sources.get(file).text));
+            static SUSPECTS: Memo<Vec<Range<usize>>> = Memo::new();
+            let text = &sources.get(file).text;
+            add(file, SUSPECTS.of(text.as_bytes(), || secret::suspects(text)));
         }
         let resolved = self.resolved.iter().flat_map(Resolved::secrets);
         // The stand-in for an unknown value is no secret.
@@ -324,8 +325,7 @@ fn other_occurrences(sources: &Sources, spans: &[Span], values: &[String]) -> Ve
     if texts.is_empty() {
         return Vec::new();
     }
-    let mut builder = AhoCorasick::builder();
-    let Ok(finder) = builder.match_kind(MatchKind::LeftmostLongest).build(&texts) else {
+    let Some(finder) = searcher(&texts, Matching::Longest) else {
         return Vec::new();
     };
     let found = sources.all().flat_map(|(id, source)| {

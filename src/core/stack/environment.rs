@@ -5,6 +5,7 @@ use std::ops::Deref;
 use std::sync::{Arc, OnceLock};
 
 use crate::image::facts::DeployImages;
+use crate::memo::Memo;
 use crate::secret;
 use crate::stack::loader::Loader;
 use crate::stack::unknown::Unknown;
@@ -148,13 +149,17 @@ impl Environment {
 
     /// Returns the credentials in the values of the variables.
     pub fn credentials(&self) -> &[String] {
-        self.variables.credentials.get_or_init(|| {
+        static FOUND: Memo<Vec<String>> = Memo::new();
+        let search = || {
             let found = self.iter().flat_map(|(name, value)| {
                 let ranges = secret::in_variable(name, value);
                 ranges.into_iter().map(|it| value[it].to_owned())
             });
             found.collect()
-        })
+        };
+
+        let texts = self.iter().flat_map(|(name, value)| [name, value]);
+        self.variables.credentials.get_or_init(|| FOUND.of_list(texts, search))
     }
 }
 

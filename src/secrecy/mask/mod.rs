@@ -10,14 +10,15 @@ pub(crate) mod stream;
 mod words;
 
 use std::cell::RefCell;
-use std::sync::LazyLock;
+use std::sync::{Arc, LazyLock};
 
 use rustc_hash::FxHashSet;
 use swarm_plan_core::hidden::Hidden;
+use swarm_plan_core::memo::Memo;
 use swarm_plan_core::source::Sources;
 
 use crate::secrecy::mask::pieces::Pieces;
-use crate::secrecy::mask::quotes::Quotes;
+use crate::secrecy::mask::quotes::{Forms, Quotes};
 
 /// The text of the program itself. Stars in place of one of its words would give a secret away.
 type Vocabulary = &'static LazyLock<String>;
@@ -39,11 +40,21 @@ impl Mask {
         versions: impl Iterator<Item = (&'a Sources, &'a Hidden)>,
         vocabulary: Vocabulary,
     ) -> Self {
-        let mut mask = Self { is_on: true, ..Self::default() };
+        // Stacks that load one env file have the same secrets. Only what is public differs.
+        static FORMS: Memo<Arc<Forms>> = Memo::new();
+        static PIECES: Memo<Pieces> = Memo::new();
+
+        let versions: Vec<_> = versions.collect();
+        let all = distinct(versions.iter().flat_map(|(sources, hidden)| secrets(sources, hidden)));
+        let pieces = PIECES.of_list(&all, || Pieces::of_random_words(&all));
+
+        let mut mask = Self { is_on: true, pieces: pieces.into(), ..Self::default() };
         let pieces = mask.pieces.get_mut();
         for (sources, hidden) in versions {
-            mask.quotes.extend(Quotes::of(sources, hidden, vocabulary));
-            secrets(sources, hidden).for_each(|it| pieces.add_random_words(it));
+            let own = distinct(secrets(sources, hidden));
+            let forms = FORMS.of_list(&own, || Arc::new(Forms::of(&own)));
+            mask.quotes.extend(Quotes::of(forms, sources, hidden, vocabulary));
+
             for (id, source) in sources.all() {
                 if stream::is_outside(&source.text) {
                     mask.outside.extend(stream::assigned_values(&source.text).map(str::to_owned));
@@ -79,4 +90,10 @@ impl Mask {
 fn secrets<'a>(sources: &'a Sources, hidden: &'a Hidden) -> impl Iterator<Item = &'a str> {
     let written = hidden.spans.iter().filter_map(|it| sources.get(it.source).text.get(it.range()));
     hidden.values.iter().map(String::as_str).chain(written)
+}
+
+/// Returns each text once, in the order of its first occurrence.
+fn distinct<'a>(texts: impl Iterator<Item = &'a str>) -> Vec<&'a str> {
+    let mut seen = FxHashSet::default();
+    texts.filter(|it| seen.insert(*it)).collect()
 }

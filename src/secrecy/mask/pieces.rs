@@ -12,6 +12,7 @@ use std::ops::Range;
 use aho_corasick::AhoCorasick;
 use rustc_hash::{FxBuildHasher, FxHashSet};
 use swarm_plan_core::hidden::{is_odd, is_unmistakable};
+use swarm_plan_core::memo::{Matching, searcher};
 
 use crate::secrecy::mask::Vocabulary;
 use crate::secrecy::mask::words::{self, Words};
@@ -58,7 +59,7 @@ const MARKUP: &str = "true false null notice title endLine endColumn details sum
     const function return document";
 
 /// Confidential text, and the public text that is exempt.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Pieces {
     /// Hashes of confidential lowercase words and of their fragments.
     words: FxHashSet<u64>,
@@ -77,6 +78,15 @@ impl Pieces {
             public: Public { vocabulary: Some(vocabulary), ..Public::default() },
             ..Self::default()
         }
+    }
+
+    /// Creates a filter for the words of some secrets that cannot be anything else.
+    pub(super) fn of_random_words(secrets: &[&str]) -> Self {
+        let mut pieces = Self::default();
+        for secret in secrets {
+            pieces.add_random_words(secret);
+        }
+        pieces
     }
 
     /// Hides a secret and its parts.
@@ -111,7 +121,7 @@ impl Pieces {
     }
 
     /// Hides the words of a secret that cannot be a name or a word of a sentence.
-    pub(super) fn add_random_words(&mut self, secret: &str) {
+    fn add_random_words(&mut self, secret: &str) {
         let all = words::ranges(secret).map(|it| &secret[it]);
         let mut random =
             all.filter(|it| it.len() >= MIN_VALUE && is_odd(it) || is_unmistakable(it)).peekable();
@@ -135,7 +145,7 @@ impl Pieces {
         let words = Words::new(text);
         let mut hidden: Vec<bool> = words.iter().map(|it| self.hides(it)).collect();
         if self.finder.is_none() && !self.values.is_empty() {
-            self.finder = AhoCorasick::new(self.values.keys()).ok();
+            self.finder = searcher(self.values.keys(), Matching::All);
         }
         for found in self.finder.iter().flat_map(|it| it.find_overlapping_iter(&words.joined)) {
             let value = &words.joined[found.range()];
@@ -161,7 +171,7 @@ pub(super) fn is_unique(value: &str) -> bool {
 
 /// The stack files and the program's own vocabulary. It is indexed only when output matches something
 /// confidential, which is rare.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 struct Public {
     vocabulary: Option<Vocabulary>,
     pending: Vec<String>,

@@ -2,18 +2,19 @@
 
 use std::collections::BTreeSet;
 use std::ops::Range;
-use std::sync::OnceLock;
+use std::sync::{Arc, OnceLock};
 
-use aho_corasick::{AhoCorasick, MatchKind};
+use aho_corasick::AhoCorasick;
 use rustc_hash::FxHashSet;
 use swarm_plan_core::hidden::{Hidden, is_odd};
+use swarm_plan_core::memo::{Matching, searcher};
 use swarm_plan_core::secret;
 use swarm_plan_core::source::{SourceId, Sources, Span};
 use swarm_plan_core::value::interpolation;
 use swarm_plan_core::value::quote::quote;
 use swarm_plan_core::yaml::{self, Value};
 
-use crate::secrecy::mask::{Vocabulary, secrets};
+use crate::secrecy::mask::Vocabulary;
 
 /// The minimum length of a masked secret. Shorter strings occur in ordinary sentences.
 const SHORTEST: usize = 4;
@@ -28,40 +29,56 @@ const MOST: usize = 10_000;
 /// The length of the prefix that is searched for if the short prefix also occurs in public text.
 const LONGEST: usize = 64;
 
+/// The forms in which a message can quote some secrets. They do not depend on a stack.
+pub(super) struct Forms {
+    texts: BTreeSet<String>,
+    /// The short and the long prefix of each, sorted.
+    beginnings: Vec<String>,
+}
+
+impl Forms {
+    pub(super) fn of(secrets: &[&str]) -> Self {
+        let mut texts = BTreeSet::new();
+        for secret in secrets {
+            variants(secret, &mut texts);
+        }
+
+        let beginnings: BTreeSet<&str> = texts.iter().flat_map(|it| beginnings(it)).collect();
+        let beginnings = beginnings.into_iter().map(str::to_owned).collect();
+        Self { texts, beginnings }
+    }
+}
+
 /// The secrets of a stack, and a searcher for their prefixes.
 pub(super) struct Quotes {
     vocabulary: Vocabulary,
-    texts: FxHashSet<String>,
+    forms: Arc<Forms>,
     finder: AhoCorasick,
 }
 
 impl Quotes {
     /// Returns `None` if the stack has no secrets.
-    pub(super) fn of(sources: &Sources, hidden: &Hidden, vocabulary: Vocabulary) -> Option<Self> {
-        let mut texts = BTreeSet::new();
-        secrets(sources, hidden).for_each(|it| variants(it, &mut texts));
-        if texts.is_empty() {
-            return None;
-        }
-        let beginnings = |most: usize| texts.iter().map(move |it| beginning(it, most));
-        let wanted: BTreeSet<&str> = if texts.len() > MOST {
-            beginnings(BEGINNING).collect()
-        } else {
-            let all: BTreeSet<&str> = beginnings(BEGINNING).chain(beginnings(LONGEST)).collect();
-            let all: Vec<&str> = all.into_iter().collect();
-            // A string that is visible elsewhere in the files is not secret. It could be a
-            // service's name.
-            let public = public(sources, hidden, &all)?;
-            let shown = |it: &str| public.contains(it);
-            let wanted = texts.iter().filter_map(|it| {
-                let ways = [beginning(it, BEGINNING), beginning(it, LONGEST)];
-                ways.into_iter().find(|it| !shown(it))
-            });
-            wanted.collect()
+    pub(super) fn of(
+        forms: Arc<Forms>,
+        sources: &Sources,
+        hidden: &Hidden,
+        vocabulary: Vocabulary,
+    ) -> Option<Self> {
+        // A string that is visible elsewhere in the files is not secret. It could be a service's name.
+        let public = match forms.texts.len() {
+            0 => return None,
+            1..=MOST => public(sources, hidden, &forms.beginnings)?,
+            _ => FxHashSet::default(),
         };
-        let finder =
-            AhoCorasick::builder().match_kind(MatchKind::LeftmostLongest).build(wanted).ok()?;
-        Some(Self { vocabulary, texts: texts.into_iter().collect(), finder })
+
+        let prefixes = forms
+            .texts
+            .iter()
+            .filter_map(|text| beginnings(text).into_iter().find(|it| !public.contains(it)));
+        let mut prefixes: Vec<&str> = prefixes.collect();
+        prefixes.dedup();
+        let finder = searcher(&prefixes, Matching::Longest)?;
+        Some(Self { vocabulary, forms, finder })
     }
 
     /// Masks the secrets in `text`.
@@ -89,8 +106,9 @@ impl Quotes {
     /// that is the end of the word.
     fn end(&self, text: &str, found: &Range<usize>) -> usize {
         let most = text.len().min(found.start + LONGEST);
-        let is_known =
-            |end: &usize| text.get(found.start..*end).is_some_and(|it| self.texts.contains(it));
+        let is_known = |end: &usize| {
+            text.get(found.start..*end).is_some_and(|it| self.forms.texts.contains(it))
+        };
         let known = (found.end..=most).rev().find(is_known);
         known.unwrap_or_else(|| {
             let is_end = |c: char| c.is_whitespace() || matches!(c, '`' | '"' | '\'');
@@ -197,6 +215,10 @@ fn is_plain(byte: u8) -> bool {
     byte.is_ascii_lowercase()
 }
 
+fn beginnings(text: &str) -> [&str; 2] {
+    [beginning(text, BEGINNING), beginning(text, LONGEST)]
+}
+
 fn beginning(text: &str, most: usize) -> &str {
     let end = (most..text.len()).find(|&at| text.is_char_boundary(at)).unwrap_or(text.len());
     &text[..end]
@@ -204,8 +226,12 @@ fn beginning(text: &str, most: usize) -> &str {
 
 /// Returns the `texts` that also occur outside the hidden spans, ignoring case. For example,
 /// `password` is not secret in a file that contains `DB_PASSWORD`.
-fn public<'a>(sources: &Sources, hidden: &Hidden, texts: &[&'a str]) -> Option<FxHashSet<&'a str>> {
-    let finder = AhoCorasick::builder().ascii_case_insensitive(true).build(texts).ok()?;
+fn public<'a>(
+    sources: &Sources,
+    hidden: &Hidden,
+    texts: &'a [String],
+) -> Option<FxHashSet<&'a str>> {
+    let finder = searcher(texts, Matching::AllInAnyCase)?;
     let mut found = FxHashSet::default();
     for (id, source) in sources.all() {
         for occurrence in finder.find_overlapping_iter(&source.text) {
@@ -217,7 +243,7 @@ fn public<'a>(sources: &Sources, hidden: &Hidden, texts: &[&'a str]) -> Option<F
                 it.source == id && it.start() <= span.start() && span.end() <= it.end()
             });
             if !is_hidden {
-                found.insert(texts[occurrence.pattern().as_usize()]);
+                found.insert(texts[occurrence.pattern().as_usize()].as_str());
             }
         }
     }

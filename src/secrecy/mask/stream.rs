@@ -29,6 +29,8 @@ struct State {
     pieces: Pieces,
     /// The values of each variable that were already examined.
     variables: FxHashMap<String, FxHashSet<String>>,
+    /// The secrets that [`add_located`] has added.
+    located: FxHashSet<String>,
     /// The unmistakable secrets among the variables of the process.
     of_process: Vec<String>,
     /// The workflow commands that the program itself prints.
@@ -109,7 +111,10 @@ pub(crate) fn add_stack(name: &str, environment: &Environment, sources: &Sources
 pub(crate) fn add_located(sources: &Sources, hidden: &Hidden) {
     with_state(|state| {
         for secret in super::secrets(sources, hidden) {
-            state.pieces.add_value(secret, is_unmistakable(secret));
+            if !state.located.contains(secret) {
+                state.located.insert(secret.to_owned());
+                state.pieces.add_value(secret, is_unmistakable(secret));
+            }
         }
     });
 }

@@ -31,6 +31,10 @@ pub fn in_loaded_file(
         return Vec::new();
     }
     let used = used_variables(stack);
+    if used.is_empty() {
+        return Vec::new();
+    }
+
     let Ok(Ok(text)) = disk.read(path).map(decode) else { return Vec::new() };
     let mut found = in_file(SourceId::default(), &text, Section::EnvFile);
     found.retain(|exposure| {

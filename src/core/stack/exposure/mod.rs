@@ -11,6 +11,7 @@ use std::path::Path;
 
 use indexmap::IndexSet;
 
+use crate::memo::Memo;
 use crate::secret::{self, Context, Leak, LeakKind, Text, find_in_words};
 use crate::source::{Files, Place, SourceId, Sources, Span, Written};
 use crate::stack::Stack;
@@ -160,7 +161,15 @@ pub fn in_document(document: &Document, source: &str) -> Vec<Exposure> {
 
 /// Returns the exposed secrets of an env file or a config file.
 pub fn in_file(source: SourceId, text: &str, section: Section) -> Vec<Exposure> {
-    let leaks = secret::find(&Text { name: None, value: text, context: section.context() });
+    // Many stacks can load one env file, and both sides of a change have the same configs.
+    static FOUND: [Memo<Vec<Leak>>; 2] = [const { Memo::new() }; 2];
+    let search = || secret::find(&Text { name: None, value: text, context: section.context() });
+    let leaks = match section {
+        Section::EnvFile => FOUND[0].of(text.as_bytes(), search),
+        Section::Config => FOUND[1].of(text.as_bytes(), search),
+        _ => search(),
+    };
+
     let exposure = |leak: Leak| Exposure {
         section,
         service: None,
