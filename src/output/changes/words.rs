@@ -130,7 +130,7 @@ fn field_note(note: FieldNote) -> String {
             return format!("{count} tasks are on nodes that do not match the new constraints.");
         }
         FieldNote::MovesUnknown => {
-            "Tasks on nodes that do not match the new constraints are replaced. `-n FILE` shows \
+            "Tasks on nodes that do not match the new constraints are replaced. `--live` shows \
              how many."
         }
         FieldNote::NetworkKept => "Docker does not update existing networks.",

@@ -71,12 +71,32 @@ fn leaves_all_nodes(pair: &Pair) -> bool {
     old.iter().any(|old| new.iter().any(|new| old.contradicts(new)))
 }
 
+/// Whether the tasks are only simulated, and new constraints exclude some of the nodes that they can be on, but not all.
+fn depends_on_guessed_nodes(pair: &Pair, constraints: &[String]) -> bool {
+    let Some(cluster) = pair.cluster else { return false };
+    let is_simulated =
+        pair.old.tasks.is_none() && cluster.running.as_ref().is_some_and(|it| !it.is_whole);
+    // A global service has a task on each of its nodes.
+    if !is_simulated || wanted(&pair.old.spec).is_none() {
+        return false;
+    }
+
+    let old = shortfall::constraints(&pair.old.spec);
+    let mut possible = cluster.nodes.iter().filter(|node| shortfall::takes_global_task(node, old));
+    possible.clone().any(|node| shortfall::matches(node, constraints))
+        && possible.any(|node| !shortfall::matches(node, constraints))
+}
+
 /// Returns the number of tasks on nodes that fail `constraints`, or `None` if that depends on unknown
 /// nodes.
 pub(super) fn moved(pair: &Pair, constraints: &[String]) -> Option<u64> {
     let Some(tasks) = current_tasks(pair).filter(|_| pair.cluster.is_some()) else {
         return count(pair).filter(|_| leaves_all_nodes(pair));
     };
+    if depends_on_guessed_nodes(pair, constraints) {
+        return None;
+    }
+
     let moved = tasks.iter().filter(|it| !is_allowed(it.node, constraints));
     Some(moved.map(|it| it.count).fold(0, u64::saturating_add))
 }
@@ -109,6 +129,10 @@ pub(super) fn replaced(pair: &Pair) -> Option<u64> {
         };
     };
     let constraints = pair.constraints();
+    if own == Effect::KeepWhereAllowed && depends_on_guessed_nodes(pair, &constraints) {
+        return None;
+    }
+
     let is_global = matches!(pair.new.mode, Mode::Global(_));
     let mut others: Vec<(&TaskSpec, Effect)> = Vec::new();
     let mut replaced: u64 = 0;
