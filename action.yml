@@ -28,7 +28,7 @@ inputs:
     description: "Whether to write the findings, and what a deploy changes, into one comment on the pull request: needs `permissions: {pull-requests: write}`"
     default: "false"
   token:
-    description: The token that writes the comment; it is not passed to swarm-plan
+    description: The token that writes the comment, and fetches the base if the checkout has no credentials; it is not passed to swarm-plan
     default: ${{ github.token }}
   install:
     description: "How to get swarm-plan if this version is not on the PATH: `source` compiles it from the action's repository, `pypi` installs the published wheel"
@@ -46,7 +46,7 @@ runs:
       run: |
         python=$(command -v python3 || command -v python) || { echo "::error::the swarm-plan action needs Python 3"; exit 2; }
         version=$(sed -n 's/^version = "\(.*\)"\r\{0,1\}$/\1/p' Cargo.toml)
-        is_current() { [ "$("$1" --version 2> /dev/null)" = "swarm-plan $version" ] && "$1" ci-base --help > /dev/null 2>&1; }
+        is_current() { [ "$("$1" --version 2> /dev/null)" = "swarm-plan $version" ] && "$1" ci-base --gate=. --help > /dev/null 2>&1; }
         if is_current "$TARGET/bin/swarm-plan"; then
           exit 0
         elif is_current swarm-plan; then
@@ -61,6 +61,16 @@ runs:
           echo "::error::the input 'install' must be 'source' or 'pypi'"
           exit 2
         fi
+    - name: Fetch the base
+      # A step of its own, so that no process above swarm-plan has the token.
+      shell: bash
+      working-directory: ${{ inputs.working-directory }}
+      env:
+        SWARM_PLAN_SOURCE: ${{ github.action_path }}
+        TOKEN: ${{ inputs.token }}
+      run: |
+        python=$(command -v python3 || command -v python)
+        "$python" "$SWARM_PLAN_SOURCE/.github/checkout.py" fetch
     - name: Check stack files
       shell: bash
       working-directory: ${{ inputs.working-directory }}
@@ -76,11 +86,11 @@ runs:
         SWARM_PLAN_VARIABLES: ${{ inputs.variables }}
       run: |
         python=$(command -v python3 || command -v python)
-        check() { "$python" "$SWARM_PLAN_SOURCE/.github/isolated.py" "$SWARM_PLAN_PROGRAM" check "$@"; }
+        check() { "$python" -B "$SWARM_PLAN_SOURCE/.github/isolated.py" "$SWARM_PLAN_PROGRAM" check "$@"; }
         rm -rf "$SWARM_PLAN_REPORTS"
-        base=$("$SWARM_PLAN_PROGRAM" ci-base github)
+        base=$("$python" "$SWARM_PLAN_SOURCE/.github/checkout.py" run "$SWARM_PLAN_PROGRAM" ci-base github --gate="$SWARM_PLAN_REPORTS")
         [ -n "$base" ] || echo "::warning::swarm-plan has no commit to compare with, so it reports all findings and no changes"
-        mkdir "$SWARM_PLAN_REPORTS"
+        mkdir -p "$SWARM_PLAN_REPORTS"
         code=0
         check --gate="$SWARM_PLAN_REPORTS" --gate-base="$base" --gate-only-new="$SWARM_PLAN_ONLY_NEW" || code=$?
         if [ -f "$SWARM_PLAN_REPORTS/comment.md" ]; then

@@ -11,6 +11,8 @@ import shlex
 import subprocess
 import sys
 
+import checkout
+
 # The variables that the program needs to find Git, Docker, a registry and the checkout.
 TOOLS = """
 PATH HOME LANG LC_ALL TMPDIR NO_COLOR SOURCE_DATE_EPOCH GITHUB_WORKSPACE XDG_CACHE_HOME XDG_CONFIG_HOME
@@ -29,7 +31,8 @@ def environment():
             values[name.strip()] = value
         else:
             names += re.findall(r"[^\s,]+", name)
-    return {name: os.environ[name] for name in names if name in os.environ} | values
+    listed = {name: os.environ[name] for name in names if name in os.environ}
+    return {**checkout.as_variables(checkout.trust()), **listed, **values}
 
 
 def written_arguments():

@@ -55,8 +55,8 @@ swarm-plan:
   script:
     - images="--images=${SWARM_PLAN_CHECK_IMAGES:-false}"
     - case " $SWARM_PLAN_ARGS" in *" --images"*) ;; *) SWARM_PLAN_ARGS="$SWARM_PLAN_ARGS $images" ;; esac
-    - base=$(swarm-plan ci-base gitlab)
     - reports=$(mktemp -d)
+    - base=$(swarm-plan ci-base gitlab --gate="$reports")
     - >-
       isolated check $SWARM_PLAN_ARGS --gate="$reports" --gate-base="$base" --gate-only-new="${SWARM_PLAN_ONLY_NEW:-}"
       --gate-diff="$(printf '%s ' ${SWARM_PLAN_DIFF_ARGS:-})" || code=$?

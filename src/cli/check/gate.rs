@@ -9,10 +9,12 @@ use crate::analysis::not_checked::NotChecked;
 use crate::cli::args::Global;
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::checked_stack::CheckedStack;
+use crate::cli::ci_base::WHY_NO_BASE;
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::write;
+use crate::deploy::read_text;
 use crate::output::{CheckExtras, CheckFormat, CheckView, GateReport};
 use crate::rules::framework::diagnostic::Severity;
 use crate::secrecy::mask::stream;
@@ -37,6 +39,7 @@ impl<'a> Gate<'a> {
     ) -> Option<Self> {
         let directory = args.job.gate.as_deref()?;
         let mut report = GateReport::new(fail_on);
+        report.why_no_base = read_text(&directory.join(WHY_NO_BASE)).ok();
         if !args.job.gate_base.is_empty()
             && let Err(error) = compare(args, global, &mut report)
         {

@@ -4,6 +4,8 @@
 
 mod event;
 
+use std::cell::RefCell;
+use std::fs;
 use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
@@ -12,14 +14,21 @@ use crate::cli::ci_base::event::Event;
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::terminal::{self, Terminal};
+use crate::cli::write;
 use crate::deploy;
-use crate::repository::disk::{Disk, ask_git, history};
+use crate::repository::disk::{Disk, ask_git, history, run_git};
 use crate::repository::project::root_of;
+
+/// The file among the reports of a job that says why there is no base.
+pub(super) const WHY_NO_BASE: &str = "why-no-base.txt";
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {
     /// The system that runs the job
     system: System,
+    /// The directory of `check --gate`, which gets the reason if there is no base
+    #[arg(long, value_name = "DIRECTORY")]
+    gate: Option<PathBuf>,
 }
 
 #[derive(Clone, Copy, Debug, ValueEnum)]
@@ -34,7 +43,7 @@ pub(super) fn run(args: &Arguments, terminal: &mut Terminal) -> Result<Outcome, 
         System::Github => Event::of_github(),
         System::Gitlab => Event::of_gitlab(),
     };
-    let checkout = Checkout::at(root_of(&deploy::directory_of(None)?, &Disk));
+    let checkout = JobClone::at(root_of(&deploy::directory_of(None)?, &Disk));
     let has = |commit: &String| *commit == checkout.head || checkout.parents.contains(commit);
     if event.checks_out_target && !event.head.as_ref().is_some_and(has) {
         return Err(Error::usage(
@@ -47,23 +56,33 @@ pub(super) fn run(args: &Arguments, terminal: &mut Terminal) -> Result<Outcome, 
             terminal::complain(&format!("comparing with {commit:.8}, {what}"));
             writeln!(terminal.out(), "{commit}")?;
         }
-        (None, what) => terminal::complain(&format!("cannot find {what}")),
+        (None, what) => {
+            let reason = checkout.failure.take().map(|it| format!(": {it}")).unwrap_or_default();
+            let message = format!("cannot find {what}{reason}");
+            terminal::complain(&message);
+            if let Some(directory) = &args.gate {
+                fs::create_dir_all(directory)?;
+                write::private(&directory.join(WHY_NO_BASE), &message)?;
+            }
+        }
     }
     Ok(Outcome::Clean)
 }
 
 /// A clone, which may be shallow.
-struct Checkout {
+struct JobClone {
     root: PathBuf,
     head: String,
     /// The parents of `head`, also those that the clone lacks.
     parents: Vec<String>,
+    /// Git's reason for the last fetch that has failed.
+    failure: RefCell<Option<String>>,
 }
 
-impl Checkout {
+impl JobClone {
     fn at(root: PathBuf) -> Self {
         let head = history::commit_of(&root, "HEAD").unwrap_or_default();
-        Self { parents: history::parents_of_head(&root), head, root }
+        Self { parents: history::parents_of_head(&root), head, root, failure: RefCell::default() }
     }
 
     /// Returns the commit that the change of an event starts from, and describes it.
@@ -78,11 +97,10 @@ impl Checkout {
             };
             return (self.shared_with(target), "the base of the merge");
         }
+
+        // After a forced push, that commit is no ancestor, but it is still what runs.
         let before_push = || {
-            (
-                event.before.as_ref().and_then(|it| self.shared_with(it)),
-                "the commit before the push",
-            )
+            (event.before.as_ref().and_then(|it| self.with_past(it)), "the commit before the push")
         };
         let is_default = event.branch.is_some() && event.branch == event.default_branch;
         if is_default && event.is_push
@@ -119,10 +137,13 @@ impl Checkout {
     /// Returns the last commit that the checkout shares with another one, and fetches what is missing for that.
     fn shared_with(&self, commit: &String) -> Option<String> {
         let known = history::commit_of(&self.root, commit);
-        if self.parents.contains(commit) || known.as_ref() == Some(&self.head) {
-            return known
-                .or_else(|| self.fetch(&["--depth=1", "origin", commit]).then(|| commit.clone()));
+        if known.as_ref() == Some(&self.head) {
+            return known;
         }
+        if self.parents.contains(commit) {
+            return self.with_past(commit);
+        }
+
         if history::is_shallow(&self.root) {
             self.fetch(&["--unshallow", "origin", commit, &self.head]);
         } else if known.is_none() {
@@ -131,8 +152,25 @@ impl Checkout {
         history::shared_commits(&self.root, &[commit, &self.head])?.into_iter().next()
     }
 
+    /// Returns the hash of a commit. Fetches it if necessary, with the commits that show whether it was refused.
+    fn with_past(&self, commit: &str) -> Option<String> {
+        let lacks = |name: &str| history::commit_of(&self.root, name).is_none();
+        if history::is_shallow(&self.root) && lacks(&format!("{commit}~{}", history::MAX_LOOK_BACK))
+        {
+            self.fetch(&[&format!("--depth={}", history::MAX_LOOK_BACK + 1), "origin", commit]);
+        } else if lacks(commit) {
+            self.fetch(&["origin", commit]);
+        }
+        history::commit_of(&self.root, commit)
+    }
+
     /// Runs `git fetch`, and returns whether it succeeds.
     fn fetch(&self, args: &[&str]) -> bool {
-        ask_git(&self.root, &[&["fetch", "--quiet", "--no-tags"], args].concat()).is_some()
+        let Err(reason) = run_git(&self.root, &[&["fetch", "--quiet", "--no-tags"], args].concat())
+        else {
+            return true;
+        };
+        self.failure.replace(Some(reason));
+        false
     }
 }

@@ -20,6 +20,7 @@ use crate::cli::outcome::Outcome;
 use crate::cli::project::Projects;
 use crate::cli::terminal::Terminal;
 use crate::output::{GateReport, PlanFormat, Reviewed, View};
+use crate::rules::framework::diagnostic::Severity;
 
 pub(super) fn run(
     mut args: Arguments,
@@ -68,7 +69,19 @@ pub(super) fn for_gate(
     report: &mut GateReport,
 ) -> Result<(), Error> {
     args.format = args::PlanFormat::Markdown;
-    let sides = sides(&args, &mut Projects::new(global)?, global)?;
+    let mut sides = sides(&args, &mut Projects::new(global)?, global)?;
+
+    // A job turns the lookups off by default, so its reader has not chosen to do without them.
+    for deploy in sides.pairs.iter_mut().flat_map(|it| &mut it.new) {
+        deploy.images.take_if(|is_on| !*is_on);
+    }
+    if args.new {
+        let findings = sides.pairs.iter().flat_map(|it| &it.effect).flat_map(|it| &it.findings);
+        report.old_errors = findings
+            .filter(|it| !it.is_new && it.is_listed() && it.severity == Severity::Error)
+            .count();
+    }
+
     report.has_edit = sides.rest.gaps.iter().next().is_some()
         || sides.pairs.iter().any(|it| it.effect.as_ref().is_none_or(|it| it.is_touched));
     let changes =

@@ -10,6 +10,35 @@ use crate::repository::disk::git::{answer, command, folder};
 use crate::repository::disk::read_regular;
 use crate::rules;
 
+/// The most commits before a base that are searched for a change that was refused.
+pub(crate) const MAX_LOOK_BACK: usize = 20;
+
+/// A commit, and what it changes.
+pub(crate) struct Step {
+    /// The full hashes of the commit and of its first parent.
+    pub commit: String,
+    pub parent: String,
+    /// The changed paths, from the root.
+    pub paths: Vec<String>,
+}
+
+/// Returns the last [`MAX_LOOK_BACK`] commits of a branch up to `tip`, newest first, as far as the clone has their parents.
+pub(crate) fn steps_to(root: &Path, tip: &str) -> Vec<Step> {
+    const LOG: &str = "log --first-parent -m --no-renames --no-show-signature --name-only -z --format=%x01%H%x20%P";
+
+    let most = format!("--max-count={MAX_LOOK_BACK}");
+    let args: Vec<_> = LOG.split(' ').chain([&most, tip, "--"]).collect();
+    let log = answer(root, &args).unwrap_or_default();
+
+    let steps = log.split('\x01').filter_map(|entry| {
+        let (hashes, paths) = entry.split_once('\0')?;
+        let mut hashes = hashes.split_whitespace().map(str::to_owned);
+        let paths = paths.trim_start_matches('\n').split_terminator('\0').map(str::to_owned);
+        Some(Step { commit: hashes.next()?, parent: hashes.next()?, paths: paths.collect() })
+    });
+    steps.collect()
+}
+
 /// Returns the hash of the commit that a revision names, if there is one.
 pub(crate) fn commit_of(root: &Path, name: &str) -> Option<String> {
     answer(

@@ -151,6 +151,10 @@ impl Judged {
 /// If a revision is unknown, or shares no commit with the change.
 pub(super) fn bases(args: &Arguments, root: &Path) -> Result<Vec<String>, Error> {
     if let Some(Some(name)) = &args.new {
+        // The job has chosen its base. After a forced push, that is no ancestor.
+        if *name == args.job.gate_base {
+            return Ok(vec![name.clone()]);
+        }
         return history::merge_bases(root, name).map_err(Error::usage);
     }
     let Some(push) = &args.judged.push else {

@@ -4,6 +4,7 @@ use std::io;
 use std::path::PathBuf;
 
 use rustc_hash::{FxHashMap, FxHashSet};
+use swarm_plan_core::plural::count;
 use swarm_plan_core::source::{Sources, Span};
 use termcolor::WriteColor;
 
@@ -44,6 +45,10 @@ pub(crate) struct GateReport {
     pub fails: bool,
     /// Whether something could not be read.
     pub is_incomplete: bool,
+    /// The number of errors that the base has too, if the job does not list them.
+    pub old_errors: usize,
+    /// The message of `ci-base`, if it has found no base.
+    pub why_no_base: Option<String>,
     fail_on: Severity,
     /// The findings that the changes show.
     shown: FxHashSet<Key>,
@@ -51,8 +56,16 @@ pub(crate) struct GateReport {
 
 impl GateReport {
     pub(crate) fn new(fail_on: Severity) -> Self {
-        let (stacks, shown) = Default::default();
-        Self { stacks, has_edit: false, fails: false, is_incomplete: false, fail_on, shown }
+        Self {
+            stacks: Vec::new(),
+            has_edit: false,
+            fails: false,
+            is_incomplete: false,
+            old_errors: 0,
+            why_no_base: None,
+            fail_on,
+            shown: FxHashSet::default(),
+        }
     }
 
     /// Gives each finding one level in both reports, adds those to `checked` that only the changes have, and decides.
@@ -150,10 +163,16 @@ impl GateReport {
             line.sign = Sign::Risk;
             "could not compare with a base, so the changes are not checked"
                 .clone_into(&mut line.text);
+            body.halts.extend(self.why_no_base.iter().map(|it| format!("The job {it}.")));
         }
         if line.sign != Sign::Fails && !failing.is_empty() {
             line.text =
                 format!("{}; the job fails for {}", line.text, counted(failing.iter().copied()));
+        }
+        if self.old_errors > 0 {
+            let verb = if self.old_errors == 1 { "was" } else { "were" };
+            let errors = count(self.old_errors, "error");
+            line.text = format!("{}; {errors} {verb} there before (`swarm-plan check`)", line.text);
         }
         if self.is_incomplete {
             line.text += "; the log of the job says what cannot be read";
