@@ -17,7 +17,7 @@ use crate::analysis::filters::{
 use crate::analysis::outcome::{Judgment, Report};
 use crate::analysis::policy;
 use crate::analysis::settings::Levels;
-use crate::analysis::suppressions::{classify_unused, directives, take_refused};
+use crate::analysis::suppressions::{self, Suppressed, classify_unused, directives, take_refused};
 use crate::analysis::unparsed::UnparsedLines;
 use crate::analysis::{Prepared, Request, causes, cluster_rules};
 use crate::rules;
@@ -30,7 +30,6 @@ use crate::rules::framework::identity::Identity;
 use crate::rules::framework::paths::Paths;
 use crate::rules::framework::rule::{Group, Rule, Stops, Subjects};
 use crate::rules::framework::subject::{Subject, step};
-use crate::rules::framework::suppression;
 use swarm_plan_core::stack::environment::Environment;
 
 /// Above this product of nodes and services, an editor does not place tasks while someone types.
@@ -245,16 +244,14 @@ impl<'a> Trial<'a, '_> {
                 is_cause,
             );
             causes::join_removals(&mut findings);
-            for finding in findings.iter_mut().filter(|it| it.can_be_planned()) {
-                let note = suppression::acceptance(finding.rule);
-                finding.note(note);
-            }
         }
+        suppressions::offer_comments(&mut findings, &prepared.context.request);
 
         let mut directives = directives(sources, stack);
         let line_of = |span: Span| sources.get(span.source).line_of(span.start());
         let mut refused = take_refused(&mut findings);
-        let mut silenced = suppression::silence(&mut directives, line_of, &mut findings);
+        let Suppressed { all: mut silenced, unnamed_harms } =
+            suppressions::apply(&mut directives, line_of, &mut findings);
         classify_unused(&mut directives, prepared, &refused, line_of, |directive| {
             unparsed.is_covered_by(directive, sources) || uncertainty.may_need(directive)
         });
@@ -274,7 +271,7 @@ impl<'a> Trial<'a, '_> {
         let unlisted = findings.iter().filter(|it| it.unlisted.is_some());
         let unlisted = unlisted.map(Finding::as_unlisted).collect();
         let findings = collected::listed(findings, rules::ONE_CAUSE);
-        Report { findings, unlisted, silenced, change }
+        Report { findings, unlisted, silenced, unnamed_harms, change }
     }
 }
 

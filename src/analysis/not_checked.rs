@@ -61,6 +61,8 @@ pub(crate) enum Kind {
     LostInputs,
     /// The changes in a release of Docker that is newer than the tables. The names are its versions.
     NewerEngine,
+    /// Whether values from outside Git were the same in the last deploy. The names are variables or placeholders.
+    EarlierValues,
 }
 
 impl Kind {
@@ -71,7 +73,7 @@ impl Kind {
             Self::ExternalSecrets => "use --live, or `secrets` in nodes.yml",
             Self::ExternalConfigs => "use --live, or `configs` in nodes.yml",
             Self::Placement => "use --live, or `swarm-plan nodes export`",
-            Self::RunningState => "use --live",
+            Self::RunningState | Self::EarlierValues => "use --live",
             Self::HiddenObjects => "use the key of an administrator",
             Self::ImageLookups => "remove the cause, or use --images=false",
             Self::PruneSwitch => "add --prune or --prune=false",

@@ -9,7 +9,7 @@ use swarm_plan_core::plan::{Cause, Plan, Problem};
 use crate::rules;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::change::ChangeFacts;
-use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::{Finding, Origin};
 use crate::rules::framework::found::Unlisted;
 use crate::rules::framework::rule::{Group, Stops};
@@ -34,6 +34,8 @@ pub(crate) struct Report {
     pub unlisted: Vec<Unlisted>,
     /// The findings that suppression comments silence.
     pub silenced: Vec<Silenced>,
+    /// Those of them that are harms of the change, and that their comments do not name.
+    pub unnamed_harms: Vec<Diagnostic>,
     /// What the rules that compare two states were told, if they ran.
     pub change: Option<Arc<ChangeFacts>>,
 }

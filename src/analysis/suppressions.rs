@@ -1,16 +1,21 @@
 //! Finds the suppression comments of a stack, and determines why some of them have no effect.
 
 use std::collections::BTreeSet;
+use std::io::ErrorKind;
+use std::path::Path;
 
+use indexmap::IndexSet;
 use swarm_plan_core::source::{Source, SourceId, Sources, Span};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::yaml::Comment;
 
-use crate::analysis::Prepared;
+use crate::analysis::{Prepared, Request};
 use crate::rules;
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::acceptance;
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::finding::{Finding, Origin};
 use crate::rules::framework::rule::{Rule, Subjects};
-use crate::rules::framework::suppression::{self, Directive, Standing};
+use crate::rules::framework::suppression::{self, Directive, Silenced, Standing};
 
 /// Returns the suppression comments in all stack files and env files, with former rule IDs replaced
 /// by current ones.
@@ -43,6 +48,72 @@ fn env_file_comments(id: SourceId, source: &Source) -> Vec<Comment> {
     comments.collect()
 }
 
+/// Gives the losses of each finding their spelling in comments, and adds the note that has the comment.
+pub(super) fn offer_comments(findings: &mut [Finding], request: &Request) {
+    for finding in findings {
+        let losses: IndexSet<_> = finding.losses.iter().map(|it| portable(it, request)).collect();
+        finding.losses = losses.into_iter().collect();
+        if finding.can_be_planned() {
+            let note = acceptance::advice(&finding.name_in_comment());
+            finding.note(note);
+        }
+    }
+}
+
+/// Spells a loss in the same way in every checkout, and in every stack that has the file.
+fn portable(loss: &str, request: &Request) -> String {
+    let path = Path::new(loss);
+    if !path.is_absolute() {
+        return acceptance::word(
+            loss.strip_prefix(&format!("{}_", request.stack_name)).unwrap_or(loss),
+        );
+    }
+
+    let is_root = |directory: &Path| {
+        let error = request.disk.size(&directory.join(".git")).err();
+        error.is_none_or(|it| it.kind() == ErrorKind::IsADirectory)
+    };
+    let root =
+        request.working_dir.ancestors().find(|it| is_root(it)).unwrap_or(request.working_dir);
+    match path.strip_prefix(root) {
+        Ok(inside) => acceptance::word(&format!("./{}", inside.display()).replace('\\', "/")),
+        Err(_) => acceptance::word(loss),
+    }
+}
+
+/// The findings that comments have taken out of a report.
+pub(super) struct Suppressed {
+    pub all: Vec<Silenced>,
+    /// The harms of the change whose comments do not name them, and so may have been written for earlier ones.
+    pub unnamed_harms: Vec<Diagnostic>,
+}
+
+/// Removes the findings that the directives accept or silence.
+pub(super) fn apply(
+    directives: &mut [Directive],
+    line_of: impl Fn(Span) -> usize,
+    findings: &mut Vec<Finding>,
+) -> Suppressed {
+    let mut all = acceptance::accept(directives, &line_of, findings);
+
+    // A standing property, such as a caller that retries, has nothing to name.
+    let is_standing = |finding: &Finding| finding.can_be_planned() && finding.losses.is_empty();
+    let harms: BTreeSet<_> = findings
+        .iter()
+        .filter(|it| {
+            it.origin == Origin::Change && it.severity >= Severity::Warning && !is_standing(it)
+        })
+        .map(|it| (it.rule, it.span))
+        .collect();
+
+    let silenced = suppression::silence(directives, line_of, findings);
+    let unnamed =
+        silenced.iter().map(|it| &it.diagnostic).filter(|it| harms.contains(&(it.rule, it.span)));
+    let unnamed_harms = unnamed.cloned().collect();
+    all.extend(silenced);
+    Suppressed { all, unnamed_harms }
+}
+
 /// Removes and returns the findings that Docker refuses, because comments cannot silence them.
 pub(super) fn take_refused(findings: &mut Vec<Finding>) -> Vec<Finding> {
     findings.extract_if(.., |it| rules::is_refusal(it.rule, it.severity)).collect()
@@ -70,15 +141,15 @@ pub(super) fn classify_unused(
             if name.standing == Standing::Used || !readable {
                 continue;
             }
-            let id = name.id.as_str();
+            let (id, _) = name.rule_and_losses();
             let is_refused = lines.start < lines.end
                 && places
                     .range((source, id, lines.start)..(source, id, lines.end))
                     .next()
                     .is_some();
-            name.standing = match rules::find(&name.id) {
+            name.standing = match rules::find(id) {
                 _ if is_refused => Standing::Powerless,
-                None if rules::is_gone(&name.id) => Standing::Unjudged,
+                None if rules::is_gone(id) => Standing::Unjudged,
                 None if levels.active_policies().iter().any(|it| it.declaration.id == id)
                     && !uncertain =>
                 {

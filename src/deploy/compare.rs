@@ -12,10 +12,11 @@ use crate::analysis::contents::running;
 use crate::analysis::judge::judge_change;
 use crate::analysis::not_checked::{Kind, NotChecked};
 use crate::analysis::outcome::starts_tasks;
+use crate::analysis::swarm::StackInSwarm;
 use crate::analysis::{self, Contents, Context, Judgment, PlanRequest, Prepared, Scope};
 use crate::deploy::old_state::OldStack;
 use crate::deploy::old_state::OldState;
-use crate::deploy::{Inputs, lookups, repair, review};
+use crate::deploy::{Inputs, lookups, repair, revert, review};
 use crate::remote::engine::may_hide_objects;
 use crate::rules;
 use crate::rules::framework::change::ChangeFacts;
@@ -63,25 +64,65 @@ pub(crate) fn judge_after<T>(
 ) -> Result<T, Box<Refused>> {
     let (mut sources, stack) = inputs.to_prepare(parsed);
     let in_swarm = old.place(inputs);
+    let context =
+        Context { loaded: Some(&stack), ..context_after(inputs, old, in_swarm.as_ref(), scope) };
+    let prepared = Refused::unless(analysis::prepare(&mut sources, context), &sources)?;
+    let mut outcome =
+        judge_change(&prepared, &sources, scope, &|diff| observe(inputs, old, &prepared, diff));
+    let Some(reverts) = revert::find(inputs, old, &outcome) else {
+        complete(&mut outcome, inputs, old, &prepared, &sources, marks_from);
+        return Ok(work(&prepared, &outcome, &sources));
+    };
+
+    // A part of the base has never run, so the deploy follows another state.
+    let old = &reverts.state;
+    let mut sources = inputs.sources.clone();
+    let in_swarm = old.place(inputs);
+    let prepared =
+        analysis::prepare(&mut sources, context_after(inputs, old, in_swarm.as_ref(), scope));
+    let mut outcome =
+        judge_change(&prepared, &sources, scope, &|diff| observe(inputs, old, &prepared, diff));
+
+    let findings = &mut outcome.report.findings;
+    findings.retain(|finding| !reverts.warnings.iter().any(|it| it.is_at_place_of(finding)));
+    findings.extend(reverts.warnings);
+    complete(&mut outcome, inputs, old, &prepared, &sources, marks_from);
+    Ok(work(&prepared, &outcome, &sources))
+}
+
+/// Returns the context of a deploy after an old state, in which it has the place `in_swarm`.
+fn context_after<'a>(
+    inputs: &'a Inputs,
+    old: &'a OldState,
+    in_swarm: Option<&'a StackInSwarm>,
+    scope: Scope,
+) -> Context<'a> {
     let is_swarm_current =
         in_swarm.is_some() || old.stack.is_none() && inputs.context().running().is_some();
     // The analysis of the files alone has found their secrets.
     let depth =
         if scope.rules == Rules::AssumedChange { Depth::Surroundings } else { Depth::Secrets };
-    let context = Context {
+    Context {
         earlier: old.facts(),
-        in_swarm: in_swarm.as_ref().or(inputs.deploy.in_swarm.as_ref()),
+        in_swarm: in_swarm.or(inputs.deploy.in_swarm.as_ref()),
         is_swarm_current,
         depth,
-        loaded: Some(&stack),
         ..inputs.context_on(old.on(inputs))
-    };
-    let prepared = Refused::unless(analysis::prepare(&mut sources, context), &sources)?;
-    let mut outcome =
-        judge_change(&prepared, &sources, scope, &|diff| observe(inputs, old, &prepared, diff));
+    }
+}
+
+/// Adds the harms of a repair to an outcome, and marks its new findings from the level `marks_from` on.
+fn complete(
+    outcome: &mut Judgment,
+    inputs: &Inputs,
+    old: &OldState,
+    prepared: &Prepared,
+    sources: &Sources,
+    marks_from: Option<Severity>,
+) {
     repair::add_harms(inputs, old, &mut outcome.report.findings);
     if let Some(least) = marks_from {
-        review::mark_new(&mut outcome, old, &sources, inputs, least);
+        review::mark_new(outcome, old, sources, inputs, least);
         if let Some((diff, change)) = outcome.diff.as_ref().zip(outcome.report.change.as_ref()) {
             let findings = &mut outcome.report.findings;
             join_routes(findings, diff.name, &change.routes, |it| it.is_new);
@@ -91,7 +132,6 @@ pub(crate) fn judge_after<T>(
                 .for_each(|it| it.cut_off(diff, &prepared.stack));
         }
     }
-    Ok(work(&prepared, &outcome, &sources))
 }
 
 /// Judges the change between two versions that Docker both refuses, and passes its findings to `work`. The deploy

@@ -268,7 +268,8 @@ impl EarlierProject {
             .collect()
     }
 
-    fn deploy(&mut self, index: usize) -> Result<StackDeploy, Error> {
+    /// The deploy of the stack at an index. Fails if its settings cannot be read.
+    pub(super) fn deploy(&mut self, index: usize) -> Result<StackDeploy, Error> {
         let directory = self.project.folder(&self.project.stacks[index]);
         let configuration = self.project.configuration(&directory, &*self.revision)?;
         let mut deploy = StackDeploy::found(

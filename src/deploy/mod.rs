@@ -30,6 +30,7 @@ mod reach;
 mod read;
 mod repair;
 pub(crate) mod report;
+mod revert;
 pub(crate) mod review;
 mod swarm;
 pub(crate) mod together;

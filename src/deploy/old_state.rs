@@ -196,13 +196,25 @@ impl OldState {
         }
     }
 
+    /// Returns this revision with the `specs` that its history has shown to run.
+    pub(super) fn corrected(&self, specs: Specs) -> Self {
+        let mut stack = OldStack { specs, facts: self.facts().clone(), ..OldStack::default() };
+        if let Some(own) = &self.stack {
+            stack.sources = own.sources.clone();
+            stack.hidden = own.hidden.clone();
+            stack.routing = own.routing.clone();
+            stack.inputs.clone_from(&own.inputs);
+        }
+        Self { effect: self.effect.clone(), ..Self::of_files(&self.running.name, stack) }
+    }
+
     /// The facts about the running services that only their stack files have.
     pub(super) fn facts(&self) -> &SpecFacts {
         self.stack.as_ref().filter(|it| !it.is_refused).map_or(SpecFacts::NONE, |it| &it.facts)
     }
 
     /// The specs that the stack files have deployed.
-    fn specs(&self) -> &Specs {
+    pub(super) fn specs(&self) -> &Specs {
         static NONE: LazyLock<Specs> = LazyLock::new(Specs::default);
         self.stack.as_ref().filter(|it| !it.is_refused).map_or(&NONE, |it| &it.specs)
     }

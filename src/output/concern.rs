@@ -71,9 +71,9 @@ pub(crate) struct ShownConcern {
     /// The addresses that it takes down.
     #[serde(skip)]
     pub outages: Vec<String>,
-    /// Whether a change can have this effect on purpose, and a comment can say so.
+    /// What a comment names to accept it, if a change can have this effect on purpose.
     #[serde(skip)]
-    pub can_be_planned: bool,
+    pub accepted_by: Option<String>,
 }
 
 /// The part of a service's row in a plan that an error disproves, from least to most.

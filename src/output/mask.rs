@@ -80,6 +80,7 @@ impl Mask {
             help: concern.help.as_ref().map(|it| self.text(it)),
             effects: concern.effects.iter().map(|it| self.text(it)).collect(),
             outages: concern.outages.iter().map(|it| self.text(it)).collect(),
+            accepted_by: concern.accepted_by.as_ref().map(|it| self.text(it)),
             ..concern.clone()
         }
     }

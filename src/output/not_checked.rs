@@ -109,6 +109,7 @@ fn rank(kind: Kind) -> u8 {
         Kind::Variables
         | Kind::Files
         | Kind::PullSwitch
+        | Kind::EarlierValues
         | Kind::ConfigCalls
         | Kind::UnreadParts => 3,
         Kind::Images | Kind::StackName | Kind::AssumedNodes => 4,
@@ -139,6 +140,7 @@ impl Line<'_> {
             Kind::StackName => noun("guessed stack name"),
             Kind::SkippedFiles => noun("skipped file"),
             Kind::Variables => noun("variable"),
+            Kind::EarlierValues => format!("whether {names} changed"),
             Kind::AssumedNodes => {
                 format!("{} for several nodes", count(self.gaps.len(), "finding"))
             }

@@ -16,6 +16,8 @@ pub(crate) struct Novelty {
     pub failures: Vec<OldFailure>,
     /// The number of errors and warnings that are gone.
     pub repaired: usize,
+    /// The messages and places of the harms that comments silence without naming them.
+    pub unnamed_harms: Vec<String>,
 }
 
 /// The reason why the deploy of a stack fails.
@@ -59,6 +61,7 @@ impl Novelty {
         };
 
         let mut parts = self.news(report, labels, &added, doubts);
+        parts.extend(self.unnamed_harms.iter().map(|it| format!("a comment ignores that {it}")));
         if !mild.is_empty() {
             parts.push(format!("{} new info (--show info)", mild.len()));
         }

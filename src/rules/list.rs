@@ -125,7 +125,7 @@ pub(super) const LIST: &[Entry] = &[
     entry!(storage::file_on_mount_target),
     entry!(secrets::file_variable_unsupported),
     entry!(rollout::failing_version_deployed),
-entry!(rollout::first_health_check_late),
+    entry!(rollout::first_health_check_late),
     entry!(storage::first_start_variable_changed),
     refusal!(FORBIDDEN_KEY),
     entry!(placement::generic_resource_missing),

@@ -14,85 +14,109 @@ use crate::rules::services::command_line;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Dependencies {
     needs: BTreeMap<String, BTreeSet<String>>,
-/// Like `needs`, for the hosts in an env file that several services read. They count only for the order.
-may_need: BTreeMap<String, BTreeSet<String>>,
-migrations: BTreeSet<String>,
+    /// Like `needs`, for the hosts in an env file that several services read. They count only for the order.
+    may_need: BTreeMap<String, BTreeSet<String>>,
+    migrations: BTreeSet<String>,
     /// For each member of a cluster, the first member, which stands for all.
     first_members: BTreeMap<String, String>,
     /// The services that are down, or do not exist yet.
-down: BTreeSet<String>,
+    down: BTreeSet<String>,
 }
 
 /// A service that may need another.
-struct Guess { caller: String, callee: String,
-/// Whether the callee is a data store, or does not read such a file itself.
-is_likely: bool }
+struct Guess {
+    caller: String,
+    callee: String,
+    /// Whether the callee is a data store, or does not read such a file itself.
+    is_likely: bool,
+}
 
 impl Dependencies {
-/// Takes them from the calls of a stack, from `depends_on`, and from its migrations.
-pub(crate) fn of(stack: &Stack, calls: &[Call]) -> Self {
-let mut found = Self::default();
-for call in calls.iter().filter(|it| it.is_connection()) {
-for callee in callees(call) { found.add(call.caller.full_name(), callee.full_name()); }
-}
-for service in &stack.services {
-for needed in &service.depends_on { found.add(full_name(&service.name, stack), full_name(needed, stack)); }
-}
+    /// Takes them from the calls of a stack, from `depends_on`, and from its migrations.
+    pub(crate) fn of(stack: &Stack, calls: &[Call]) -> Self {
+        let mut found = Self::default();
+        for call in calls.iter().filter(|it| it.is_connection()) {
+            for callee in callees(call) {
+                found.add(call.caller.full_name(), callee.full_name());
+            }
+        }
+        for service in &stack.services {
+            for needed in &service.depends_on {
+                found.add(full_name(&service.name, stack), full_name(needed, stack));
+            }
+        }
 
-for members in clusters(stack) {
-let first = full_name(&members[0].name, stack);
-found.first_members.extend(members.iter().map(|it| (full_name(&it.name, stack), first.clone())));
-}
+        for members in clusters(stack) {
+            let first = full_name(&members[0].name, stack);
+            found
+                .first_members
+                .extend(members.iter().map(|it| (full_name(&it.name, stack), first.clone())));
+        }
 
-// A migration needs its database, but hardly the application whose address is in the same file.
-let (likely, others) = guesses(stack, calls).into_iter().partition(|it| it.is_likely);
-found.add_unless_circle(likely);
-found.add_migrations(stack);
-found.add_unless_circle(others);
-found
-}
+        // A migration needs its database, but hardly the application whose address is in the same file.
+        let (likely, others) = guesses(stack, calls).into_iter().partition(|it| it.is_likely);
+        found.add_unless_circle(likely);
+        found.add_migrations(stack);
+        found.add_unless_circle(others);
+        found
+    }
 
-/// Puts each migration before the other users of its database, and before the program that it belongs to.
-fn add_migrations(&mut self, stack: &Stack) {
-let (migrations, others): (Vec<_>, Vec<_>) = stack.services.iter().partition(|it| is_migration(it));
+    /// Puts each migration before the other users of its database, and before the program that it belongs to.
+    fn add_migrations(&mut self, stack: &Stack) {
+        let (migrations, others): (Vec<_>, Vec<_>) =
+            stack.services.iter().partition(|it| is_migration(it));
 
-for migration in migrations {
-let own = full_name(&migration.name, stack);
-let needed: BTreeSet<String> = self.before(&own).map(str::to_owned).collect();
-for other in &others {
-let user = full_name(&other.name, stack);
-let follows = other.image.as_deref() == migration.image.as_deref() || self.before(&user).any(|it| needed.contains(it));
-if follows && !needed.contains(&user) { self.add(user, own.clone()); }
-}
-self.migrations.insert(own);
-}
-}
+        for migration in migrations {
+            let own = full_name(&migration.name, stack);
+            let needed: BTreeSet<String> = self.before(&own).map(str::to_owned).collect();
+            for other in &others {
+                let user = full_name(&other.name, stack);
+                let follows = other.image.as_deref() == migration.image.as_deref()
+                    || self.before(&user).any(|it| needed.contains(it));
+                if follows && !needed.contains(&user) {
+                    self.add(user, own.clone());
+                }
+            }
+            self.migrations.insert(own);
+        }
+    }
 
-/// Adds the guesses that would not be part of a circle.
-fn add_unless_circle(&mut self, guesses: Vec<Guess>) {
-if guesses.is_empty() { return; }
+    /// Adds the guesses that would not be part of a circle.
+    fn add_unless_circle(&mut self, guesses: Vec<Guess>) {
+        if guesses.is_empty() {
+            return;
+        }
 
-let mut graph = Graph::default();
-self.add_edges(&mut graph);
-let edges: Vec<_> = guesses.iter().map(|it| graph.connect(self.unit(&it.caller), self.unit(&it.callee))).collect();
+        let mut graph = Graph::default();
+        self.add_edges(&mut graph);
+        let edges: Vec<_> = guesses
+            .iter()
+            .map(|it| graph.connect(self.unit(&it.caller), self.unit(&it.callee)))
+            .collect();
 
-let mut circle_of = vec![0; graph.needs.len()];
-for (number, circle) in graph.circles().into_iter().enumerate() {
-for node in circle { circle_of[node] = number; }
-}
+        let mut circle_of = vec![0; graph.needs.len()];
+        for (number, circle) in graph.circles().into_iter().enumerate() {
+            for node in circle {
+                circle_of[node] = number;
+            }
+        }
 
-for (guess, [from, to]) in guesses.into_iter().zip(edges) {
-if circle_of[from] != circle_of[to] { self.may_need.entry(guess.caller).or_default().insert(guess.callee); }
-}
-}
+        for (guess, [from, to]) in guesses.into_iter().zip(edges) {
+            if circle_of[from] != circle_of[to] {
+                self.may_need.entry(guess.caller).or_default().insert(guess.callee);
+            }
+        }
+    }
 
-fn add_edges<'a>(&'a self, graph: &mut Graph<'a>) {
-for (service, needed) in self.needs.iter().chain(&self.may_need) {
-for other in needed { graph.connect(self.unit(service), self.unit(other)); }
-}
-}
+    fn add_edges<'a>(&'a self, graph: &mut Graph<'a>) {
+        for (service, needed) in self.needs.iter().chain(&self.may_need) {
+            for other in needed {
+                graph.connect(self.unit(service), self.unit(other));
+            }
+        }
+    }
 
-/// Records that a service is updated after another.
+    /// Records that a service is updated after another.
     fn add(&mut self, service: String, needed: String) {
         if service != needed {
             self.needs.entry(service).or_default().insert(needed);
@@ -108,14 +132,16 @@ for other in needed { graph.connect(self.unit(service), self.unit(other)); }
     }
 
     /// Names the services that do not serve. Such members of a cluster go first, so that it keeps its quorum. They
-/// share a step, because none may become ready alone.
-pub(crate) fn set_down<'a>(&mut self, down: impl Iterator<Item = &'a str>) { self.down.extend(down.map(str::to_owned)); }
+    /// share a step, because none may become ready alone.
+    pub(crate) fn set_down<'a>(&mut self, down: impl Iterator<Item = &'a str>) {
+        self.down.extend(down.map(str::to_owned));
+    }
 
     /// Adds those of another stack.
     pub(crate) fn extend(&mut self, other: Self) {
         self.needs.extend(other.needs);
-self.may_need.extend(other.may_need);
-self.migrations.extend(other.migrations);
+        self.may_need.extend(other.may_need);
+        self.migrations.extend(other.migrations);
         self.first_members.extend(other.first_members);
     }
 
@@ -125,23 +151,27 @@ self.migrations.extend(other.migrations);
     }
 
     /// Returns the services that are updated directly before one.
-fn before(&self, service: &str) -> impl Iterator<Item = &str> {
-let guessed = self.may_need.get(service).into_iter().flatten();
-self.needs_of(service).chain(guessed.map(String::as_str))
-}
+    fn before(&self, service: &str) -> impl Iterator<Item = &str> {
+        let guessed = self.may_need.get(service).into_iter().flatten();
+        self.needs_of(service).chain(guessed.map(String::as_str))
+    }
 
-/// Returns the migrations that precede any of these services, also through others.
-pub(crate) fn migrations_before<'a>(&'a self, mut open: Vec<&'a str>) -> Vec<&'a str> {
-let mut seen = BTreeSet::new();
-while let Some(service) = open.pop() { open.extend(self.before(service).filter(|it| seen.insert(*it))); }
+    /// Returns the migrations that precede any of these services, also through others.
+    pub(crate) fn migrations_before<'a>(&'a self, mut open: Vec<&'a str>) -> Vec<&'a str> {
+        let mut seen = BTreeSet::new();
+        while let Some(service) = open.pop() {
+            open.extend(self.before(service).filter(|it| seen.insert(*it)));
+        }
 
-seen.into_iter().filter(|it| self.migrations.contains(*it)).collect()
-}
+        seen.into_iter().filter(|it| self.migrations.contains(*it)).collect()
+    }
 
-/// Whether two services are members of one cluster.
-pub(crate) fn are_peers(&self, one: &str, other: &str) -> bool { one != other && self.unit(one) == self.unit(other) }
+    /// Whether two services are members of one cluster.
+    pub(crate) fn are_peers(&self, one: &str, other: &str) -> bool {
+        one != other && self.unit(one) == self.unit(other)
+    }
 
-/// Whether a service is a member of a cluster.
+    /// Whether a service is a member of a cluster.
     pub(crate) fn is_member(&self, service: &str) -> bool {
         self.first_members.contains_key(service)
     }
@@ -163,11 +193,17 @@ pub(crate) fn are_peers(&self, one: &str, other: &str) -> bool { one != other &&
                 depths[node] = depth;
             }
         }
-        
-let mut steps: BTreeMap<_, Vec<&str>> = BTreeMap::new();
-for (service, node) in updated.iter().zip(nodes) {
-let turn = if !self.is_member(service) { Turn::Others } else if self.down.contains(*service) { Turn::MembersThatAreDown } else { Turn::Member(service) };
-steps.entry((depths[node], turn)).or_default().push(service);
+
+        let mut steps: BTreeMap<_, Vec<&str>> = BTreeMap::new();
+        for (service, node) in updated.iter().zip(nodes) {
+            let turn = if !self.is_member(service) {
+                Turn::Others
+            } else if self.down.contains(*service) {
+                Turn::MembersThatAreDown
+            } else {
+                Turn::Member(service)
+            };
+            steps.entry((depths[node], turn)).or_default().push(service);
         }
         steps.into_values().collect()
     }
@@ -180,30 +216,41 @@ steps.entry((depths[node], turn)).or_default().push(service);
 
 /// The order of the steps for services that do not need each other.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
-enum Turn<'a> { MembersThatAreDown, Member(&'a str), Others }
+enum Turn<'a> {
+    MembersThatAreDown,
+    Member(&'a str),
+    Others,
+}
 
 fn full_name(key: &str, stack: &Stack) -> String {
-ServiceId { stack: stack.surroundings.stack_name.clone(), service: key.to_owned() }.full_name()
+    ServiceId { stack: stack.surroundings.stack_name.clone(), service: key.to_owned() }.full_name()
 }
 
 /// Returns the services whose answer a call needs.
 fn callees(call: &Call) -> impl Iterator<Item = &ServiceId> {
-let target = if call.balancing == Balancing::Scrape { None } else { call.target() };
-target.into_iter().filter(|it| it.shares_network != Some(false)).flat_map(Target::owners)
+    let target = if call.balancing == Balancing::Scrape { None } else { call.target() };
+    target.into_iter().filter(|it| it.shares_network != Some(false)).flat_map(Target::owners)
 }
 
 /// Returns what the shared env files suggest. A data store reads such a file for its password, and calls nothing in it.
 fn guesses(stack: &Stack, calls: &[Call]) -> Vec<Guess> {
-let is_store = |it: &ServiceId| it.find(stack).and_then(|it| store(it)).is_some();
-let shared = calls.iter().filter(|it| it.is_guess && it.source == Source::EnvFile && it.role == Role::Connect);
-let shared: Vec<&Call> = shared.filter(|it| it.target().is_some() && !is_store(&it.caller)).collect();
-let callers: BTreeSet<&ServiceId> = shared.iter().map(|it| &it.caller).collect();
+    let is_store = |it: &ServiceId| it.find(stack).and_then(|it| store(it)).is_some();
+    let shared = calls
+        .iter()
+        .filter(|it| it.is_guess && it.source == Source::EnvFile && it.role == Role::Connect);
+    let shared: Vec<&Call> =
+        shared.filter(|it| it.target().is_some() && !is_store(&it.caller)).collect();
+    let callers: BTreeSet<&ServiceId> = shared.iter().map(|it| &it.caller).collect();
 
-let mut guesses = Vec::new();
-for call in shared {
-guesses.extend(callees(call).map(|callee| Guess { caller: call.caller.full_name(), callee: callee.full_name(), is_likely: !callers.contains(callee) }));
-}
-guesses
+    let mut guesses = Vec::new();
+    for call in shared {
+        guesses.extend(callees(call).map(|callee| Guess {
+            caller: call.caller.full_name(),
+            callee: callee.full_name(),
+            is_likely: !callers.contains(callee),
+        }));
+    }
+    guesses
 }
 
 fn is_migration(service: &Named<Service>) -> bool {
@@ -232,14 +279,14 @@ impl<'a> Graph<'a> {
     }
 
     /// Records that one node needs another, and returns their numbers.
-fn connect(&mut self, user: &'a str, needed: &'a str) -> [usize; 2] {
-let from = self.node(user);
-let to = self.node(needed);
-self.needs[from].push(to);
-[from, to]
-}
+    fn connect(&mut self, user: &'a str, needed: &'a str) -> [usize; 2] {
+        let from = self.node(user);
+        let to = self.node(needed);
+        self.needs[from].push(to);
+        [from, to]
+    }
 
-/// Returns the strongly connected components, each after those that it needs (Kosaraju's algorithm).
+    /// Returns the strongly connected components, each after those that it needs (Kosaraju's algorithm).
     fn circles(&self) -> Vec<Vec<usize>> {
         let mut users = vec![Vec::new(); self.needs.len()];
         for (from, needed) in self.needs.iter().enumerate() {

@@ -1,6 +1,6 @@
 //! For `--changed` and `--new`: opens the change, and reduces a report to what it adds.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use crate::analysis::not_checked::NotChecked;
@@ -14,7 +14,8 @@ use crate::cli::terminal;
 use crate::deploy::StackDeploy;
 use crate::deploy::change::{Change, Consequences, Relation, Request};
 use crate::deploy::report::{Report, StackReport, Stacks};
-use crate::output::{Novelty, OldFailure, place};
+use crate::output::views::concerns::located;
+use crate::output::{Checked, Novelty, OldFailure, masked, place};
 use crate::repository::disk::revision::TreeSource;
 use crate::repository::disk::{Disk, history};
 use crate::repository::project::root_of;
@@ -112,8 +113,21 @@ pub(super) fn mark(
             kept: Vec::new(),
             failures: failures.collect(),
             repaired: difference.repaired,
+            unnamed_harms: unnamed_harms(report, &deploys),
         },
     )
+}
+
+/// Describes the harms that comments silence without naming them, each once.
+fn unnamed_harms(report: &Report, deploys: &BTreeMap<usize, Consequences>) -> Vec<String> {
+    let mut sentences = BTreeSet::new();
+    for stack in &report.stacks {
+        for harm in deploys.get(&stack.index).into_iter().flat_map(|it| &it.unnamed_harms) {
+            let secrets = Checked { hidden: stack.hidden(), ..Checked::new(&stack.sources, &[]) };
+            sentences.insert(masked(&secrets, &located(harm, &stack.sources)));
+        }
+    }
+    sentences.into_iter().collect()
 }
 
 /// Returns why the deploy of a stack fails without a new finding. `deploy` is `None` if it is not touched.

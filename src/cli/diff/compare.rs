@@ -20,7 +20,7 @@ use crate::deploy::footprint::Loaded;
 use crate::deploy::old_state::OldState;
 use crate::deploy::{Inputs, StackDeploy, Workspace};
 use crate::output::views::compare::{self, Options, Unchanged};
-use crate::output::{Refusal, Review, Reviewed};
+use crate::output::{Refusal, Reviewed};
 use crate::repository::disk::shown;
 use crate::rules::framework::finding::Finding;
 
@@ -53,7 +53,7 @@ pub(super) fn compare<T>(
     global: &Global,
     show: &mut dyn FnMut(&Reviewed) -> Result<T, Error>,
 ) -> Result<Compared<T>, Error> {
-    let Pair { old, new: Some(new), workspace, effect, .. } = pair else {
+    let Pair { old, new: Some(new), workspace, effect, assumed } = pair else {
         return Ok(Compared::Same);
     };
     let inputs = new.read_from(&workspace)?;
@@ -72,10 +72,12 @@ pub(super) fn compare<T>(
         fail_on: args.fail_on.map(Into::into),
     };
     let mut show = |reviewed: &Reviewed| {
-        if !(global.quiet && args.is_for_people()) {
-            return show(reviewed).map(Compared::Shown);
+        let mut review = reviewed.review.clone();
+        if global.quiet && args.is_for_people() {
+            review.not_checked = NotChecked::default();
+        } else {
+            review.not_checked.extend(&assumed);
         }
-        let review = Review { not_checked: NotChecked::default(), ..reviewed.review.clone() };
         show(&Reviewed { review: &review, ..*reviewed }).map(Compared::Shown)
     };
     if let (Old::Revision { name, .. }, Some(effect)) = (&old, &effect)

@@ -120,7 +120,8 @@ pub(super) fn compare_all(
                 .excused_if(args.accepts(it)))
         };
         let is_excused = pair.is_refusal_excused(args);
-        let stack = match compare(pair, if_same, args, global, &mut show)? {
+        let assumed = pair.assumed.clone();
+        let mut stack = match compare(pair, if_same, args, global, &mut show)? {
             Compared::Shown(stack) => stack,
             Compared::Same => StackChange::same(about),
             Compared::Refused(refusal) => {
@@ -140,6 +141,7 @@ pub(super) fn compare_all(
                 }
             }
         };
+        stack.add_remainder(&assumed, &[]);
         stacks.push(stack.labeled(label));
     }
     clean &= !(args.exit_code && stacks.iter().any(StackChange::is_gone));

@@ -22,12 +22,20 @@ pub(super) struct Pair {
     pub workspace: Workspace,
     /// Its new findings and lost inputs, if the old side is a revision.
     pub effect: Option<Effect>,
+    /// The values from outside Git that are taken to be the same on both sides.
+    pub assumed: NotChecked,
 }
 
 impl Pair {
     /// Returns a pair of which no report is known.
     pub(super) fn new(old: Old, new: Option<StackDeploy>) -> Self {
-        Self { old, new, workspace: Workspace::disk(), effect: None }
+        Self {
+            old,
+            new,
+            workspace: Workspace::disk(),
+            effect: None,
+            assumed: NotChecked::default(),
+        }
     }
 
     /// Whether the command passes if Docker refuses the new side, because the change adds nothing that fails.

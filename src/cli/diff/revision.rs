@@ -6,7 +6,7 @@ use std::sync::Arc;
 use swarm_plan_core::plural::count;
 use swarm_plan_core::value::shell;
 
-use crate::analysis::not_checked::NotChecked;
+use crate::analysis::not_checked::{Kind, NotChecked};
 use crate::cli::args::Global;
 use crate::cli::diff::arguments::{Arguments, Section};
 use crate::cli::diff::pair::{Old, Pair, Remainder};
@@ -83,7 +83,15 @@ pub(super) fn pairs(
     let mut reports = report.stacks.into_iter().peekable();
     let mut pairs = Vec::new();
     for (at, new) in today.chosen.into_iter().enumerate() {
-        let effect = reports.next_if(|it| it.index == at).map(|stack| Effect {
+        let stack = reports.next_if(|it| it.index == at);
+        let before = change.before(at, &new);
+        let mut assumed = NotChecked::default();
+        if let Some((stack, before)) = stack.as_ref().zip(before.as_ref()) {
+            assumed.add(Kind::EarlierValues, stack.assumed_values(&new, before, &*files));
+        }
+
+        let effect = stack.map(|stack| Effect {
+            history: change.history(at),
             is_touched: change.relations[at] >= Relation::Touched
                 || difference.facts.get(&at).is_some_and(ChangeFacts::has_harm)
                 || stack.findings.iter().any(|it| it.is_new && it.severity >= least),
@@ -92,11 +100,7 @@ pub(super) fn pairs(
             facts: difference.facts.remove(&at).unwrap_or_default(),
         });
         let workspace = today.workspace.clone();
-        pairs.push(Pair {
-            workspace,
-            effect,
-            ..Pair::new(old(change.before(at, &new)), Some(new))
-        });
+        pairs.push(Pair { workspace, effect, assumed, ..Pair::new(old(before), Some(new)) });
     }
     pairs.extend(change.removed().map(|(it, _)| Pair::new(old(Some(it.clone())), None)));
     let mut gaps = NotChecked::default();

@@ -29,10 +29,21 @@ pub(crate) struct Consequences {
     pub findings: Vec<Finding>,
     /// The findings that comments accept.
     pub accepted: Vec<Diagnostic>,
+    /// Those of them that are harms which their comments do not name.
+    pub unnamed_harms: Vec<Diagnostic>,
     /// Whether the deploy stops, or a task cannot run.
     pub fails: bool,
     /// The keys of the services of which the deploy starts no task.
     pub idle: BTreeSet<String>,
+}
+
+impl Consequences {
+    /// Drops what does not also follow from the `other` parent of a merge, which already has that change.
+    fn keep_shared_with(&mut self, other: &Self) {
+        self.findings.retain(|own| other.findings.iter().any(|it| it.is_at_place_of(own)));
+        self.unnamed_harms.retain(|own| other.unnamed_harms.iter().any(|it| it.span == own.span));
+        self.fails &= other.fails;
+    }
 }
 
 /// Judges a deploy of `inputs` after `old`. `parsed` is the stack if it has been loaded. Unless it `is_simulated`,
@@ -60,6 +71,7 @@ pub(crate) fn consequences(
         Consequences {
             findings: of_change.chain(of_nodes).cloned().collect(),
             accepted: outcome.report.silenced.iter().map(|it| it.diagnostic.clone()).collect(),
+            unnamed_harms: outcome.report.unnamed_harms.clone(),
             fails: sign(outcome.diff.as_ref(), outcome.plan.as_ref(), []) == DeploySign::Fails,
             idle: services.filter(|it| !starts_tasks(it)).filter_map(|it| it.key.clone()).collect(),
         }
@@ -91,23 +103,27 @@ impl Change {
         let all = in_parallel(touched, |stack: &mut StackReport| {
             let new = &today.chosen[stack.index];
             let index = stack.index;
-            let mut all = self
-                .bases
-                .iter()
-                .map(|it| it.consequences(index, new, facts.get(&index), &today.workspace));
-            let Consequences { mut findings, accepted, fails, idle } = all.next()??;
+            let mut history = self.history(index);
+            let mut all = self.bases.iter().map(|base| {
+                let facts = facts.get(&index).cloned().unwrap_or_default();
+                let effect = Effect { facts, history: history.take(), ..Effect::default() };
+                base.consequences(index, new, effect, &today.workspace)
+            });
+            let mut common = all.next()??;
             for other in all.flatten() {
-                findings.retain(|own| other.findings.iter().any(|it| it.is_at_place_of(own)));
+                common.keep_shared_with(&other);
             }
+
+            let mut findings = std::mem::take(&mut common.findings);
             let is_old = |own: &Finding| {
                 self.relations[index] == Relation::Named
                     || stack.findings.iter().any(|it| !it.is_new && it.is_at_place_of(own))
             };
             findings.retain(|it| it.origin == Origin::Change || !is_old(it));
-            let specific = || findings.iter().map(|it| &it.diagnostic).chain(&accepted);
+            let specific = || findings.iter().map(|it| &it.diagnostic).chain(&common.accepted);
             stack.findings.retain(|own| !specific().any(|it| own.is_covered_by(it)));
             stack.add(findings);
-            Some((index, Consequences { findings: Vec::new(), accepted, fails, idle }))
+            Some((index, common))
         });
         report.settle(&today.baselines);
         all.into_iter().flatten().collect()
@@ -139,7 +155,7 @@ impl Base {
         &self,
         index: usize,
         new: &StackDeploy,
-        facts: Option<&ChangeFacts>,
+        effect: Effect,
         today: &Workspace,
     ) -> Option<Consequences> {
         let inventories = Arc::clone(&today.inventories);
@@ -150,8 +166,7 @@ impl Base {
             }
             None => OldState::absent("HEAD"),
         };
-        old.effect =
-            Some(Effect { facts: facts.cloned().unwrap_or_default(), ..Effect::default() });
+        old.effect = Some(effect);
         let Loaded { inputs, sources, stack } = Loaded::read(new.clone(), today).ok()?;
         let is_simulated = !old.skip_simulation(&inputs);
         Some(consequences(&inputs, Some((sources, stack)), &old, is_simulated))

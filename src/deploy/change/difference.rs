@@ -13,6 +13,7 @@ use crate::deploy::change::base::{Base, Past};
 use crate::deploy::change::{Change, Relation, destination, lost};
 use crate::deploy::departed::Departed;
 use crate::deploy::report::{Options, Report, StackReport, Stacks};
+use crate::deploy::revert::History;
 use crate::repository::disk::ReadAhead;
 use crate::rules;
 use crate::rules::framework::change::{ChangeFacts, LostInput};
@@ -45,6 +46,8 @@ pub(crate) struct Effect {
     pub facts: ChangeFacts,
     /// What was not checked before the change either.
     pub old_gaps: NotChecked,
+    /// The way to its earlier versions, if the base has the stack and the change touches it.
+    pub history: Option<Arc<History>>,
 }
 
 impl Change {

@@ -31,6 +31,7 @@ use crate::deploy::change::lost::BrokenCommand;
 use crate::deploy::change::paths::ChangedPaths;
 use crate::deploy::earlier::{self, EarlierProject};
 use crate::deploy::report::Stacks;
+use crate::deploy::revert::History;
 use crate::deploy::{Error, Memory, StackDeploy, Texts, relative};
 use crate::repository::disk::ReadAhead;
 use crate::repository::disk::revision::TreeSource;
@@ -85,6 +86,8 @@ pub(crate) struct Change {
     /// The inputs that the change loses, and that belong to none of these stacks.
     pub gaps: NotChecked,
     broken: Vec<BrokenCommand>,
+    /// The file of `--settings`.
+    settings: Option<PathBuf>,
     /// The findings that belong to none of these stacks. Empty if the user names the stacks.
     pub loose: Vec<LooseFinding>,
 }
@@ -133,6 +136,7 @@ impl Change {
             is_local: false,
             gaps: NotChecked::default(),
             broken: Vec::new(),
+            settings: request.settings.clone(),
             loose: Vec::new(),
         };
         change.gaps.add(
@@ -213,6 +217,19 @@ impl Change {
     /// Returns the deploy that the chosen stack `new` with this index follows, or `None` if the stack is new.
     pub(crate) fn before(&self, index: usize, new: &StackDeploy) -> Option<StackDeploy> {
         self.bases.first()?.before(index, new)
+    }
+
+    /// Returns the past of the chosen stack with this index in the first base, if the change touches that stack.
+    pub(crate) fn history(&self, index: usize) -> Option<Arc<History>> {
+        if self.relations[index] < Relation::Touched {
+            return None;
+        }
+        Some(Arc::new(History {
+            root: self.paths.root.clone(),
+            base: self.paths.base.clone()?,
+            deploy: self.bases.first()?.version(index)?.clone(),
+            settings: self.settings.clone(),
+        }))
     }
 
     /// Returns the stacks that the change removes, each with whether a deploy may still have its name.

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use swarm_plan_core::cluster::running::{Content, Running};
-use swarm_plan_core::source::{Files, Named, Sources, Span};
+use swarm_plan_core::source::{Files, Named, Sources, Span, decode};
 use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::stack::model::{FileObject, text};
 use swarm_plan_core::stack::{Stack, VariableUse};
@@ -16,11 +16,12 @@ use swarm_plan_core::value::interpolation::substitute;
 
 use crate::deploy::report::StackReport;
 use crate::deploy::{Inputs, StackDeploy, Workspace, full_path, variables};
-use crate::repository::disk::is_in_index;
+use crate::deployers::shell_file;
+use crate::repository::disk::{Disk, is_in_index};
 
 impl Inputs {
     /// Returns the variables that the repository sets, without those of the shell and of untracked env files.
-    fn committed_variables(&self) -> Environment {
+    pub(crate) fn committed_variables(&self) -> Environment {
         let mut deploy = self.deploy.clone();
         deploy.env_files.retain(|file| {
             let path = full_path(file);
@@ -52,6 +53,34 @@ impl Inputs {
             })
         });
         passed.collect()
+    }
+
+    /// Returns the variables and placeholders of a stack that the shell or the deploy fills in.
+    pub(in crate::deploy) fn outside_values(&self, stack: &Stack) -> BTreeSet<String> {
+        /// They describe this machine, and no release.
+        const OF_MACHINE: [&str; 3] = ["HOME", "PWD", "USER"];
+
+        let shell = variables::of_process();
+        let is_given = |name: &&String| {
+            shell.contains_key(*name)
+                || self.deploy.given.names.contains(*name) && !self.environment.contains_key(*name)
+        };
+        let passed = self.passed_variables(stack);
+        let bare =
+            stack.services.iter().flat_map(|it| &it.environment).filter(|it| it.value.is_none());
+        let used = stack
+            .variables
+            .iter()
+            .chain(&passed)
+            .map(|it| &it.name)
+            .chain(bare.map(|it| &it.name.value));
+
+        used.filter(is_given)
+            .chain(stack.unknown_uses().map(|it| &it.name))
+            .chain(&stack.unknown.marks)
+            .filter(|name| !OF_MACHINE.contains(&name.as_str()))
+            .cloned()
+            .collect()
     }
 
     /// Returns a use of each variable whose value or default was edited since `old`, to no effect, because the caller
@@ -178,6 +207,36 @@ impl StackDeploy {
 }
 
 impl StackReport {
+    /// Returns the values that a comparison of its `deploy` with a `revision` takes to be the same. `old` is the deploy in
+    /// that revision.
+    pub(crate) fn assumed_values(
+        &self,
+        deploy: &StackDeploy,
+        old: &StackDeploy,
+        revision: &dyn Files,
+    ) -> BTreeSet<String> {
+        let text_of =
+            |path: &PathBuf, files: &dyn Files| decode(files.read(&full_path(path)).ok()?).ok();
+        let is_outside = |file: &&PathBuf| {
+            let path = full_path(file);
+            revision.is_ignored(&path) || revision.size(&path).is_err() && !is_in_index(&path)
+        };
+
+        let mut names = self.outside_values.clone();
+        for text in deploy.all_env_files().filter(is_outside).filter_map(|it| text_of(it, &Disk)) {
+            let assigned = shell_file::as_meant(&text).assignments.into_iter().map(|it| it.name);
+            names.extend(assigned.filter(|it| self.variables.contains_key(it)));
+        }
+
+        // A variable that is new in the stack had no value.
+        if !names.is_empty() {
+            let old_text: String =
+                old.files.iter().filter_map(|it| text_of(it, revision)).collect();
+            names.retain(|it| old_text.contains(it));
+        }
+        names
+    }
+
     /// Drops the findings of a `revision` that may rest on a changed file behind a filter. Nothing shows that they are old.
     pub(in crate::deploy) fn drop_unproven(&mut self, deploy: &StackDeploy, revision: &dyn Files) {
         if self.findings.is_empty() {

@@ -37,6 +37,8 @@ pub(crate) struct StackReport {
     pub files: BTreeSet<PathBuf>,
     /// The variables that it uses, each with whether the deploy is known to set it.
     pub variables: BTreeMap<String, bool>,
+    /// The variables and placeholders that it uses, and that the shell or the deploy fills in.
+    pub outside_values: BTreeSet<String>,
     /// See [`side::digest`].
     pub routing: Option<u64>,
     /// The stack and its specs, if keeping them takes no further memory. Fixes are compared with them.
@@ -114,6 +116,7 @@ impl StackReport {
                 .iter()
                 .map(|it| (it.name.clone(), is_set(&it.name)))
                 .collect(),
+            outside_values: inputs.outside_values(stack),
             routing: side::digest(stack),
             analyzed: None,
             clues,

@@ -11,11 +11,7 @@ const MAX_FINDINGS: usize = 20;
 /// Returns an action for each rule with a finding in the requested range. A comment is offered only
 /// if it suppresses the finding and leaves the deploy unchanged.
 pub(super) fn of(context: &ActionContext) -> Vec<Action> {
-    let here = context.snapshot.findings().iter().filter(|finding| {
-        finding.span.source == context.source
-            && finding.span.start() <= context.range.end
-            && context.range.start <= finding.span.end()
-    });
+    let here = context.snapshot.findings().iter().filter(|it| is_in_range(context, it.span));
     let mut found: Vec<Action> = Vec::new();
     for it in here.take(MAX_FINDINGS) {
         let title = format!("Ignore `{}` here", it.rule);
@@ -46,7 +42,40 @@ pub(super) fn of(context: &ActionContext) -> Vec<Action> {
             external: None,
         }));
     }
+    found.extend(acceptances(context));
     found
+}
+
+/// Returns an action for each harm of the change since the last commit that can be planned. Its comment accepts only
+/// that harm.
+fn acceptances(context: &ActionContext) -> Vec<Action> {
+    let harms = context.snapshot.consequences().iter();
+    let here = harms.filter(|it| it.can_be_planned() && is_in_range(context, it.span));
+
+    let actions = here.take(MAX_FINDINGS).filter_map(|harm| {
+        let name = harm.name_in_comment();
+        // No action may copy a secret into the file.
+        if context.snapshot.mask().text(&name) != name {
+            return None;
+        }
+        let mut candidates = edits(context, &name, harm.span).into_iter();
+        let edit = candidates.rfind(|it| context.preserves_specs(std::slice::from_ref(it)))?;
+        Some(Action {
+            title: format!("Accept this change with `ignore[{name}]`"),
+            kind: "quickfix",
+            resolves: Some((harm.rule, harm.span.range())),
+            is_preferred: false,
+            edits: vec![edit],
+            external: None,
+        })
+    });
+    actions.collect()
+}
+
+fn is_in_range(context: &ActionContext, span: Span) -> bool {
+    span.source == context.source
+        && span.start() <= context.range.end
+        && context.range.start <= span.end()
 }
 
 /// Returns the candidate edits in order of preference: extend an existing ignore comment, add one

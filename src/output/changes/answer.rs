@@ -11,7 +11,7 @@ use crate::deployers::command::SwarmSelection;
 use crate::output::changes::advice::Advice;
 use crate::output::changes::document::{self, Document};
 use crate::output::changes::edit::{Edit, sizes};
-use crate::output::changes::gaps::{Gaps, has_changed_file};
+use crate::output::changes::gaps::{Gaps, assumed_values, has_changed_file};
 use crate::output::changes::headline::Effect;
 use crate::output::changes::place::Place;
 use crate::output::changes::problem::Problem;
@@ -52,6 +52,10 @@ pub(super) struct Content {
     pub halt: Option<String>,
     /// The sentence about the managers that are down.
     pub lost_managers: Option<String>,
+    /// Sentences about harms that leave the sign alone.
+    pub asides: Vec<String>,
+    /// The names of the values from outside Git, which are taken to be the same on both sides.
+    pub assumed: Vec<String>,
     pub problems: Vec<Problem>,
     pub effects: Vec<Effect>,
     /// What happens to the stack as a whole, if the effects on its services are not known.
@@ -101,6 +105,9 @@ impl Answer {
         if reviewed.review.old_gaps.is_some() && !has_changed_file(&gaps.all) {
             gaps.add_unversioned(std::mem::take(&mut content.unread));
         }
+        if content.problems.is_empty() && content.effects.is_empty() && content.event.is_none() {
+            gaps.leave_values_to_headline();
+        }
         Self {
             remark: remark(reviewed),
             content,
@@ -127,6 +134,7 @@ impl Content {
             effects: if review.is_old_refused { Vec::new() } else { reviewed.effects() },
             event: review.is_old_refused.then_some("Docker no longer refuses the file"),
             fails_on: review.adds_too_much,
+            assumed: assumed_values(&review.not_checked),
             ..Self::default()
         }
     }
@@ -139,6 +147,7 @@ impl Content {
             qualifier: review.qualifier.clone(),
             rows: review.draft_edits.0.clone(),
             remedy: reviewed.remedy(),
+            asides: review.asides.iter().map(|it| mask.text(it)).collect(),
             order: review.order.listings.clone(),
             halt: diff.halt.map(|it| words::halt(diff, it).join(" ")),
             lost_managers: reviewed

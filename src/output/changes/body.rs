@@ -21,7 +21,7 @@ pub(super) struct Body<'a> {
     pub remedies: IndexSet<&'a String>,
     /// The sections about the order of the updates.
     pub order: Vec<&'a Listing>,
-    /// Sentences about where the deploys stop, and about the state of the swarm.
+    /// Sentences about where the deploys stop, the state of the swarm, and harms that leave the sign alone.
     pub halts: Vec<String>,
     /// The worst first. The headline has the text of the first.
     pub problems: Vec<ListedProblem>,
@@ -84,6 +84,7 @@ fn halts(stacks: &[&Content]) -> Vec<String> {
             format!("{}: {halt}", few(&labels))
         }
     };
-    let lost: IndexSet<_> = stacks.iter().filter_map(|it| it.lost_managers.clone()).collect();
-    labels.into_iter().map(labeled).chain(lost).collect()
+    let others: IndexSet<_> =
+        stacks.iter().flat_map(|it| it.lost_managers.iter().chain(&it.asides)).cloned().collect();
+    labels.into_iter().map(labeled).chain(others).collect()
 }

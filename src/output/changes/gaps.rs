@@ -42,6 +42,12 @@ pub(super) fn has_changed_file(gaps: &NotChecked) -> bool {
     gaps.iter().any(|it| it.0 == Kind::ChangedFiles)
 }
 
+/// Returns the names of the values from outside Git that a comparison takes to be the same.
+pub(super) fn assumed_values(gaps: &NotChecked) -> Vec<String> {
+    let values = gaps.iter().filter(|(kind, _)| *kind == Kind::EarlierValues);
+    values.flat_map(|(_, gaps)| gaps).map(|it| it.name.clone()).collect()
+}
+
 impl Gaps {
     /// Takes the gaps of a comparison. If its deploy `moves_tasks`, an old gap in their placement bears on it.
     pub(super) fn of(reviewed: &Reviewed, moves_tasks: bool) -> Self {
@@ -72,6 +78,11 @@ impl Gaps {
         Self { all: review.not_checked.clone(), relevant, images }
     }
 
+    /// Keeps the line from repeating the values that "no changes" has named.
+    pub(super) fn leave_values_to_headline(&mut self) {
+        self.relevant.remove(Kind::EarlierValues);
+    }
+
     /// Adds gaps that bear on the change.
     pub(super) fn add(&mut self, gaps: &NotChecked) {
         self.all.extend(gaps);
@@ -97,6 +108,9 @@ impl Gaps {
         }
         let mut others = self.all.clone();
         others.subtract(&self.relevant);
+        if !assumed_values(&self.relevant).is_empty() {
+            others.remove(Kind::Variables);
+        }
         let others: indexmap::IndexSet<_> =
             others.iter().filter_map(|(kind, _)| topic(kind)).collect();
         topics.extend((!others.is_empty()).then(|| Vec::from_iter(others).join(", ")));

@@ -196,6 +196,17 @@ fn are_alike(effects: &[&Effect]) -> bool {
     effects.iter().all(|it| it.name == effects[0].name && it.tasks == effects[0].tasks)
 }
 
+/// Returns the clause that follows "no changes" if values with these names are only taken to be the same.
+pub(super) fn proviso<'a>(names: impl IntoIterator<Item = &'a String>) -> String {
+    let names: IndexSet<_> = names.into_iter().map(|it| format!("`{it}`")).collect();
+    let verb = match names.len() {
+        0 => return String::new(),
+        1 => "is",
+        _ => "are",
+    };
+    format!(", if {} {verb} the same", few(&Vec::from_iter(names)))
+}
+
 /// The first line.
 pub(super) struct Headline {
     pub sign: Sign,
@@ -237,7 +248,9 @@ impl Headline {
             (Some(effects), Some(doubt)) => format!("{effects}; {}", doubt.text),
             (Some(effects), None) => effects,
             (None, Some(doubt)) => doubt.text.clone(),
-            (None, None) => "no changes".to_owned(),
+            (None, None) => {
+                format!("no changes{}", proviso(stacks.iter().flat_map(|it| &it.assumed)))
+            }
         };
 
         Self {

@@ -67,7 +67,7 @@ impl Reviewed<'_> {
                 .review
                 .concerns
                 .iter()
-                .filter(|it| it.can_be_planned || !it.outages.is_empty());
+                .filter(|it| it.accepted_by.is_some() || !it.outages.is_empty());
             let harm = harms.find(|it| it.service == change.key && diff.succeeds());
             let harm = harm.map(|it| shown(&Problem::of(it.clone(), None).text).replace('`', ""));
             let text = match change.outcome {

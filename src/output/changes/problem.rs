@@ -16,9 +16,9 @@ use crate::output::concern::ShownConcern;
 use crate::output::plan::{causes, nowhere};
 use crate::output::signs::Sign;
 use crate::output::text::{few, listed};
+use crate::rules::framework::acceptance;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Harm, Stops};
-use crate::rules::framework::suppression::acceptance;
 use crate::rules::join_doubts;
 use crate::secrecy::mask::Mask;
 
@@ -269,7 +269,9 @@ impl Alike<'_> {
                     said,
                 ));
             }
-            notes.extend(it.can_be_planned.then(|| once(acceptance(it.rule), said)).flatten());
+            notes.extend(
+                it.accepted_by.as_ref().and_then(|name| once(acceptance::advice(name), said)),
+            );
         }
         ListedProblem {
             sign: *sign,

@@ -48,6 +48,8 @@ pub(crate) struct Review {
     pub is_inventory_half_read: bool,
     /// Whether the name of the stack is a guess that no swarm confirms.
     pub is_name_guessed: bool,
+    /// Sentences about harms that leave the sign alone. Secrets are not masked yet.
+    pub asides: Vec<String>,
     pub not_checked: NotChecked,
     /// What was not checked before the change either; `None` unless the old side is a revision.
     pub old_gaps: Option<NotChecked>,

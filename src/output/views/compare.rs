@@ -95,6 +95,7 @@ pub(crate) fn compare<T>(
             is_inventory_half_read: prepared.context.is_inventory_half_read && !diff.is_empty(),
             shares_files: prepared.stack.may_share_files(),
             is_name_guessed: prepared.stack.unknown.name && !diff.running.is_whole,
+            asides: concerns::asides(outcome, &named),
             not_checked: gaps,
         };
         if diff.succeeds() && !inputs.in_editor {

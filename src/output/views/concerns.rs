@@ -9,6 +9,7 @@ use crate::deploy::review::has_check;
 use crate::deploy::{Inputs, make_names_relative};
 use crate::output::{self, Checked, ShownConcern, without_secrets};
 use crate::rules;
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Diagnostic;
 use crate::rules::framework::finding::{Finding, Origin};
 use crate::rules::framework::rule::Check;
@@ -21,6 +22,28 @@ pub(super) fn describe(
     inputs: &Inputs,
 ) -> Vec<ShownConcern> {
     shown(outcome, sources, hidden, !inputs.in_editor)
+}
+
+/// Returns a sentence for each harm that leaves the sign alone: one that a comment silences without naming it, and data
+/// that a first pin might leave behind. Secrets are not masked yet.
+pub(super) fn asides(outcome: &Judgment, sources: &Sources) -> Vec<String> {
+    let report = &outcome.report;
+    let silenced = report
+        .unnamed_harms
+        .iter()
+        .map(|it| format!("A comment ignores that {}.", located(it, sources)));
+    let pins = report.findings.iter().filter(|it| {
+        it.rule == rules::id::DATA_LEFT_BEHIND
+            && it.assumptions.contains(&Assumption::Possible)
+            && !it.is_concern()
+    });
+    silenced.chain(pins.map(|it| format!("Note that {}.", located(it, sources)))).collect()
+}
+
+/// Returns the message of a finding, followed by its file and line.
+pub(crate) fn located(finding: &Diagnostic, sources: &Sources) -> String {
+    let (line, _) = output::place(sources, finding.span, finding.span.start());
+    format!("{} ({}:{line})", finding.message(), sources.get(finding.span.source).name)
 }
 
 /// Describes findings that come without a diff. Their secrets are not masked.
@@ -76,7 +99,10 @@ fn shown(
             harm: concern.finding.harm(),
             effects: concern.finding.effects.clone(),
             outages: concern.finding.outages.clone(),
-            can_be_planned: concern.finding.can_be_planned(),
+            accepted_by: concern
+                .finding
+                .can_be_planned()
+                .then(|| concern.finding.name_in_comment()),
             is_of_placement: is_of_placement(&finding),
             service: finding.service,
         }

@@ -2,7 +2,7 @@
 
 mod about;
 pub(crate) mod compare;
-pub(super) mod concerns;
+pub(crate) mod concerns;
 mod connections;
 pub(crate) mod order;
 pub(crate) mod pages;

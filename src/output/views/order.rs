@@ -55,21 +55,23 @@ impl UpdateOrder {
         options: Options,
     ) -> Self {
         let diff = comparison.diff;
-let sections = options.order;
-let updated = updated_services(diff, &prepared.stack, inputs);
-let steps = safe_order(diff, &updated, dependencies.clone());
+        let sections = options.order;
+        let updated = updated_services(diff, &prepared.stack, inputs);
+        let steps = safe_order(diff, &updated, dependencies.clone());
 
-let mut order = Self::default();
-let is_wanted = sections.steps || !diff.is_empty();
-let has_work = !steps.is_empty() || diff.changes().any(|it| it.outcome == Outcome::Delete);
-if !is_wanted || !has_work { return order; }
+        let mut order = Self::default();
+        let is_wanted = sections.steps || !diff.is_empty();
+        let has_work = !steps.is_empty() || diff.changes().any(|it| it.outcome == Outcome::Delete);
+        if !is_wanted || !has_work {
+            return order;
+        }
 
-if steps.len() > 1 {
+        if steps.len() > 1 {
             order.steps =
                 steps.iter().map(|it| it.iter().map(|&it| it.to_owned()).collect()).collect();
         }
-        
-let shows_both = sections.if_needed && steps.len() > 1;
+
+        let shows_both = sections.if_needed && steps.len() > 1;
         if sections.updates || shows_both {
             let times = options.simulation.unwrap_or_default().assumptions;
             order.listings.extend(match comparison.plan {
@@ -81,13 +83,16 @@ let shows_both = sections.if_needed && steps.len() > 1;
                     .flatten(),
             });
         }
-        
-if sections.steps || shows_both {
-let swarm = inputs.deploy.swarm().cloned().unwrap_or_default();
-order.listings.extend(match hazard(&updated, diff, dependencies, &swarm) {
-Some(reason) => vec![format!("There are no steps for {}, because {reason}.", inputs.deploy.label()).into()],
-None => steps::describe(&steps, diff, dependencies, &prepared.stack, inputs),
-});
+
+        if sections.steps || shows_both {
+            let swarm = inputs.deploy.swarm().cloned().unwrap_or_default();
+            order.listings.extend(match hazard(&updated, diff, dependencies, &swarm) {
+                Some(reason) => vec![
+                    format!("There are no steps for {}, because {reason}.", inputs.deploy.label())
+                        .into(),
+                ],
+                None => steps::describe(&steps, diff, dependencies, &prepared.stack, inputs),
+            });
         } else if sections.updates {
             let sentence = order_sentence(&steps, diff.name);
             order.listings.extend(sentence.map(|it| format!("{it} (--show steps)").into()));
@@ -98,16 +103,28 @@ None => steps::describe(&steps, diff, dependencies, &prepared.stack, inputs),
 
 /// Returns the names of the services that the deploy creates or may change.
 fn updated_services<'a>(diff: &'a Diff, stack: &Stack, inputs: &Inputs) -> BTreeSet<&'a str> {
-// Only a swarm shows which values the last deploy had.
-let may_differ = if diff.running.is_whole { BTreeSet::new() } else { inputs.services_with_outside_values(stack) };
+    // Only a swarm shows which values the last deploy had.
+    let may_differ = if diff.running.is_whole {
+        BTreeSet::new()
+    } else {
+        inputs.services_with_outside_values(stack)
+    };
 
-let services = diff.changes().filter(|it| it.object == Object::Service && it.outcome != Outcome::Delete);
-let updated = services.filter(|it| it.outcome >= Outcome::InPlace || it.key.as_deref().is_some_and(|key| may_differ.contains(key)));
-updated.map(|it| it.name.as_str()).collect()
+    let services =
+        diff.changes().filter(|it| it.object == Object::Service && it.outcome != Outcome::Delete);
+    let updated = services.filter(|it| {
+        it.outcome >= Outcome::InPlace
+            || it.key.as_deref().is_some_and(|key| may_differ.contains(key))
+    });
+    updated.map(|it| it.name.as_str()).collect()
 }
 
 /// Puts each of the `updated` services in one step.
-fn safe_order<'a>(diff: &Diff, updated: &BTreeSet<&'a str>, mut dependencies: Dependencies) -> Vec<Vec<&'a str>> {
+fn safe_order<'a>(
+    diff: &Diff,
+    updated: &BTreeSet<&'a str>,
+    mut dependencies: Dependencies,
+) -> Vec<Vec<&'a str>> {
     let services = || diff.changes().filter(|it| it.object == Object::Service);
     for change in services() {
         for remark in &change.remarks {
@@ -116,9 +133,9 @@ fn safe_order<'a>(diff: &Diff, updated: &BTreeSet<&'a str>, mut dependencies: De
             }
         }
     }
-    
-dependencies.set_down(services().filter(|it| is_down(it, diff)).map(|it| &*it.name));
-dependencies.steps(updated)
+
+    dependencies.set_down(services().filter(|it| is_down(it, diff)).map(|it| &*it.name));
+    dependencies.steps(updated)
 }
 
 /// Draws the updates of the deploy, if it makes any. A `remark` ends the text.

@@ -12,7 +12,12 @@ use crate::rules::advice::try_again;
 use crate::rules::order::Dependencies;
 
 /// Returns the reason to withhold the steps that update these services, and what to do first.
-pub(super) fn hazard(updated: &BTreeSet<&str>, diff: &Diff, dependencies: &Dependencies, swarm: &SwarmSelection) -> Option<String> {
+pub(super) fn hazard(
+    updated: &BTreeSet<&str>,
+    diff: &Diff,
+    dependencies: &Dependencies,
+    swarm: &SwarmSelection,
+) -> Option<String> {
     failing_version(diff)
         .or_else(|| unfinished_migration(updated, diff, dependencies, swarm))
         .or_else(|| member_that_stays_down(diff, dependencies))
@@ -45,21 +50,37 @@ fn gets_new_tasks(change: &Change) -> bool {
 }
 
 fn failing_version(diff: &Diff) -> Option<String> {
-    let change = services(diff).find(|it| matches!(it.retry(), Some(RetryKind::StopsServing | RetryKind::MayStopServing)))?;
-    Some(format!("they would replace a task of {} that serves with a version that has failed", change.name))
+    let change = services(diff).find(|it| {
+        matches!(it.retry(), Some(RetryKind::StopsServing | RetryKind::MayStopServing))
+    })?;
+    Some(format!(
+        "they would replace a task of {} that serves with a version that has failed",
+        change.name
+    ))
 }
 
 /// Finds a migration that no step runs, although the steps rely on it.
-fn unfinished_migration(updated: &BTreeSet<&str>, diff: &Diff, dependencies: &Dependencies, swarm: &SwarmSelection) -> Option<String> {
+fn unfinished_migration(
+    updated: &BTreeSet<&str>,
+    diff: &Diff,
+    dependencies: &Dependencies,
+    swarm: &SwarmSelection,
+) -> Option<String> {
     let migrations = dependencies.migrations_before(updated.iter().copied().collect());
-    let mut kept = services(diff).filter(|it| migrations.contains(&it.name.as_str()) && !gets_new_tasks(it));
+    let mut kept =
+        services(diff).filter(|it| migrations.contains(&it.name.as_str()) && !gets_new_tasks(it));
 
     kept.find_map(|change| {
         let name = &change.name;
         let service = diff.running.services.get(name)?;
         match service.versions().current() {
-            VersionState::Failed => Some(format!("the migration {name} has failed: {}", try_again(swarm, &service.spec))),
-            VersionState::Serves if service.may_complete() => Some(format!("the migration {name} still runs: wait until it has ended")),
+            VersionState::Failed => Some(format!(
+                "the migration {name} has failed: {}",
+                try_again(swarm, &service.spec)
+            )),
+            VersionState::Serves if service.may_complete() => {
+                Some(format!("the migration {name} still runs: wait until it has ended"))
+            }
             _ => None,
         }
     })
@@ -72,14 +93,18 @@ fn member_that_stays_down(diff: &Diff, dependencies: &Dependencies) -> Option<St
     members().filter(stays_down).find_map(|down| {
         let mut restarted = members().filter(|it| gets_new_tasks(it) && !is_down(it, diff));
         let peer = restarted.find(|it| dependencies.are_peers(&it.name, &down.name))?;
-        Some(format!("{} is down, so that a restart of {} can cost the quorum: repair it first", down.name, peer.name))
+        Some(format!(
+            "{} is down, so that a restart of {} can cost the quorum: repair it first",
+            down.name, peer.name
+        ))
     })
 }
 
 /// Finds a new service on the volume of one that has left the file, and that the deploy does not remove.
 fn second_writer(diff: &Diff) -> Option<String> {
     let created = services(diff).filter(|it| it.outcome == Outcome::Create);
-    let created: Vec<&ServiceSpec> = created.filter_map(|it| diff.specs.services.get(it.key.as_ref()?)).collect();
+    let created: Vec<&ServiceSpec> =
+        created.filter_map(|it| diff.specs.services.get(it.key.as_ref()?)).collect();
 
     diff.left.iter().filter(|it| it.object == Object::Service).find_map(|left| {
         let old = &diff.running.services.get(&left.name)?.spec;

@@ -27,10 +27,10 @@ const STOP_GRACE_PERIOD: i64 = 10;
 const STOP_MARGIN: i64 = 5;
 
 enum Step<'a> {
-/// Removes the services with these full names. If others take over their data, it waits for so many seconds.
-Remove { names: Vec<&'a str>, wait: Option<i64> },
-/// Deploys the services with these keys.
-Deploy(Vec<&'a str>),
+    /// Removes the services with these full names. If others take over their data, it waits for so many seconds.
+    Remove { names: Vec<&'a str>, wait: Option<i64> },
+    /// Deploys the services with these keys.
+    Deploy(Vec<&'a str>),
 }
 
 /// Returns the commands for the `steps`, which have the full names of services, and what the commands leave to the
@@ -42,87 +42,101 @@ pub(super) fn describe(
     stack: &Stack,
     inputs: &Inputs,
 ) -> Vec<Listing> {
-    let keys: FxHashMap<&str, &str> = diff.specs.services.iter().map(|(key, it)| (&*it.name, &**key)).collect();
-let updates = steps.iter().map(|step| Step::Deploy(step.iter().filter_map(|it| keys.get(it).copied()).collect()));
-let steps: Vec<Step> = removal(diff).into_iter().chain(updates).collect();
+    let keys: FxHashMap<&str, &str> =
+        diff.specs.services.iter().map(|(key, it)| (&*it.name, &**key)).collect();
+    let updates = steps
+        .iter()
+        .map(|step| Step::Deploy(step.iter().filter_map(|it| keys.get(it).copied()).collect()));
+    let steps: Vec<Step> = removal(diff).into_iter().chain(updates).collect();
 
-let listing = match obstacle(&inputs.deploy, stack) {
-Some(reason) => in_words(&steps, &inputs.deploy, &reason),
-None => as_commands(&steps, diff, stack, &inputs.deploy),
-};
-[listing].into_iter().chain(caveat(diff, dependencies).map(Listing::from)).collect()
+    let listing = match obstacle(&inputs.deploy, stack) {
+        Some(reason) => in_words(&steps, &inputs.deploy, &reason),
+        None => as_commands(&steps, diff, stack, &inputs.deploy),
+    };
+    [listing].into_iter().chain(caveat(diff, dependencies).map(Listing::from)).collect()
 }
 
 /// Returns the step that does the work of `--prune`, which Docker does before anything else.
 fn removal<'a>(diff: &'a Diff) -> Option<Step<'a>> {
-let pruned = diff.changes().filter(|it| it.object == Object::Service && it.outcome == Outcome::Delete);
-let names: Vec<&str> = pruned.map(|it| it.name.as_str()).collect();
+    let pruned =
+        diff.changes().filter(|it| it.object == Object::Service && it.outcome == Outcome::Delete);
+    let names: Vec<&str> = pruned.map(|it| it.name.as_str()).collect();
 
-// `docker service rm` returns while the tasks still stop.
-let specs = names.iter().filter_map(|it| diff.running.services.get(*it)).map(|it| &it.spec);
-let with_heir = specs.filter(|old| diff.specs.services.values().any(|new| share_storage(old, new)));
-let wait = with_heir.map(seconds_to_stop).max();
+    // `docker service rm` returns while the tasks still stop.
+    let specs = names.iter().filter_map(|it| diff.running.services.get(*it)).map(|it| &it.spec);
+    let with_heir =
+        specs.filter(|old| diff.specs.services.values().any(|new| share_storage(old, new)));
+    let wait = with_heir.map(seconds_to_stop).max();
 
-(!names.is_empty()).then_some(Step::Remove { names, wait })
+    (!names.is_empty()).then_some(Step::Remove { names, wait })
 }
 
 /// Returns the time after which the tasks of a removed service are gone.
 fn seconds_to_stop(spec: &ServiceSpec) -> i64 {
-let nanoseconds = spec.task_template.container_spec.stop_grace_period;
-nanoseconds.map_or(STOP_GRACE_PERIOD, |it| it.max(0) / 1_000_000_000) + STOP_MARGIN
+    let nanoseconds = spec.task_template.container_spec.stop_grace_period;
+    nanoseconds.map_or(STOP_GRACE_PERIOD, |it| it.max(0) / 1_000_000_000) + STOP_MARGIN
 }
 
 fn in_words(steps: &[Step], deploy: &StackDeploy, reason: &str) -> Listing {
-let lines = steps.iter().zip(1..).map(|(step, number)| match step {
-Step::Remove { names, .. } => format!("{number}. the removal of {}", names.join(", ")),
-Step::Deploy(keys) => format!("{number}. {}", keys.join(", ")),
-});
+    let lines = steps.iter().zip(1..).map(|(step, number)| match step {
+        Step::Remove { names, .. } => format!("{number}. the removal of {}", names.join(", ")),
+        Step::Deploy(keys) => format!("{number}. {}", keys.join(", ")),
+    });
 
-let label = deploy.label();
-Listing {
-text: format!("There are no commands for {label}, because {reason}. Deploy its changes in this order, and wait for each step:"),
-lines: lines.collect(),
-}
+    let label = deploy.label();
+    Listing {
+        text: format!(
+            "There are no commands for {label}, because {reason}. Deploy its changes in this order, and wait for each step:"
+        ),
+        lines: lines.collect(),
+    }
 }
 
 fn as_commands(steps: &[Step], diff: &Diff, stack: &Stack, deploy: &StackDeploy) -> Listing {
-let is_guessed = stack.unknown.name && !diff.running.is_whole;
-let name = (!is_guessed).then_some(diff.name);
+    let is_guessed = stack.unknown.name && !diff.running.is_whole;
+    let name = (!is_guessed).then_some(diff.name);
 
-let mut lines = Vec::new();
-for (at, step) in steps.iter().enumerate() {
-let link = if at + 1 < steps.len() { " &&" } else { "" };
-match step {
-Step::Remove { names, wait } => {
-let wait = wait.map(|it| format!(" && sleep {it}")).unwrap_or_default();
-lines.push(format!("{}{wait}{link}", remove_part(deploy, names, is_guessed.then_some(diff.name))));
-}
-Step::Deploy(keys) => {
-lines.push(format!("{} |", print_part(deploy, name, keys)));
-lines.push(format!("  {}{link}", deploy_part(deploy, name)));
-}
-}
-}
+    let mut lines = Vec::new();
+    for (at, step) in steps.iter().enumerate() {
+        let link = if at + 1 < steps.len() { " &&" } else { "" };
+        match step {
+            Step::Remove { names, wait } => {
+                let wait = wait.map(|it| format!(" && sleep {it}")).unwrap_or_default();
+                lines.push(format!(
+                    "{}{wait}{link}",
+                    remove_part(deploy, names, is_guessed.then_some(diff.name))
+                ));
+            }
+            Step::Deploy(keys) => {
+                lines.push(format!("{} |", print_part(deploy, name, keys)));
+                lines.push(format!("  {}{link}", deploy_part(deploy, name)));
+            }
+        }
+    }
 
-let unknown = Vec::from_iter(&stack.unknown_variables);
-let export = if unknown.is_empty() { String::new() } else { format!("export {}, then ", few(&unknown)) };
-let set = if is_guessed { "set STACK to its name, then " } else { "" };
-let label = deploy.label();
-Listing { text: format!("To deploy {label} in {}, {set}{export}run:", count(steps.len(), "step")), lines }
+    let unknown = Vec::from_iter(&stack.unknown_variables);
+    let export =
+        if unknown.is_empty() { String::new() } else { format!("export {}, then ", few(&unknown)) };
+    let set = if is_guessed { "set STACK to its name, then " } else { "" };
+    let label = deploy.label();
+    Listing {
+        text: format!("To deploy {label} in {}, {set}{export}run:", count(steps.len(), "step")),
+        lines,
+    }
 }
 
 /// Returns the command that removes services. The variable `STACK` replaces the name of a `guessed_stack`.
 fn remove_part(deploy: &StackDeploy, names: &[&str], guessed_stack: Option<&str>) -> Command {
-let swarm = deploy.swarm().cloned().unwrap_or_default();
+    let swarm = deploy.swarm().cloned().unwrap_or_default();
 
-let mut command = Command::docker(&swarm, "service rm");
-for name in names {
-command = match guessed_stack.and_then(|it| name.strip_prefix(it)) {
-Some(rest) => command.text(SOME_STACK).suffix(rest),
-None => command.argument(name),
-};
-}
-command
+    let mut command = Command::docker(&swarm, "service rm");
+    for name in names {
+        command = match guessed_stack.and_then(|it| name.strip_prefix(it)) {
+            Some(rest) => command.text(SOME_STACK).suffix(rest),
+            None => command.argument(name),
+        };
+    }
+    command
 }
 
 /// Returns the reason why plain commands would not do what the real deploy does.
@@ -168,7 +182,7 @@ fn obstacle(deploy: &StackDeploy, stack: &Stack) -> Option<String> {
 /// Returns the command that prints the services with these keys. `name` is that of the stack, if it is known.
 fn print_part(deploy: &StackDeploy, name: Option<&str>, keys: &[&str]) -> Command {
     let command = Command::swarm_plan(SwarmSelection::DEFAULT, "config");
-let command = command.stack_files(&deploy.files).env_files(&deploy.env_files);
+    let command = command.stack_files(&deploy.files).env_files(&deploy.env_files);
     command.option("--only", &keys.join(",")).arguments(name)
 }
 
@@ -185,12 +199,22 @@ fn deploy_part(deploy: &StackDeploy, name: Option<&str>) -> String {
 
 /// Returns a sentence about the members of a cluster whose steps can end too early.
 fn caveat(diff: &Diff, dependencies: &Dependencies) -> Option<String> {
-let restarted = diff.changes().filter(|it| it.object == Object::Service && it.outcome == Outcome::Restart);
-let members = restarted.filter(|it| dependencies.is_member(&it.name)).filter_map(|it| diff.specs.services.get(it.key.as_ref()?));
-let is_unchecked = |spec: &&ServiceSpec| !has_health_check(spec) && spec.update_config.iter().all(|it| it.monitor == 0);
-let unchecked: Vec<&String> = members.filter(is_unchecked).map(|it| &it.name).collect();
-if unchecked.is_empty() { return None; }
+    let restarted =
+        diff.changes().filter(|it| it.object == Object::Service && it.outcome == Outcome::Restart);
+    let members = restarted
+        .filter(|it| dependencies.is_member(&it.name))
+        .filter_map(|it| diff.specs.services.get(it.key.as_ref()?));
+    let is_unchecked = |spec: &&ServiceSpec| {
+        !has_health_check(spec) && spec.update_config.iter().all(|it| it.monitor == 0)
+    };
+    let unchecked: Vec<&String> = members.filter(is_unchecked).map(|it| &it.name).collect();
+    if unchecked.is_empty() {
+        return None;
+    }
 
-Some(format!("Without a health check, a step can end before its member is ready. Give {} an \
-         `update_config.monitor` that outlasts the start.", few(&unchecked)))
+    Some(format!(
+        "Without a health check, a step can end before its member is ready. Give {} an \
+         `update_config.monitor` that outlasts the start.",
+        few(&unchecked)
+    ))
 }

@@ -23,7 +23,7 @@ pub(crate) enum Loss {
     Orphan,
     /// Tasks stop before their replacements start, unlike in an update.
     StopsFirst { service: String, is_down: bool },
-    
+
     /// All services of a stack stop.
     Stack,
     /// Nothing answers on a port until the next deploy.
@@ -124,7 +124,7 @@ impl fmt::Display for Loss {
                 "{service} {} meanwhile, because its rollback is stop-first",
                 if *is_down { "is down" } else { "has fewer tasks" }
             ),
-            
+
             Self::Name(Object::Network) => {
                 "a network that is already deployed needs a new name for that, in every stack and Traefik option that uses it"
             }

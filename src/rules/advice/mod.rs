@@ -56,7 +56,7 @@ pub(crate) enum Action<'a> {
     RemoveObject(&'a Unused, &'a Users<'a>),
     /// Remove a stack.
     RemoveStack,
-    
+
     /// Replace the tasks of a service, of which some do not run.
     Restart(Workload),
     /// Replace the tasks of a healthy service, so that they return from these moves.
@@ -150,7 +150,7 @@ impl Action<'_> {
             Self::RemoveObject(object, users) => {
                 losses.extend(users.need(object).then_some(Loss::Object));
             }
-            
+
             Self::Restart(service) => losses.extend(service.data_of_unpinned()),
             Self::Spread(service, moves) => losses = of_spread(service, moves),
             Self::Drain(drain) => losses = drain.losses(),
@@ -245,9 +245,10 @@ impl Action<'_> {
 
 /// Returns the advice for a service whose tasks have failed for good, so that no deploy of the same spec starts them.
 pub(crate) fn try_again(swarm: &SwarmSelection, spec: &ServiceSpec) -> String {
-// Docker's own waiting takes the end of a migration for a failure.
-let command = Command::docker(swarm, "service update --force --detach").argument(&spec.name);
-Action::Restart(Workload::of_spec(spec)).advise(format!("once the cause is fixed, run `{command}`"))
+    // Docker's own waiting takes the end of a migration for a failure.
+    let command = Command::docker(swarm, "service update --force --detach").argument(&spec.name);
+    Action::Restart(Workload::of_spec(spec))
+        .advise(format!("once the cause is fixed, run `{command}`"))
 }
 
 /// Returns the cost of replacing the tasks of a healthy service.

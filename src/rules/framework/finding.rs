@@ -34,6 +34,8 @@ pub(crate) struct Finding {
     pub origin: Origin,
     /// The full name of the service whose removal causes it. All findings with one such cause become one.
     pub removed_service: Option<String>,
+    /// The words that tell it from a later harm on the same line. A comment that accepts it names them.
+    pub losses: Vec<String>,
     /// The messages of the other findings that it stands for.
     pub effects: Vec<String>,
     /// The addresses that worked before the change which adds it, and that it takes down.
@@ -95,6 +97,7 @@ impl Finding {
             harm: Harm::Other,
             origin: Origin::State,
             removed_service: None,
+            losses: Vec::new(),
             effects: Vec::new(),
             outages: Vec::new(),
             route_faults: Vec::new(),

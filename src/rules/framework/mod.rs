@@ -1,5 +1,6 @@
 //! The types that rules are made of. The public ones are re-exported at the root of the crate.
 
+pub(crate) mod acceptance;
 pub(crate) mod assumption;
 pub(crate) mod change;
 pub(crate) mod collected;

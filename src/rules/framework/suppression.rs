@@ -48,6 +48,7 @@ pub enum Malformed {
 /// A rule's name in a directive.
 #[derive(Clone, Debug)]
 pub struct Name {
+    /// The id of the rule. If the comment accepts only one harm, a colon and that harm follow.
     pub id: String,
     pub span: Span,
     pub standing: Standing,
@@ -305,9 +306,4 @@ impl Sweep {
         }
         (line < self.silent_until).then_some(self.reason)
     }
-}
-
-/// Returns the sentence that says how to accept a planned finding of a rule.
-pub(crate) fn acceptance(rule: &str) -> String {
-    format!("If this is planned, add above that line: `# swarm-plan: ignore[{rule}] REASON`")
 }

@@ -112,11 +112,17 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
 
         let product = known.title();
         let span = field.and_then(|it| it.span).unwrap_or(image.span());
+        // The comment of an earlier upgrade to this version must not accept the way back to it.
+        let version = if is < was { format!("{was}-to-{is}") } else { is.to_string() };
         // A copy in a private registry may migrate the data itself.
-        let finding = found.draft().assuming_if(known.is_copy(), Assumption::Likely).report(
-            span,
-            format!("{product} {is} does not start with the data of {product} {was}"),
-        );
+        let finding = found
+            .draft()
+            .giving_up([version])
+            .assuming_if(known.is_copy(), Assumption::Likely)
+            .report(
+                span,
+                format!("{product} {is} does not start with the data of {product} {was}"),
+            );
         finding.service.clone_from(&change.key);
         finding.help(match skipped {
             Some(step) => format!("deploy {product} {step} first, and let it upgrade the data"),

@@ -112,6 +112,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         let draft = found
             .draft()
             .about(Subject::named(&first.name))
+            .giving_up(routes.iter().map(|it| it.loss()))
             .of_removed(removed.as_deref())
             .of_route_faults(first.faults.clone());
         let finding = if is_certain {

@@ -128,7 +128,8 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
                     "keep the port, or call the service by its name on a common network",
                 ),
             };
-            let draft = found.draft().about(Subject::named(&published.to_string()));
+            let draft =
+                found.draft().giving_up([published]).about(Subject::named(&published.to_string()));
             let finding = draft
                 .of_removed(service.is_none().then_some(name))
                 .report(span, format!("port {published} of {} closes, but {usage}", code(name)));

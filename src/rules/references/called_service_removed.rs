@@ -99,7 +99,8 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         let (host, caller) = (code(&call.host), code(&call.caller.full_name()));
         let message = format!("{caller} still calls {host}{}, but {}", origin(call), loss.clause);
         let is_kept = diff.specs.services.values().any(|it| it.name == name.service);
-        let draft = found.draft().of_removed((!is_kept).then_some(name.service));
+        let draft =
+            found.draft().giving_up([&call.host]).of_removed((!is_kept).then_some(name.service));
         let finding = match loss.span.or_else(|| services_key(stack)) {
             _ if is_own => draft.report_call(call, message),
             Some(span) if reported.insert((&call.caller, name.service)) => {
@@ -133,7 +134,10 @@ fn check_stopped(diff: &Diff, stack: &Stack, found: &mut Findings) {
         let Some(call) = found.calls().iter().chain(&outside).find(needs_it) else { continue };
         let (name, caller) = (code(key), code(&call.caller.full_name()));
         let message = format!("{name} stops, but {caller} still calls it{}", origin(call));
-        let finding = found.report(service.key("deploy").unwrap_or(service.name.place), message);
+        let finding = found
+            .draft()
+            .giving_up([&spec.name])
+            .report(service.key("deploy").unwrap_or(service.name.place), message);
         finding.service = Some(key.clone());
         finding.help("stop or change the caller too, or keep a task");
     }

@@ -67,6 +67,8 @@ fn check(_: &Diff, deployment: &Deployment, found: &mut Findings) {
         .map(|it| it.as_deref().map_or_else(|| "the default swarm".to_owned(), code));
     let doubt = if moved.is_certain { "" } else { ", which may be another swarm" };
     found
+        .draft()
+        .giving_up([moved.new.as_deref().unwrap_or("default")])
         .report(
             span,
             format!("{} now deploys to {new} instead of {old}{doubt}", path(&moved.script)),

@@ -87,10 +87,15 @@ fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
         let Some(span) = change.span else { continue };
 
         let name = code(&change.name);
-        let message = format!("this version of {name} has failed, and deploying it again stops an old task that still serves");
-        let finding = found.draft().assuming_if(!is_certain, Assumption::Likely).report(span, message);
+        let message = format!(
+            "this version of {name} has failed, and deploying it again stops an old task that still serves"
+        );
+        let finding =
+            found.draft().assuming_if(!is_certain, Assumption::Likely).report(span, message);
         finding.service.clone_from(&change.key);
-        finding.note("Any deploy of the stack resumes the update, even if it changes only another service.");
+        finding.note(
+            "Any deploy of the stack resumes the update, even if it changes only another service.",
+        );
         finding.help(help(diff, &change.name));
     }
 }

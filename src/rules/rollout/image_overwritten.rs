@@ -95,7 +95,13 @@ fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
             } else {
                 continue;
             };
-        found.report(span, message).help(help).service.clone_from(&change.key);
+        found
+            .draft()
+            .giving_up([running])
+            .report(span, message)
+            .help(help)
+            .service
+            .clone_from(&change.key);
     }
 }
 

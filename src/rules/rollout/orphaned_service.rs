@@ -73,13 +73,18 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             None => format!("{} left the file, but keeps running", code(&left.name)),
         };
         let Some(service) = diff.running.services.get(&left.name) else { continue };
-        
+
         let guessed = guessed_stack(diff, deployment.stack);
         let help = Action::Remove(&service.spec, deployment.all).advise(format!(
             "run `{}`",
             Command::remove_service(&found.swarm(), &left.name, guessed)
         ));
-        found.draft().of_removed(Some(&left.name)).report(span, message).help(help);
+        found
+            .draft()
+            .giving_up([&left.name])
+            .of_removed(Some(&left.name))
+            .report(span, message)
+            .help(help);
     }
 }
 

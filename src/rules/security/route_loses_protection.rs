@@ -90,7 +90,10 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             _ => "TLS".to_owned(),
         });
         let lost = joined(&Vec::from_iter(lost.collect::<IndexSet<_>>()), "and");
-        let draft = found.draft().about(Subject::named(&first.name));
+        let draft = found
+            .draft()
+            .about(Subject::named(&first.name))
+            .giving_up(routes.iter().map(|it| it.loss()));
         let finding = if first.is_at_new_address() {
             let loses = if first.certain { "loses" } else { "may lose" };
             let service = code(&first.route.target);

@@ -47,11 +47,12 @@ pub(crate) const TRAITS: Traits = Traits { suggests_spelling: true, ..Traits::ST
 
 fn check(directive: &Directive, found: &mut Findings) {
     for name in directive.names.iter().filter(|it| it.standing == Standing::Unknown) {
-        let meant = rules::nearest(&name.id);
-        let patch = meant.map(|it| Patch::raw(name.span, it));
+        let (rule, _) = name.rule_and_losses();
+        let meant = rules::nearest(rule);
+        let patch = meant.map(|it| Patch::raw(name.span.part(0, rule.len()), it));
         let help = meant.map(guess);
         found
-            .report(name.span, format!("there is no rule {}", code(&name.id)))
+            .report(name.span, format!("there is no rule {}", code(rule)))
             .help(help.unwrap_or_else(|| "run `swarm-plan rules` to list all rules".into()))
             .fix(Patch::risky(patch, change_to(meant)));
     }

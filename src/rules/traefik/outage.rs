@@ -141,6 +141,17 @@ pub(in crate::rules) fn unexplained(
 }
 
 impl RouteChange {
+    /// Returns the word by which a comment accepts it. One about TLS or a port must not accept a worse loss.
+    pub(in crate::rules) fn loss(&self) -> String {
+        let address = &self.name;
+        match (self.change, self.closed_port) {
+            (RouteEvent::LosesTls, _) => format!("{address}(tls)"),
+            (RouteEvent::LosesAddressFilter, _) => format!("{address}(filter)"),
+            (_, Some(port)) => format!("{address}({port})"),
+            (_, None) => address.clone(),
+        }
+    }
+
     /// Returns the key of the service that causes it, if that belongs to the stack called `stack`.
     pub(crate) fn key_in(&self, stack: &str) -> Option<&str> {
         let mut all = self.cause.iter().chain(self.services());

@@ -14,7 +14,8 @@ use termcolor::WriteColor;
 
 use crate::output::PlanFormat;
 use crate::output::changes::body::Body;
-use crate::output::changes::gaps::Gaps;
+use crate::output::changes::gaps::{Gaps, assumed_values};
+use crate::output::changes::headline::proviso;
 use crate::output::changes::human::{self, wrap};
 use crate::output::changes::{View, html, markdown, problem};
 use crate::output::markdown::{Comment, plain, with_code};
@@ -54,7 +55,13 @@ impl Overview<'_> {
     }
 
     fn gaps(&self) -> Gaps {
-        self.stacks.iter().map(|it| &it.gaps).collect()
+        let mut gaps: Gaps = self.stacks.iter().map(|it| &it.gaps).collect();
+        if self.stacks.iter().all(|it| it.loose.is_empty())
+            && self.described(View::default()).is_empty()
+        {
+            gaps.leave_values_to_headline();
+        }
+        gaps
     }
 
     /// The stacks that the report describes, the worst first.
@@ -96,8 +103,9 @@ impl Overview<'_> {
         let mut body = Body::of(&contents);
         let headline = &mut body.headline;
         if contents.is_empty() {
-            (headline.label, headline.text) =
-                (None, format!("no changes in {}", count(self.stacks.len(), "stack")));
+            let proviso = proviso(&assumed_values(&self.gaps().all));
+            headline.label = None;
+            headline.text = format!("no changes in {}{proviso}", count(self.stacks.len(), "stack"));
         }
         if headline.sign != Sign::Fails && self.untouched(view).is_some() {
             headline.sign = Sign::Fails;

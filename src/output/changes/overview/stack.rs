@@ -188,7 +188,7 @@ impl StackChange {
                 concerns::of_findings(report.findings.clone(), &report.sources).into_iter();
             // A removed stack has no line for a comment.
             let problems =
-                findings.map(|it| Problem::of(ShownConcern { can_be_planned: false, ..it }, None));
+                findings.map(|it| Problem::of(ShownConcern { accepted_by: None, ..it }, None));
             let content = Content {
                 label: report.label.clone(),
                 problems: problems.collect(),
@@ -231,6 +231,7 @@ impl StackChange {
         self.state == State::Unchanged
             && self.content.problems.is_empty()
             && self.content.rows.is_empty()
+            && self.content.asides.is_empty()
     }
 
     /// Whether the overview only names the stack.
@@ -246,6 +247,7 @@ fn has_only_old_risks(it: &Reviewed, content: &Content) -> bool {
         && !it.diff.running.is_whole
         && content.rows.is_empty()
         && content.left.is_empty()
+        && content.asides.is_empty()
         && !concerns.is_empty()
         && concerns.iter().all(|it| !it.is_new)
 }

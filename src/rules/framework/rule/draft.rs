@@ -22,6 +22,7 @@ pub(super) struct Facts {
     pub(super) stops: Option<Stops>,
     pub(super) origin: Option<Origin>,
     pub(super) removed_service: Option<String>,
+    pub(super) losses: Vec<String>,
 }
 
 /// A finding that is not reported yet.
@@ -103,6 +104,12 @@ impl<'f> Draft<'f, '_> {
     /// Says that the finding is one effect of taking the service with this full name out of the stack.
     pub(crate) fn of_removed(mut self, service: Option<&str>) -> Self {
         self.facts.removed_service = service.map(str::to_owned);
+        self
+    }
+
+    /// Names what the change gives up, such as a version or an address, so that a comment can accept only that.
+    pub(crate) fn giving_up(mut self, losses: impl IntoIterator<Item = impl ToString>) -> Self {
+        self.facts.losses.extend(losses.into_iter().map(|it| it.to_string()));
         self
     }
 

@@ -207,6 +207,9 @@ fn moved(
     let is_repair = !excludes && !knows_tasks && !before.iter().any(pins) && after.iter().any(pins);
     let finding = found
         .draft()
+        .giving_up(
+            after.iter().filter(|it| !before.iter().any(|old| is_same(old, it))).map(destination),
+        )
         .assuming_if(is_repair, Assumption::Possible)
         .report(written.map_or(service.name.span(), Spanned::span), message);
     finding.service = Some(service.name.value.clone());
@@ -216,6 +219,17 @@ fn moved(
     });
     finding.help(format!("copy the {kind} to the new node before the deploy"));
     true
+}
+
+/// Returns the word by which a comment accepts a new constraint: its node, or else the whole constraint.
+fn destination(constraint: &Constraint) -> String {
+    let key = &constraint.key_part.text;
+    let value = &constraint.value.text;
+    match constraint.operator {
+        Operator::Equal if key == "node.hostname" => value.clone(),
+        Operator::Equal => format!("{key}=={value}"),
+        Operator::NotEqual => format!("{key}!={value}"),
+    }
 }
 
 fn has_same_value(one: &Constraint, other: &Constraint) -> bool {

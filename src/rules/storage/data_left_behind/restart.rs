@@ -77,15 +77,19 @@ fn check(
     let could_move = deployment.diff.is_some_and(|it| !it.running.is_whole)
         && old.name == new.name
         && old.task_template.placement == new.task_template.placement;
-    let finding = found.given(can_move).of_every_restart_if(could_move).report(
-        written.map_or(service.name.place, |it| it.place),
-        format!(
-            "this {} can move {} to another node, where its volume {} is empty",
-            if old.name == new.name { "restart" } else { "deploy" },
-            named(service),
-            code(&volume.source)
-        ),
-    );
+    let finding = found
+        .given(can_move)
+        .giving_up([format!("{}(restart)", volume.source)])
+        .of_every_restart_if(could_move)
+        .report(
+            written.map_or(service.name.place, |it| it.place),
+            format!(
+                "this {} can move {} to another node, where its volume {} is empty",
+                if old.name == new.name { "restart" } else { "deploy" },
+                named(service),
+                code(&volume.source)
+            ),
+        );
     finding.service = Some(service.name.value.clone());
     finding
         .note("Swarm does not keep a task on its node, and each node has its own local volumes.");

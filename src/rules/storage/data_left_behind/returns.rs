@@ -1,13 +1,11 @@
 //! Finds deploys that bring a task back to a node on which it ran before.
 
-
 use swarm_plan_core::plan::diff::{Change, Outcome};
 use swarm_plan_core::plan::local_volumes;
 use swarm_plan_core::plan::moved::{allowed_nodes, is_return};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::swarm::spec::ServiceSpec;
-
 
 use crate::rules::framework::rule::{Deployment, Findings};
 use crate::rules::services::named;
@@ -25,18 +23,21 @@ pub(super) fn to_earlier_node(
     let cluster = deployment.cluster;
     let running = cluster.running.as_ref().and_then(|it| it.services.get(&old.name));
     let Some(running) = running else { return false };
-let Some(volume) = local_volumes(old).next() else { return false };
-let Some(new) = deployment.spec(service) else { return false };
+    let Some(volume) = local_volumes(old).next() else { return false };
+    let Some(new) = deployment.spec(service) else { return false };
 
-let Some(target) = allowed_nodes(new, cluster).pop_first() else { return false };
-let Some(current) = running.versions().serving().next() else { return false };
-let moves = change.outcome >= Outcome::Unknown && current.node != target;
-if !moves || !is_return(running, new, target, cluster) { return false; }
+    let Some(target) = allowed_nodes(new, cluster).pop_first() else { return false };
+    let Some(current) = running.versions().serving().next() else { return false };
+    let moves = change.outcome >= Outcome::Unknown && current.node != target;
+    if !moves || !is_return(running, new, target, cluster) {
+        return false;
+    }
 
-let name = |id: &str| code(cluster.node(id).map_or(id, |it| &cluster.nodes[it].name.value));
-let there = name(target);
-let now = name(&current.node);
-    let finding = found.report(
+    let name =
+        |id: &str| cluster.node(id).map_or(id, |it| &cluster.nodes[it].name.value).to_owned();
+    let there = code(&name(target));
+    let now = code(&name(&current.node));
+    let finding = found.draft().giving_up([name(target)]).report(
         service.name.place,
         format!(
             "{} returns to {there}, where it ran before: both that node and {now} have a volume {}",

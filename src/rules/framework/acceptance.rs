@@ -1,0 +1,89 @@
+//! Comments that accept one harm of a change, such as `# swarm-plan: ignore[image-major-jump: 16] reason`.
+//!
+//! After the colon are the losses of a finding: versions, addresses, services, volumes or nodes, separated by spaces.
+//! They do not depend on a base, so the comment also holds against a swarm and in the editor.
+
+use rustc_hash::FxHashMap;
+use swarm_plan_core::source::Span;
+
+use crate::rules::framework::finding::Finding;
+use crate::rules::framework::suppression::{Directive, Name, Silenced, Standing};
+
+impl Name {
+    /// Returns the id of the rule, and the text after its colon.
+    pub(crate) fn rule_and_losses(&self) -> (&str, &str) {
+        match self.id.split_once(':') {
+            Some((rule, losses)) if !losses.is_empty() => (rule.trim_end(), losses),
+            _ => (&self.id, ""),
+        }
+    }
+}
+
+impl Finding {
+    /// Returns what goes between the brackets of the comment that accepts it.
+    pub(crate) fn name_in_comment(&self) -> String {
+        if self.losses.is_empty() {
+            self.rule.to_owned()
+        } else {
+            format!("{}: {}", self.rule, self.losses.join(" "))
+        }
+    }
+}
+
+/// Returns the sentence that says how to accept a finding with this [`Finding::name_in_comment`].
+pub(crate) fn advice(name: &str) -> String {
+    format!("If this is planned, add above that line: `# swarm-plan: ignore[{name}] REASON`")
+}
+
+/// Returns a loss as one word that cannot end its comment.
+pub(crate) fn word(loss: &str) -> String {
+    loss.replace(|it: char| it.is_whitespace() || it.is_control() || ",[]`".contains(it), "_")
+}
+
+/// Removes and returns the findings of which each loss is in a comment that applies to their line.
+pub(crate) fn accept(
+    directives: &mut [Directive],
+    line_of: impl Fn(Span) -> usize,
+    findings: &mut Vec<Finding>,
+) -> Vec<Silenced> {
+    // The indexes of each directive and of its name, by the file, the rule and the loss.
+    let mut places: FxHashMap<_, Vec<(usize, usize)>> = FxHashMap::default();
+    for (at, directive) in directives.iter().enumerate() {
+        for (name_at, name) in directive.names.iter().enumerate() {
+            let (rule, losses) = name.rule_and_losses();
+            for loss in losses.split_whitespace() {
+                places
+                    .entry((directive.span.source, rule, loss.to_owned()))
+                    .or_default()
+                    .push((at, name_at));
+            }
+        }
+    }
+
+    let mut accepted = Vec::new();
+    let mut used = Vec::new();
+    findings.retain(|finding| {
+        let place_of = |loss: &String| {
+            let candidates = places.get(&(finding.span.source, finding.rule, loss.clone()))?;
+            candidates
+                .iter()
+                .copied()
+                .find(|(at, _)| directives[*at].lines.contains(&line_of(finding.span)))
+        };
+        let found: Vec<_> =
+            finding.losses.iter().map(place_of).collect::<Option<_>>().unwrap_or_default();
+        let Some((first, _)) = found.first() else { return true };
+
+        accepted.push(Silenced {
+            diagnostic: finding.diagnostic.clone(),
+            reason: directives[*first].reason,
+        });
+        used.extend(found);
+        false
+    });
+
+    for (at, name_at) in used {
+        directives[at].names[name_at].standing = Standing::Used;
+    }
+    accepted
+}
