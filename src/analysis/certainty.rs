@@ -46,7 +46,7 @@ impl<'a> Uncertainty<'a> {
             *problems.entry(problem.span).or_default() |= is_of_file;
         }
         let mut typos = FxHashSet::default();
-        if !stack.unknown.steps.is_empty() {
+        if stack.unknown.may_be_repaired() {
             typos.extend(stack.problems.iter().filter(|it| rules::is_typo(it)).map(|it| it.span));
         }
         Self { stack, sources, uses, problems, typos }
@@ -91,9 +91,17 @@ impl<'a> Uncertainty<'a> {
             .then_some(Assumption::Reachable)
     }
 
-    /// Returns what an error assumes about a step of the deploy that is not understood.
+    /// Returns what an error assumes about a deploy that might give Docker other input.
     fn about_steps(&self, finding: &Finding) -> Option<Assumption> {
-        let step = self.stack.unknown.steps.first()?;
+        let unknown = &self.stack.unknown;
+        let assumption = match unknown.steps.first() {
+            Some(step) => Assumption::NotRepairedBy(step.clone()),
+            None => Assumption::WholeStack {
+                reason: unknown.doubt.as_ref()?.reason(),
+                is_unseen: false,
+            },
+        };
+
         let entry = rules::find(finding.rule)?;
         let is_of_file = finding.origin == Origin::State
             && finding.conflict().is_none()
@@ -103,12 +111,12 @@ impl<'a> Uncertainty<'a> {
             entry.traits.stops == Stops::Deploy || rules::is_of_absence(entry.rule);
         let is_typo = self.typos.contains(&finding.span)
             || finding.fix.as_ref().is_some_and(|it| is_spelling(&it.title));
-        (is_of_file && can_be_repaired && !is_typo).then(|| Assumption::NotRepairedBy(step.clone()))
+        (is_of_file && can_be_repaired && !is_typo).then_some(assumption)
     }
 
     /// Whether Docker may not meet a problem: a step can repair it, or the deploy can set its variable.
     pub(super) fn doubts(&self, problem: &Problem) -> bool {
-        !self.stack.unknown.steps.is_empty() && !self.typos.contains(&problem.span)
+        self.stack.unknown.may_be_repaired() && !self.typos.contains(&problem.span)
             || self.rests_on_default(problem)
     }
 

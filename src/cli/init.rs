@@ -1,23 +1,21 @@
 //! `swarm-plan init`: creates `swarm-plan.toml` and `nodes.yml` from templates. Existing files are
 //! kept.
 
+mod stack_list;
+
 use clap::Args;
 use std::collections::BTreeSet;
-use std::fmt::Write as _;
 use std::io::ErrorKind;
-use std::path::Path;
 use std::path::PathBuf;
 use swarm_plan_core::source::Files;
 use swarm_plan_core::value::interpolation::{Operator, substitute};
-
-use serde_json::{Value, json};
 
 use crate::cli::args::Global;
 use crate::cli::choose;
 use crate::cli::error::Error;
 use crate::cli::error::shown;
 use crate::cli::outcome::Outcome;
-use crate::cli::project::{Projects, Reach, indexes_below};
+use crate::cli::project::{Projects, Reach};
 use crate::cli::terminal::Terminal;
 use crate::cli::write;
 use crate::deploy::together::assumed_nodes;
@@ -25,8 +23,7 @@ use crate::deploy::{self, StackDeploy, Workspace, neighbors};
 use crate::deployers::shell_file;
 use crate::output::{escaped, few};
 use crate::repository::disk::Disk;
-use crate::repository::project::name_of;
-use crate::repository::project::{DeployId, Evidence, Origin, Project, mark_as_assumed};
+use crate::repository::project::{DeployId, Project, mark_as_assumed};
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {
@@ -42,17 +39,6 @@ const NODES: &str = include_str!("init/nodes.yml");
 /// The most swarms that the output names.
 const MAX_SWARMS: usize = 8;
 
-/// The example in the template that is replaced with the stacks of the directory.
-const EXAMPLE: &str = "\
-# [[stacks]]
-# name = \"shop\"
-# files = [\"stack.yml\", \"stack.prod.yml\"]
-# env-files = [\"prod.env\"]
-";
-
-/// The line in the template that is replaced with the variables of the repository.
-const GIVEN: &str = "# given = [\"TAG\"]\n";
-
 pub(super) fn run(
     args: &Arguments,
     global: &Global,
@@ -65,8 +51,8 @@ pub(super) fn run(
     let workspace = Workspace::disk();
     let swarms = swarms_without_inventory(&mut deploys, &workspace);
     let project = projects.around(&folder, Reach::Whole)?;
-    let settings = SETTINGS.replace(EXAMPLE, &stacks(project, &folder, &swarms));
-    let settings = settings.replace(GIVEN, &given(project));
+    let stacks = stack_list::write(project, &folder, &swarms);
+    let settings = format!("{stacks}{}{SETTINGS}", given(project));
     let nodes = assumed_nodes(&deploys, &workspace).inventory();
     let nodes = mark_as_assumed(&NODES.replace("nodes: {}\n", &nodes));
     let mut has_assumed_nodes = false;
@@ -79,11 +65,18 @@ pub(super) fn run(
             }
             Err(error) if error.kind() == ErrorKind::AlreadyExists => {
                 writeln!(out, "kept {}", shown(&path))?;
+                if text == settings && deploys.iter().any(StackDeploy::is_guessed) {
+                    writeln!(out, "to correct the stacks, start it with these lines:\n\n{stacks}")?;
+                }
             }
             Err(source) => return Err(Error::Create { path, source }),
         }
     }
-    writeln!(out, "next: swarm-plan check")?;
+    if deploys.iter().any(StackDeploy::is_guessed) {
+        writeln!(out, "next: correct the list in swarm-plan.toml, then run swarm-plan check")?;
+    } else {
+        writeln!(out, "next: swarm-plan check")?;
+    }
     if has_assumed_nodes {
         writeln!(
             out,
@@ -91,7 +84,7 @@ pub(super) fn run(
         )?;
     }
     if !swarms.is_empty() {
-        writeln!(out, "nodes.yml is for one swarm; for several, set `nodes` under [[stacks]]:")?;
+        writeln!(out, "nodes.yml is for one swarm; for several, set `nodes` for each stack:")?;
     }
     for Swarm { inventory, labels, .. } in swarms.iter().take(MAX_SWARMS) {
         writeln!(out, "  nodes = \"{inventory}\" for {}", escaped(&few(labels)))?;
@@ -135,49 +128,6 @@ fn swarms_without_inventory(deploys: &mut [StackDeploy], workspace: &Workspace) 
     swarms.collect()
 }
 
-/// Returns the stacks below a directory as comments. Listing a stack declares that its inputs are known,
-/// which only the user can say.
-fn stacks(project: &Project, folder: &Path, swarms: &[Swarm]) -> String {
-    let mut text = String::new();
-    let path = |it: &String| {
-        let path = project.path(it);
-        let from = path.strip_prefix(folder).map(|it| it.display().to_string());
-        json!(from.unwrap_or_else(|_| it.clone()))
-    };
-    for index in indexes_below(project, folder) {
-        let it = &project.stacks[index];
-        let by = match &it.from {
-            Origin::Deployed { path, line } if project.facts(it).evidence < Evidence::Deployed => {
-                format!("described in {}:{line}", escaped(path))
-            }
-            Origin::Look => "looks like a stack".to_owned(),
-            Origin::Deployed { path, line } => format!("deployed by {}:{line}", escaped(path)),
-            Origin::Settings { path, line } => format!("listed in {}:{line}", escaped(path)),
-        };
-        let unknown = project.facts(it).unknown;
-        let guess = unknown.name.then(|| "the name is a guess".to_owned());
-        let notes = guess.into_iter().chain(unknown.partial.map(|it| it.reason()));
-        let by = notes.fold(by, |all, note| format!("{all}; {}", escaped(&note)));
-        let name = json!(name_of(&project.root, it).unwrap_or_default());
-        let files: Vec<_> = it.files.iter().map(path).collect();
-        let _ = writeln!(text, "# {by}\n# [[stacks]]\n# name = {name}\n# files = {}", list(&files));
-        if !it.env_files.is_empty() {
-            let files: Vec<_> = it.env_files.iter().map(path).collect();
-            let _ = writeln!(text, "# env-files = {}", list(&files));
-        }
-        if let Some(swarm) = swarms.iter().find(|it| it.deploys.contains(project.id(index))) {
-            let _ = writeln!(text, "# nodes = {}", json!(swarm.inventory));
-        }
-        text.push('\n');
-    }
-    if text.is_empty() { EXAMPLE.to_owned() } else { text.trim_end().to_owned() + "\n" }
-}
-
-fn list(items: &[Value]) -> String {
-    let items: Vec<_> = items.iter().map(ToString::to_string).collect();
-    format!("[{}]", items.join(", "))
-}
-
 /// Returns the variables that the stacks need and that no env file sets, as a comment.
 fn given(project: &Project) -> String {
     let lines = |files: &[String]| -> Vec<String> {
@@ -201,7 +151,7 @@ fn given(project: &Project) -> String {
         }
     }
     if names.is_empty() {
-        return GIVEN.to_owned();
+        return String::new();
     }
-    format!("# given = {}\n", list(&names.iter().map(|it| json!(it)).collect::<Vec<_>>()))
+    format!("\n# Variables that only the deploy sets.\n# given = {}\n", stack_list::array(&names))
 }

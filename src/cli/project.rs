@@ -8,10 +8,10 @@ use std::sync::Arc;
 use indexmap::IndexSet;
 use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::parallel::in_parallel;
-use swarm_plan_core::source::{SourceId, Sources, Spanned};
+use swarm_plan_core::source::{SourceId, Sources};
 
 use crate::analysis::not_checked::{GivenUp, Kind, NotChecked};
-use crate::analysis::settings::Mistake;
+use crate::analysis::settings::{Mistake, WILDCARD};
 use crate::cli::args::Global;
 use crate::cli::error::Error;
 use crate::cli::terminal;
@@ -19,8 +19,8 @@ use crate::deploy::{self, StackDeploy};
 use crate::output::{CheckFormat, CheckView, Checked};
 use crate::repository::disk::{Checkout, ReadAhead, Remembered};
 use crate::repository::project::{
-    self, Configuration, DeployId, Deployment, Failure, Inventories, LeftOut, Origin, Project,
-    SettingsCache, SettingsFile, SkippedInventory, Tree, is_repository,
+    self, Configuration, DeployId, Deployment, Failure, Inventories, Origin, Project,
+    SettingsCache, SettingsFile, SkippedFile, SkippedInventory, Tree, is_repository,
 };
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::invisible;
@@ -141,15 +141,19 @@ impl<'a> Projects<'a> {
 
     /// Returns the files under `folder` that the search for stacks skipped, with paths relative to the
     /// current directory.
-    pub(super) fn left_out(&mut self, folder: &Path) -> Result<Vec<LeftOut>, Error> {
+    pub(super) fn left_out(&mut self, folder: &Path) -> Result<Vec<SkippedFile>, Error> {
+        // Without a stack, nothing else reports the mistakes in the settings.
+        if self.around(folder, Reach::Whole)?.stacks.is_empty() {
+            self.configuration(folder)?;
+        }
+
         let project = self.around(folder, Reach::Whole)?;
-        let files = project.left_out.iter().map(|it| (project.root.join(&it.path), &it.reason));
-        let below = files.filter(|(path, _)| path.starts_with(folder));
-        let left_out = below.map(|(path, reason)| LeftOut {
-            path: deploy::relative(path).display().to_string(),
-            reason: reason.clone(),
-        });
-        Ok(left_out.collect())
+        let below = project.skipped().filter(|it| project.path(&it.path).starts_with(folder));
+        let shown = |it: SkippedFile| SkippedFile {
+            path: deploy::relative(project.path(&it.path)).display().to_string(),
+            ..it
+        };
+        Ok(below.map(shown).collect())
     }
 
     /// Returns the scripts and deploy commands under `folder` that the search for stacks did not follow.
@@ -211,7 +215,7 @@ impl<'a> Projects<'a> {
             (configuration.as_deref(), &stack.from)
             && file.path == root.join(path)
         {
-            self.check_listed_files(file, stack)?;
+            self.check_listed_files(file, root, stack)?;
         }
         let project = self.by_root.entry(root.into()).or_default();
         let stack = index.map_or(stack, |it| &project.stacks[it]);
@@ -302,17 +306,18 @@ impl<'a> Projects<'a> {
     }
 
     /// Fails with a message if the settings list a file of the stack that does not exist.
-    fn check_listed_files(&self, settings: &SettingsFile, stack: &Deployment) -> Result<(), Error> {
+    fn check_listed_files(
+        &self,
+        settings: &SettingsFile,
+        root: &Path,
+        stack: &Deployment,
+    ) -> Result<(), Error> {
         let stacks = settings.settings.stacks.iter();
-        let named = stacks.filter(|it| Some(&it.name.value) == stack.name.as_ref());
-        let named = named.flat_map(|it| it.files.iter().chain(&it.env_files));
-        let mistake = |it: &Spanned<String>| Mistake {
-            span: it.span(),
-            message: format!("there is no file `{}`", it.value),
-            help: Some("use a path relative to the directory of this file".to_owned()),
-        };
+        let entries = stacks
+            .filter(|it| Some(&it.name.value) == stack.name.as_ref() || it.name.contains(WILDCARD));
+        let is_in_stack = |path: &Path| stack.files.iter().any(|it| root.join(it) == path);
         let mistakes: Vec<_> =
-            settings.absent(named, &self.disk).into_iter().map(mistake).collect();
+            entries.flat_map(|it| settings.missing_files(it, &self.disk, is_in_stack)).collect();
         if mistakes.is_empty() {
             return Ok(());
         }

@@ -14,7 +14,7 @@ use crate::deploy::{Error, StackDeploy, Texts, Workspace, neighbors};
 use crate::repository::disk::revision::{Revision, TreeSource};
 use crate::repository::disk::{Checkout, history};
 use crate::repository::project::Origin;
-use crate::repository::project::{Deployment, Inventories, Project, Tree, name_of};
+use crate::repository::project::{Deployment, Inventories, Project, SettingsCache, Tree, name_of};
 
 /// A repository at a revision. Each of its stacks is matched with at most one of today's.
 pub(crate) struct EarlierProject {
@@ -94,14 +94,19 @@ pub(crate) fn revision(
 
 impl EarlierProject {
     /// Finds the stacks of the repository at `root` in a revision. `settings` replaces the nearest
-    /// settings file.
+    /// settings file. The corrections in the settings of a `later` project apply to the revision too.
     ///
     /// # Errors
     ///
     /// If Git cannot run, does not know the revision, or the settings cannot be read.
-    pub(crate) fn open(root: &Path, name: &str, settings: Option<PathBuf>) -> Result<Self, Error> {
+    pub(crate) fn open(
+        root: &Path,
+        name: &str,
+        settings: Option<PathBuf>,
+        later: Option<&Project>,
+    ) -> Result<Self, Error> {
         let revision = revision(&Checkout::WorkTree, root, &TreeSource::Commit(name.to_owned()))?;
-        Self::of(root, Arc::new(revision), settings)
+        Self::of(root, Arc::new(revision), settings, later)
     }
 
     /// Like [`Self::open`], for a revision that is open.
@@ -109,11 +114,12 @@ impl EarlierProject {
         root: &Path,
         revision: Arc<Revision>,
         settings: Option<PathBuf>,
+        later: Option<&Project>,
     ) -> Result<Self, Error> {
         let files =
             revision.files_with_submodules().map_err(|it| Error::Invalid(it.to_string()))?;
-        let project =
-            Project::open(&Tree::new(root.to_owned(), files.clone(), &*revision), settings)?;
+        let tree = Tree::new(root.to_owned(), files.clone(), &*revision);
+        let project = Project::open_before(&tree, SettingsCache::new(settings), later)?;
         if let Some(path) = revision.lost.get() {
             return Err(Error::Invalid(revision.lacks(path).to_string()));
         }
@@ -127,7 +133,7 @@ impl EarlierProject {
     }
 
     /// The result of the search for stacks.
-    pub(super) fn project(&self) -> &Project {
+    pub(crate) fn project(&self) -> &Project {
         &self.project
     }
 
@@ -343,6 +349,11 @@ impl StackDeploy {
     /// only because of the files.
     pub(crate) fn before(mut self, new: &Self, name: &str) -> Self {
         self.given.names.extend(new.given.names.iter().cloned());
+        self.rendering.placeholders.extend(new.rendering.placeholders.iter().cloned());
+        if self.rendering.rewritten_by.is_none() {
+            self.rendering.rewritten_by.clone_from(&new.rendering.rewritten_by);
+        }
+
         Self {
             name: Some(name.to_owned()),
             strict: new.strict,
@@ -369,6 +380,7 @@ impl StackDeploy {
         };
         (&self.files, &self.sourced, &self.env_files) == (&new.files, &new.sourced, &new.env_files)
             && (&self.given, &self.method) == (&new.given, &new.method)
+            && self.rendering == new.rendering
             && unknown(self) == unknown(new)
     }
 }

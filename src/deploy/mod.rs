@@ -52,10 +52,10 @@ use std::sync::Arc;
 use swarm_plan_core::stack::environment::Given;
 use swarm_plan_core::stack::neighborhood::Neighborhood;
 use swarm_plan_core::stack::nodes::NodeSigns;
-use swarm_plan_core::stack::unknown::Unknown;
+use swarm_plan_core::stack::unknown::{Doubt, Unknown};
 use swarm_plan_core::value::shared_paths::SharedPaths;
 
-use crate::analysis::settings::Levels;
+use crate::analysis::settings::{Levels, Rendering};
 use crate::analysis::swarm::StackInSwarm;
 use crate::deploy::footprint::Created;
 use crate::deploy::lookups::Lookups;
@@ -88,6 +88,10 @@ pub(crate) struct StackDeploy {
     pub given: Given,
     /// The inputs that cannot be seen from the repository.
     pub unknown: Unknown,
+    /// What the settings say happens to the files. It also holds if all inputs are known.
+    pub rendering: Rendering,
+    /// Whether it is in a list with `discover = false`.
+    pub is_declared: bool,
     /// The place of the evidence for the stack; `None` if the user names it.
     pub from: Option<Origin>,
     pub evidence: Evidence,
@@ -184,11 +188,16 @@ impl StackDeploy {
         if let Some(configuration) = configuration {
             deploy.configure(configuration);
         }
+        if let Some(file) = stack.files.first() {
+            deploy.rendering.placeholders.extend(project.declarations.later_placeholders(file));
+            deploy.is_declared = is_listed && project.declarations.are_complete_at(file);
+        }
         if let Some(entry) = facts.entry {
             let (method, listed) = (&mut deploy.method, entry.deploy);
             method.tool = listed.tool.or(method.tool);
             method.flags = listed.flags.or(method.flags);
             method.variables.extend(listed.variables);
+            deploy.rendering.rewritten_by = listed.rewritten_by;
             let path = |it: String| (!it.is_empty()).then(|| disk::clean(&entry.folder.join(it)));
             deploy.listed_nodes = listed.nodes.map(|it| ListedNodes(path(it)));
         }
@@ -201,6 +210,7 @@ impl StackDeploy {
         self.given.names.extend(file.settings.given.iter().map(|it| it.value.clone()));
         self.levels = file.levels(&self.files);
         self.method.tool = deploys.tool.or(self.method.tool);
+        self.rendering.placeholders.extend(deploys.placeholders.iter().cloned());
         self.strict = deploys.strict;
         self.images = deploys.images;
         self.baseline = configuration.baseline();
@@ -222,10 +232,11 @@ impl StackDeploy {
     pub(crate) fn with_known_inputs(self) -> Self {
         let node_signs =
             NodeSigns { is_complete: self.evidence == Evidence::Deployed, ..self.node_signs };
-        let Unknown { marks, is_template, namesake, .. } = self.unknown;
+        let Unknown { marks, is_template, namesake, doubt, .. } = self.unknown;
+        let doubt = doubt.filter(|it| *it == Doubt::GuessedMerge);
         let marks = if is_template { marks } else { Vec::new() };
         Self {
-            unknown: Unknown { namesake, marks, is_template, ..Unknown::default() },
+            unknown: Unknown { namesake, doubt, marks, is_template, ..Unknown::default() },
             node_signs,
             has_known_inputs: true,
             ..self
@@ -275,6 +286,11 @@ impl StackDeploy {
     /// The script or list that deploys the stack, as a path from the repository's root.
     pub(crate) fn script(&self) -> Option<&str> {
         self.from.as_ref().and_then(deployed_by).filter(|_| self.evidence == Evidence::Deployed)
+    }
+
+    /// Whether the search took its files for a stack, although no command names them.
+    pub(crate) fn is_guessed(&self) -> bool {
+        self.evidence == Evidence::Resembles && self.unknown.is_undeployed
     }
 
     /// The name by which reports tell the deploy from all others of its repository, such as

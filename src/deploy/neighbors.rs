@@ -90,6 +90,7 @@ fn relate(
             routes: deploy.site().routes.to_vec(),
             may_share_network: networks && has_external,
             evidence: deploy.evidence,
+            is_declared: deploy.is_declared,
             is_for_development: deploy.node_signs.is_for_development,
             place: match &deploy.from {
                 Some(Origin::Deployed { path, line } | Origin::Settings { path, line }) => {

@@ -63,6 +63,11 @@ impl Inputs {
                 templates.map(|it| GivenUp { path: it.name.clone(), line: None, reason }),
             );
         }
+        if let Some(program) = &self.deploy.rendering.rewritten_by {
+            let path = format!("what {program} changes");
+            let reason = "it is never run; check its result with -c";
+            gaps.add(Kind::UnreadParts, [GivenUp { path, line: None, reason }]);
+        }
         gaps.add(Kind::Files, stack.files_elsewhere.iter().map(|it| self.shown_path(it.into())));
         let proxies = stack.services.iter().filter_map(|it| traefik::proxy_of(it, stack));
         let unread = proxies.flat_map(|it| &it.unread).map(|path| GivenUp {

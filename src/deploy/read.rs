@@ -137,6 +137,7 @@ impl StackDeploy {
             files.push(sources.add(name, text));
         }
         let environment = variables::with_templates(environment, &sources);
+        let environment = variables::with_rendering(environment, &self.rendering, &sources);
         let nodes = self.read_nodes(workspace, &mut sources)?;
         let (cluster, inventory) =
             nodes.map(|it| (Arc::clone(&it.cluster), it.problems.clone())).unzip();

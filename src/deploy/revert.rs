@@ -234,7 +234,8 @@ impl<'a> Timeline<'a> {
         let mut deploy = later.inputs.deploy.clone();
         // The search for stacks is slow, and most commits leave its result alone.
         if touches_deploy {
-            let mut project = EarlierProject::of(root, Arc::clone(&tree), settings.clone()).ok()?;
+            let mut project =
+                EarlierProject::of(root, Arc::clone(&tree), settings.clone(), None).ok()?;
             if let Some(index) = project.pair(std::slice::from_ref(&deploy)).pop()? {
                 let found =
                     StackDeploy { env_files: deploy.env_files, ..project.deploy(index).ok()? };

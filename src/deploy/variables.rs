@@ -13,6 +13,7 @@ use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::stack::unknown::Unknown;
 
 use crate::analysis::not_checked::GivenUp;
+use crate::analysis::settings::Rendering;
 use crate::deploy::Inputs;
 use crate::deploy::{Error, StackDeploy, Workspace, relative};
 use crate::deployers::loaded::{LoadedFile, Syntax};
@@ -59,6 +60,26 @@ pub(super) fn of_deploy(
     environment = environment.with_unknown(strict.unwrap_or_else(|| deploy.unknown.clone()));
     let environment = environment.with(deploy.given.clone());
     Ok((deploy.method.environment(misread, environment, &deploy.root, name), given_up))
+}
+
+/// Adds the placeholders and the program that the settings name for the stack `files`.
+pub(super) fn with_rendering(
+    environment: Environment,
+    rendering: &Rendering,
+    files: &Sources,
+) -> Environment {
+    if *rendering == Rendering::default() {
+        return environment;
+    }
+
+    let mut unknown = Unknown::clone(environment.unknown());
+    unknown.steps.splice(0..0, rendering.rewritten_by.clone());
+    for (_, file) in files.all() {
+        let marks = rendering.marks_in(&file.text);
+        unknown.is_template |= !marks.is_empty();
+        unknown.marks.extend(marks.into_iter().map(str::to_owned));
+    }
+    environment.with_unknown(unknown)
 }
 
 /// Adds the placeholders of those stack files whose names say that they are templates. Docker never reads such a file

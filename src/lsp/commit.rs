@@ -19,7 +19,7 @@ use crate::lsp::check::Snapshot;
 use crate::lsp::lock;
 use crate::lsp::project::{Key, Projects};
 use crate::repository::disk::{Disk, Head, Question, Record, Recorded};
-use crate::repository::project::{is_repository, root_of};
+use crate::repository::project::{Project, is_repository, root_of};
 use crate::rules::framework::finding::{Finding, Origin};
 use crate::rules::traefik::route_change::OtherStacks;
 
@@ -67,6 +67,15 @@ impl Commits {
         lock(&self.0).retain(|_, it| {
             it.1.get().and_then(Option::as_ref).is_none_or(|it| it.1.holds_in(&Disk))
         });
+    }
+
+    /// Forgets the commit of a repository, unless its stacks were found with `today`'s settings.
+    fn forget_if_corrected(&self, root: &Path, today: &Project) {
+        let last = self.last(root);
+        let Some(Some((commit, _))) = last.get() else { return };
+        if !lock(commit).earlier.project().declarations.precede(&today.declarations) {
+            lock(&self.0).remove(root);
+        }
     }
 
     fn last(&self, root: &Path) -> LazyCommit {
@@ -134,9 +143,13 @@ fn repository(snapshot: &Snapshot) -> Option<PathBuf> {
 /// Compares a stack with the last commit, which is read first if necessary.
 pub(super) fn compare(snapshot: &Snapshot, projects: &Projects, variables: &Environment) -> Past {
     let Some(root) = repository(snapshot) else { return Past::Unknown };
+    let today = projects.project_at(&root, &snapshot.tree);
+    projects.commits.forget_if_corrected(&root, &today);
+
     let (head, commit) = (Head::of(&root), projects.commits.last(&root));
     let commit = commit.get_or_init(|| {
-        let mut earlier = EarlierProject::open(&root, "HEAD", projects.settings.clone()).ok()?;
+        let mut earlier =
+            EarlierProject::open(&root, "HEAD", projects.settings.clone(), Some(&today)).ok()?;
         let neighbors =
             earlier.neighbors(&projects.workspace(&snapshot.tree, variables)).unwrap_or_default();
         let record = unversioned(&*earlier.texts(), snapshot, projects);

@@ -17,7 +17,7 @@ use crate::lsp::convert::Lines;
 use crate::lsp::files::Overlay;
 use crate::lsp::project::missing;
 use crate::output;
-use crate::repository::project::SettingsFile;
+use crate::repository::project::{Project, SettingsFile};
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::Finding;
@@ -138,17 +138,13 @@ impl Converter<'_> {
 /// Returns the diagnostics of a settings file: invalid settings and references to missing files.
 pub(super) fn of_settings(
     found: &SettingsFile,
+    project: &Project,
     files: &Overlay,
     client: &Client,
 ) -> Vec<LspDiagnostic> {
     let text = files.text(&found.path).unwrap_or_default();
     let lines = Lines::of(&text, client.encoding);
-    let missing = missing(found, files).into_iter().map(|(span, name)| Mistake {
-        span,
-        message: format!("cannot read `{name}`"),
-        help: Some("use a path relative to the directory of this file".to_owned()),
-    });
-    let mistakes = found.mistakes.iter().cloned().chain(missing);
+    let mistakes = found.mistakes.iter().cloned().chain(missing(found, project, files));
     let diagnostic = |mistake: Mistake| LspDiagnostic {
         range: lines.range(&text, mistake.span.range()),
         severity: Some(DiagnosticSeverity::Error),

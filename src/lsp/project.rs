@@ -5,9 +5,10 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, OnceLock};
 use std::time::{Duration, Instant};
 
-use swarm_plan_core::source::{Files, Span};
+use swarm_plan_core::source::Files;
 use swarm_plan_core::stack::environment::Environment;
 
+use crate::analysis::settings::Mistake;
 use crate::deploy::Memory;
 use crate::deploy::report::Baseline;
 use crate::deploy::{StackDeploy, Texts, Workspace};
@@ -421,13 +422,18 @@ impl Job {
     }
 }
 
-/// Returns the span and the name of each missing file that the settings refer to.
-pub(super) fn missing(settings: &SettingsFile, files: &Overlay) -> Vec<(Span, String)> {
-    let stacks = &settings.settings.stacks;
-    let named = stacks.iter().flat_map(|it| it.files.iter().chain(&it.env_files));
-    let missing = settings.absent(named.chain(&settings.settings.nodes), files as &dyn Files);
-    let mut missing: Vec<_> = missing.into_iter().map(|it| (it.span(), it.value.clone())).collect();
-    missing.sort();
-    missing.dedup();
-    missing
+/// Returns a mistake for each missing file that the settings of a project refer to.
+pub(super) fn missing(settings: &SettingsFile, project: &Project, files: &Overlay) -> Vec<Mistake> {
+    let inventory = settings.absent(settings.settings.nodes.iter(), files);
+    let of_inventory = inventory.into_iter().map(|it| Mistake {
+        span: it.span(),
+        message: format!("cannot read `{}`", it.value),
+        help: Some("use a path relative to the directory of this file".to_owned()),
+    });
+
+    let is_in_stack = |path: &Path| project.stacks_with(path).next().is_some();
+    let entries = settings.settings.stacks.iter();
+    of_inventory
+        .chain(entries.flat_map(|it| settings.missing_files(it, files, is_in_stack)))
+        .collect()
 }

@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
 use std::time::Instant;
 
 use gen_lsp_types::{Diagnostic, PublishDiagnosticsParams};
@@ -14,7 +13,6 @@ use crate::lsp::files::{Document, Overlay};
 use crate::lsp::project::{Job, Key, Role};
 use crate::lsp::server::Server;
 use crate::lsp::worker::{CheckRequest, Checked};
-use crate::repository::project::SettingsFile;
 
 /// The diagnostics that the client has received, and those that it waits for.
 #[derive(Debug, Default)]
@@ -88,11 +86,15 @@ impl Server {
 
     /// Updates the diagnostics of the settings that apply to the open documents.
     pub(super) fn check_settings(&mut self, files: &Overlay) {
-        let found = self.documents.keys().filter_map(|it| self.projects.settings(it, files));
-        let all: BTreeMap<PathBuf, Arc<SettingsFile>> =
-            found.map(|it| (it.path.clone(), it)).collect();
-        let findings = |it: &SettingsFile| diagnostics::of_settings(it, files, &self.client);
-        self.published.settings = all.into_iter().map(|(path, it)| (path, findings(&it))).collect();
+        let mut all = BTreeMap::new();
+        for document in self.documents.keys() {
+            let Some(settings) = self.projects.settings(document, files) else { continue };
+            all.entry(settings.path.clone()).or_insert_with(|| {
+                let project = self.projects.project_at(&self.projects.folder_of(document), files);
+                diagnostics::of_settings(&settings, &project, files, &self.client)
+            });
+        }
+        self.published.settings = all;
     }
 
     /// Stores and publishes a result from the worker, unless its round is outdated.

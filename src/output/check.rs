@@ -15,7 +15,7 @@ use crate::output::{
     Checked, WIDTH, checkstyle, from_folder, github, gitlab, human, json, junit, mask,
     pull_request, sarif, short,
 };
-use crate::output::{Novelty, Quoted};
+use crate::output::{Corrections, Novelty, Quoted};
 use crate::repository::project::Evidence;
 use crate::rules::framework::diagnostic::Severity;
 
@@ -55,6 +55,8 @@ pub(crate) struct CheckExtras<'a> {
     pub not_checked: &'a NotChecked,
     /// The facts about the findings of each stack, in their order.
     pub marks: &'a [&'a [Mark]],
+    /// What the terminal suggests to the owner after the verdict.
+    pub corrections: Option<&'a Corrections>,
     /// What the report leaves out, if it lists only the findings that a change adds.
     pub novelty: Option<&'a Novelty>,
 }

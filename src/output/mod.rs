@@ -73,7 +73,7 @@ pub use diff::{starred, write_diff};
 pub(crate) use drift::DriftExtras;
 pub use drift::{Drift, Drifted, Origin, ServiceDrift, StackDrift};
 pub use fingerprint::Prints;
-pub(crate) use human::Quoted;
+pub(crate) use human::{Corrections, Quoted};
 pub(crate) use mark::Mark;
 pub use mask::masked;
 pub(crate) use mask::{VOCABULARY, hidden_in_settings};

@@ -45,11 +45,13 @@ fn init_writes_guessed_stacks_as_comments() {
     assert_eq!(code(&run(dir.path(), &["init"])), 0);
     let text = fs::read_to_string(dir.path().join("swarm-plan.toml")).unwrap();
     assert!(
-        text.contains("\n# files = [\"docker-compose.yml\", \"docker-compose.prod.yml\"]\n"),
+        text.contains(r#"files = ["docker-compose.yml", "docker-compose.prod.yml"] },  # guessed"#),
         "{text}"
     );
-    assert!(text.contains("# looks like a stack; the name is a guess\n# [[stacks]]\n"), "{text}");
-    assert!(text.contains("\n# files = [\"db.stack.yml\"]\n"), "{text}");
+    assert!(
+        text.contains(r#"#   { name = "db", files = ["db.stack.yml"] },  # guessed"#),
+        "{text}"
+    );
     let output = run(dir.path(), &["check"]);
     assert_eq!(code(&output), 0, "{}{}", out(&output), err(&output));
     assert!(out(&output).contains("in 2 stacks"), "{}", out(&output));

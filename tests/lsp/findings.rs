@@ -108,7 +108,10 @@ fn checks_the_inventory_and_the_settings() {
     assert_eq!(client.short(&settings), ["0:0 error settings"]);
     client.replace(&settings, "[[stacks]]\nname = \"a\"\nfiles = [\"gone.yml\"]\n");
     let found = client.findings(&settings);
-    assert!(found[0]["message"].as_str().unwrap().contains("cannot read `gone.yml`"), "{found:?}");
+    assert!(
+        found[0]["message"].as_str().unwrap().contains("there is no file `gone.yml`"),
+        "{found:?}"
+    );
 }
 
 #[test]

@@ -71,6 +71,10 @@ fn settings_are_completed_from_their_schema() {
             "[rules]\nimage-latest-tag = \"${1|off,hint,info,warning,error|}\"\n",
         ),
         ("[rules]\nimage-latest-tag = \"‸\"\n", "off", "[rules]\nimage-latest-tag = \"off\"\n"),
+        ("disc‸\n", "discover", "discover = ${1|true,false|}\n"),
+        ("discover = ‸\n", "false", "discover = false\n"),
+        ("plac‸\n", "placeholders", "placeholders = [\"$0\"]\n"),
+        ("stacks = [{ rew‸ }]\n", "rewritten-by", "stacks = [{ rewritten-by = \"$0\" }]\n"),
         ("[plan]\nsurvive = [‸]\n", "any-node", "[plan]\nsurvive = [\"any-node\"]\n"),
     ] {
         assert_eq!(taken(&mut client, &uri, text, label), wanted, "{text}");

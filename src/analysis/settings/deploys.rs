@@ -2,11 +2,19 @@
 
 use std::collections::BTreeMap;
 
+use crate::analysis::settings::Placeholder;
 use crate::deployers::{Flags, Tool};
+
+/// In the name and the paths of an entry, stands for a part of each file that matches.
+pub(crate) const WILDCARD: char = '*';
 
 /// The keys of a settings file about its deploys.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct DeploySettings {
+    /// Whether the file has `discover = false`.
+    pub lists_all_stacks: bool,
+    /// The text in stack files that is replaced before the deploy.
+    pub placeholders: Vec<Placeholder>,
     /// Whether unknown inputs count as absent.
     pub strict: bool,
     /// Whether images are looked up in their registries; `None` leaves that to the command.
@@ -28,4 +36,6 @@ pub(crate) struct StackDeploy {
     /// The values that the deploy exports.
     pub variables: BTreeMap<String, String>,
     pub flags: Flags,
+    /// The program that changes the files before Docker reads them.
+    pub rewritten_by: Option<String>,
 }

@@ -4,6 +4,7 @@
 mod declare;
 mod deploys;
 mod read;
+mod rendering;
 #[cfg(test)]
 pub(crate) mod schema;
 
@@ -21,9 +22,10 @@ use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Options, Preset, Rule};
 
 pub use declare::declare_given;
-pub(crate) use deploys::{DeploySettings, StackDeploy};
+pub(crate) use deploys::{DeploySettings, StackDeploy, WILDCARD};
 pub use read::parse;
 pub(crate) use read::parse_all;
+pub(crate) use rendering::{Placeholder, Rendering};
 
 /// The content of a settings file.
 #[derive(Clone, Debug, Default)]

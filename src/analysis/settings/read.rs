@@ -11,7 +11,8 @@ use toml::de::{DeTable, DeValue};
 use crate::analysis::policy;
 use crate::analysis::settings::deploys::StackDeploy;
 use crate::analysis::settings::{
-    DeploySettings, Level, Mistake, Override, Policy, RuleSetting, Settings, StackSetting,
+    DeploySettings, Level, Mistake, Override, Placeholder, Policy, RuleSetting, Settings,
+    StackSetting, WILDCARD,
 };
 use crate::deployers::{Flags, ResolveImage, Tool};
 use crate::rules;
@@ -74,6 +75,8 @@ impl Reader {
             "strict",
             "images",
             "baseline",
+            "discover",
+            "placeholders",
             "include",
             "exclude",
             "given",
@@ -86,6 +89,10 @@ impl Reader {
         self.known_keys(table, &known);
         self.deploys.tool = table.get("deployed-with").and_then(|it| self.tool(it));
         self.deploys.strict = table.get("strict").and_then(|it| self.boolean(it)) == Some(true);
+        self.deploys.lists_all_stacks =
+            table.get("discover").and_then(|it| self.boolean(it)) == Some(false);
+        self.deploys.placeholders =
+            table.get("placeholders").map(|it| self.placeholders(it)).unwrap_or_default();
         self.deploys.images = table.get("images").and_then(|it| self.boolean(it));
         self.deploys.baseline =
             table.get("baseline").and_then(|it| self.text(it)).map(|it| it.value);
@@ -103,6 +110,20 @@ impl Reader {
             plan: table.get("plan").map(|it| self.policy(it)).unwrap_or_default(),
             overrides: self.tables(table, "overrides", Self::override_),
         }
+    }
+
+    fn placeholders(&mut self, value: &Value) -> Vec<Placeholder> {
+        let mut placeholders = Vec::new();
+        for text in self.texts(value) {
+            match Placeholder::parse(&text) {
+                Ok(placeholder) => placeholders.push(placeholder),
+                Err(message) => {
+                    let help = "write the text that is replaced, such as `__TAG__` or `{{ ... }}`";
+                    self.mistake(text.span().range(), message, Some(help.to_owned()));
+                }
+            }
+        }
+        placeholders
     }
 
     fn docker(&mut self, value: &Value) -> Option<Release> {
@@ -195,6 +216,7 @@ impl Reader {
                 "files",
                 "env-files",
                 "deployed-with",
+                "rewritten-by",
                 "nodes",
                 "variables",
                 "prune",
@@ -213,7 +235,35 @@ impl Reader {
         let env_files = table.get("env-files").map(|it| self.texts(it)).unwrap_or_default();
         let (name, deploy) = (name.unwrap_or_default(), self.stack_deploy(table));
         self.deploys.stacks.push(deploy);
+        if name.contains(WILDCARD) {
+            self.check_patterns(&name, &files);
+        }
         StackSetting { name, files, env_files }
+    }
+
+    /// Checks that the `files` of an entry say what the `*` in its name stands for.
+    fn check_patterns(&mut self, name: &Spanned<String>, files: &[Spanned<String>]) {
+        let help = Some("write one `*`, as in `stacks/*.yml` or `*/stack.yml`".to_owned());
+        match files.iter().find(|it| it.contains(WILDCARD)) {
+            None => {
+                self.mistake(name.span().range(), "the name has a `*`, but `files` has none", help);
+            }
+            Some(pattern) if pattern.matches(WILDCARD).count() > 1 => {
+                let message = format!("`{}` has more than one `*`", pattern.value);
+                self.mistake(pattern.span().range(), message, help);
+            }
+            Some(_) => {}
+        }
+    }
+
+    fn program(&mut self, value: &Value) -> Option<String> {
+        let text = self.text(value)?;
+        if text.trim().is_empty() {
+            let help = "name the program that changes the files, or remove the key";
+            self.mistake(value.span(), "`rewritten-by` is empty", Some(help.to_owned()));
+            return None;
+        }
+        Some(text.value)
     }
 
     fn stack_deploy(&mut self, table: &DeTable) -> StackDeploy {
@@ -235,6 +285,7 @@ impl Reader {
             tool: table.get("deployed-with").and_then(|it| self.tool(it)),
             nodes: table.get("nodes").and_then(|it| self.text(it)).map(|it| it.value),
             variables,
+            rewritten_by: table.get("rewritten-by").and_then(|it| self.program(it)),
             flags: Flags {
                 prune: table.get("prune").and_then(|it| self.boolean(it)),
                 resolve_image,

@@ -53,6 +53,12 @@ pub(crate) struct SettingsFile {
     /// `{stack}-{name}-{md5}` for swarm-cd. A hash is the first 8 digits.
     #[schemars(extend("allOf" = [{ "pattern": r"\{name\}" }, { "pattern": r"\{(sha256|md5)\}" }]))]
     object_names: Option<String>,
+    /// With `false`, the entries of `stacks` are all stacks, and no script or document is read.
+    discover: Option<bool>,
+    /// Text in stack files that is replaced before the deploy. `...` matches the shortest text within a
+    /// line.
+    #[schemars(inner(length(min = 1)))]
+    placeholders: Option<Vec<String>>,
     /// Patterns for files that are always separate stacks.
     include: Option<Vec<String>>,
     /// Patterns for files that are never stacks.
@@ -60,7 +66,7 @@ pub(crate) struct SettingsFile {
     /// Variables that get their values during the deploy.
     given: Option<Vec<String>>,
     rules: Option<RulesTable>,
-    /// Stacks that consist of several files.
+    /// The stacks, with their files and flags.
     stacks: Option<Vec<StackTable>>,
     /// Requirements for a plan.
     plan: Option<PlanTable>,
@@ -104,6 +110,7 @@ struct RuleTable {
 #[derive(JsonSchema)]
 #[schemars(rename_all = "kebab-case", deny_unknown_fields)]
 struct StackTable {
+    /// The name of the stack. `*` gives a stack for each file that a path such as `stacks/*.yml` matches.
     name: String,
     /// The paths of the stack files, relative to the directory of this file. Docker merges them in
     /// this order.
@@ -112,6 +119,10 @@ struct StackTable {
     /// The program that deploys this stack.
     #[schemars(extend("enum" = tool_names()))]
     deployed_with: Option<String>,
+    /// The program that changes the files before Docker reads them. It is never run. What Docker would
+    /// refuse is then a warning, except for typos.
+    #[schemars(length(min = 1))]
+    rewritten_by: Option<String>,
     /// Files with values for variables that the shell does not set.
     env_files: Option<Vec<String>>,
     /// The values that the deploy exports. The shell and `env-files` win over them.

@@ -1,5 +1,6 @@
 //! The report of one stack, in the form that the output formats take.
 
+use crate::cli::check::corrections::OpenQuestions;
 use crate::deploy::StackDeploy;
 use crate::deploy::report::StackReport;
 use crate::deployers::Tool;
@@ -21,6 +22,7 @@ pub(super) struct CheckedStack {
     /// The program that deploys the stack.
     pub(super) tool: Tool,
     pub(super) evidence: Evidence,
+    pub(super) open_questions: OpenQuestions,
     pub(super) diagnostics: Vec<Diagnostic>,
     pub(super) marks: Vec<Mark>,
     /// The findings that the report leaves out, such as copies and those in the baseline.
@@ -56,7 +58,18 @@ impl CheckedStack {
             worst.note(NAMED_FILE);
         }
         let (about, tool, evidence) = (deploy.about(), deploy.method.tool(), deploy.evidence);
-        Self { report, about, tool, evidence, diagnostics, marks, unshown, accepted }
+        let open_questions = OpenQuestions::about(deploy, chosen.len());
+        Self {
+            report,
+            about,
+            tool,
+            evidence,
+            open_questions,
+            diagnostics,
+            marks,
+            unshown,
+            accepted,
+        }
     }
 
     /// Removes the listed findings that `is_hidden` accepts from the report.

@@ -71,7 +71,14 @@ impl<'a> Gate<'a> {
         let marks: &Vec<_> = &checked.iter().map(|it| &it.marks[..]).collect();
         let view = CheckView { stacks: &stacks, ..view };
         let not_checked = &NotChecked::default();
-        let extras = CheckExtras { tools: &[], labels: &[], not_checked, marks, novelty: None };
+        let extras = CheckExtras {
+            tools: &[],
+            labels: &[],
+            corrections: None,
+            not_checked,
+            marks,
+            novelty: None,
+        };
         let save = |name: &str, text: &str| {
             let path = self.directory.join(name);
             let saved = write::public(&path, stream::for_log(text).as_bytes());

@@ -13,23 +13,23 @@ use crate::cli::error::Error;
 use crate::cli::project::{Projects, Reach};
 use crate::cli::{choose, terminal};
 use crate::output::{About, escaped, few};
-use crate::repository::project::{LeftOut, Reason, is_retired, resembles_stack};
+use crate::repository::project::{Reason, SkippedFile, is_retired, resembles_stack};
 
 /// The maximum number of skipped files listed in the error "no stack files found".
 const MAX_LISTED_FILES: usize = 5;
 
 /// Prints each skipped file with its reason.
-pub(super) fn report(left_out: &[LeftOut]) {
+pub(super) fn report(left_out: &[SkippedFile]) {
     for file in left_out {
         terminal::complain(&describe_skipped(file));
     }
 }
 
 /// Returns the skipped files for the `Not checked` section, except those that the settings exclude.
-pub(in crate::cli) fn not_checked(left_out: &[LeftOut]) -> NotChecked {
+pub(in crate::cli) fn not_checked(left_out: &[SkippedFile]) -> NotChecked {
     let skipped = left_out.iter().filter(|it| it.reason != Reason::Excluded);
     let mut gaps = NotChecked::default();
-    let gap = |file: &LeftOut| Gap {
+    let gap = |file: &SkippedFile| Gap {
         is_minor: is_minor(file),
         name: file.path.clone(),
         reason: Some(describe_reason(file).into_owned()),
@@ -39,12 +39,13 @@ pub(in crate::cli) fn not_checked(left_out: &[LeftOut]) -> NotChecked {
 }
 
 /// Whether a skipped file is unlikely to be deployed to a swarm.
-fn is_minor(file: &LeftOut) -> bool {
-    matches!(file.reason, Reason::Development | Reason::Sample | Reason::NoServices)
+fn is_minor(file: &SkippedFile) -> bool {
+    !file.may_be_deployed
+        && matches!(file.reason, Reason::Development | Reason::Sample | Reason::NoServices)
 }
 
 /// Whether the report of a change names a skipped file that the change edits.
-pub(in crate::cli) fn is_worth_naming(file: &LeftOut, files: &dyn Files) -> bool {
+pub(in crate::cli) fn is_worth_naming(file: &SkippedFile, files: &dyn Files) -> bool {
     let text = || decode(files.read(Path::new(&file.path)).ok()?).ok();
     !is_minor(file) || text().is_some_and(|it| resembles_stack(&file.path, &it))
 }
@@ -72,7 +73,7 @@ pub(in crate::cli) fn no_stacks(args: &Stack, projects: &mut Projects) -> Error 
 
 /// Says why a search found no stack, and where the repository has some. `usage` shows how to pass a file.
 pub(super) fn no_stacks_message(
-    left_out: &[LeftOut],
+    left_out: &[SkippedFile],
     usage: &str,
     projects: &mut Projects,
 ) -> String {
@@ -84,7 +85,21 @@ pub(super) fn no_stacks_message(
     if left_out.len() > MAX_LISTED_FILES {
         let _ = write!(text, "\n  and {} more", left_out.len() - MAX_LISTED_FILES);
     }
-    if left_out.iter().any(|it| it.reason == Reason::NoSign) {
+    let given_up = projects.given_up(&projects.here.clone()).unwrap_or_default();
+    let unfollowed: Vec<_> = given_up.iter().flat_map(|(_, gaps)| gaps).collect();
+    for Gap { name, reason, .. } in unfollowed.iter().take(MAX_LISTED_FILES) {
+        let _ = write!(
+            text,
+            "\n  not checked: {}: {}",
+            escaped(name),
+            reason.as_deref().unwrap_or_default()
+        );
+    }
+
+    let has = |reason| left_out.iter().any(|it| it.reason == reason && !it.is_unlisted);
+    if !unfollowed.is_empty() || has(Reason::Template) {
+        text.push_str("\nTo list your stacks: swarm-plan init");
+    } else if has(Reason::NoSign) {
         text.push_str("\n`swarm-plan convert` writes a stack file for a Compose project.");
     }
     if let Ok(project) = projects.around(&projects.here.clone(), Reach::Whole) {
@@ -104,16 +119,17 @@ pub(super) fn no_stacks_message(
     }
 }
 
-fn describe_skipped(file: &LeftOut) -> String {
+fn describe_skipped(file: &SkippedFile) -> String {
     format!("not checked: {}: {}", escaped(&file.path), escaped(&describe_reason(file)))
 }
 
-fn describe_reason(file: &LeftOut) -> Cow<'static, str> {
+fn describe_reason(file: &SkippedFile) -> Cow<'static, str> {
     Cow::Borrowed(match &file.reason {
+        _ if file.is_unlisted => "not listed; add it to `stacks` or `exclude`",
         Reason::Development => "it is for Compose; see `swarm-plan convert --help`",
         Reason::Sample if is_retired(&file.path) => "its path shows that it is retired",
         Reason::NoServices => "it has no `services`",
-        Reason::NoSign => "nothing deploys it, and it has no key that only Swarm reads",
+        Reason::NoSign => "no command names it, and it has no key that only Swarm reads",
         Reason::Sample => "its path shows that it is a sample, a test or a copy",
         Reason::Template => "it is a template that another program fills in",
         Reason::Override => "it only adds to another file, and no command names both",

@@ -2,6 +2,7 @@
 
 mod arguments;
 mod checked_stack;
+mod corrections;
 mod fix;
 mod gate;
 pub(super) mod hook;
@@ -21,7 +22,7 @@ use std::path::Path;
 use swarm_plan_core::parallel;
 use termcolor::WriteColor;
 
-use crate::analysis::not_checked::NotChecked;
+use crate::analysis::not_checked::{Kind, NotChecked};
 use crate::cli::args::Global;
 use crate::cli::check::checked_stack::CheckedStack;
 use crate::cli::check::fix::{Fixer, StdoutContent};
@@ -168,10 +169,23 @@ fn write(
     if format == CheckFormat::Human && args.changed || novelty.is_some() {
         gaps.remove_usual();
     }
+
+    let is_for_reader = format == CheckFormat::Human && !global.quiet;
+    let corrections = is_for_reader.then(|| corrections::suggest(checked, args));
+    if corrections.as_ref().is_some_and(|it| !it.guessed.is_empty()) {
+        gaps.remove(Kind::StackName);
+    }
+
     let marks = marks(checked);
     let labels: Vec<_> = checked.iter().map(|it| it.report.label.as_str()).collect();
-    let extras =
-        CheckExtras { tools: &tools, labels: &labels, not_checked: &gaps, marks: &marks, novelty };
+    let extras = CheckExtras {
+        tools: &tools,
+        labels: &labels,
+        not_checked: &gaps,
+        marks: &marks,
+        corrections: corrections.as_ref(),
+        novelty,
+    };
     let write = |out: &mut dyn WriteColor| {
         let stacks = masked_views(checked, format.quoted(report));
         format.write_with(CheckView { stacks: &stacks, ..report }, Some(extras), out)

@@ -21,7 +21,7 @@ use crate::deploy::report::{Baseline, Options, Report, Stacks};
 use crate::deploy::{self, StackDeploy, Workspace, lookups};
 use crate::output::About;
 use crate::remote::progress::Bar;
-use crate::repository::project::{DeployId, LeftOut};
+use crate::repository::project::{DeployId, SkippedFile};
 use crate::rules::framework::diagnostic::Severity;
 
 /// Identifies a stack by the root of its repository and its identity there.
@@ -46,7 +46,7 @@ pub(super) struct Selected {
 struct StackSelection {
     deploys: Vec<StackDeploy>,
     /// The files that the search skipped, with paths relative to the current directory.
-    left_out: Vec<LeftOut>,
+    left_out: Vec<SkippedFile>,
     /// The scripts and deploy commands that the search did not follow.
     given_up: NotChecked,
     /// The stacks that were already added, to avoid checking one twice.

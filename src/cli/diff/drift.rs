@@ -251,7 +251,7 @@ fn origins(
         }
         let revision = revisions
             .entry((root.clone(), id.clone()))
-            .or_insert_with(|| EarlierProject::open(&root, id, settings.clone()).ok());
+            .or_insert_with(|| EarlierProject::open(&root, id, settings.clone(), None).ok());
         let Some(same) = revision.as_mut().and_then(|it| matching(deploy, it, args)) else {
             continue;
         };

@@ -19,7 +19,7 @@ use crate::deploy::change::{Change, Effect, Relation, Request};
 use crate::deploy::report::{Options, Stacks};
 use crate::repository::disk::revision::{Revision, TreeSource};
 use crate::repository::disk::{Checkout, Disk, history};
-use crate::repository::project::{LeftOut, Reason, root_of};
+use crate::repository::project::{Reason, SkippedFile, root_of};
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::diagnostic::Severity;
 
@@ -108,11 +108,12 @@ pub(super) fn pairs(
         let mut skipped = projects.left_out(&directory)?;
         // "No changes" must not seem to cover the edit of a file that was taken for one of Compose.
         let is_quiet = change.relations.iter().all(|it| *it < Relation::Touched);
-        let is_listed = |it: &LeftOut| {
+        let is_listed = |it: &SkippedFile| {
             check::is_worth_naming(it, &checkout) || is_quiet && it.reason == Reason::Development
         };
         skipped.retain(|it| is_listed(it) && change.edits(Path::new(&it.path)));
         gaps = check::skipped_files(&skipped);
+        gaps.extend(&projects.given_up(&directory)?);
         gaps.extend(&change.gaps);
     }
     Ok((pairs, Remainder { gaps, findings: change.loose }))

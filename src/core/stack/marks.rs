@@ -20,9 +20,16 @@ pub(super) fn find(text: &str, marks: &[String]) -> Vec<Range<usize>> {
     ranges
 }
 
+/// Whether a mark is an expression between delimiters, such as `{{ a }}`, `<%= a %>` or `#{a}#`.
+fn is_enclosed(mark: &str) -> bool {
+    const STARTS: [&str; 8] = ["{{", "{%", "${{", "<%", "<<", "((", "[[", "#"];
+    STARTS.iter().any(|it| mark.starts_with(it))
+        && mark.ends_with(|it: char| it.is_ascii_punctuation())
+}
+
 /// Returns a mark without the characters that YAML or interpolation would interpret. The length stays.
 pub(super) fn masked(mark: &str) -> String {
-    if mark.starts_with("{{") && mark.ends_with("}}") {
+    if is_enclosed(mark) {
         return mark.replace(|it: char| it.is_ascii() && !it.is_ascii_alphanumeric(), "_");
     }
     mark.replace(|it| "{}[]*&!|>%@`$,".contains(it), "_")
@@ -39,7 +46,10 @@ pub(super) fn name(mark: &str) -> String {
 pub fn parse(source: SourceId, text: &str, marks: &[String]) -> Document {
     let mut ranges = find(text, marks);
     // A mark such as `replicas: 1` is YAML as it stands.
-    ranges.retain(|it| text[it.clone()].starts_with("{{") || !text[it.clone()].contains(": "));
+    ranges.retain(|range| {
+        let mark = &text[range.clone()];
+        mark.starts_with("{{") || is_enclosed(mark) || !mark.contains(": ")
+    });
     if ranges.is_empty() {
         return yaml::parse(source, text);
     }

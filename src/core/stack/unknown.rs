@@ -31,6 +31,8 @@ pub struct Unknown {
     pub partial: Option<Partial>,
     /// The programs that get the files before Docker does, and may change them in any way.
     pub steps: Vec<String>,
+    /// Why Docker might get other input than these files, although no such program is known.
+    pub doubt: Option<Doubt>,
     /// Strings in the stack files that a script replaces before the deploy, such as `__TAG__`.
     pub marks: Vec<String>,
     /// Whether the marks are the placeholders of a template.
@@ -51,7 +53,33 @@ impl Unknown {
 
     /// Whether Docker gets these files as they are, and no others.
     pub fn is_final(&self) -> bool {
-        self.partial.is_none() && self.steps.is_empty()
+        self.partial.is_none() && !self.may_be_repaired()
+    }
+
+    /// Whether the deploy might work although Docker refuses these files as they are.
+    pub fn may_be_repaired(&self) -> bool {
+        !self.steps.is_empty() || self.doubt.is_some()
+    }
+}
+
+/// A reason why the files of a stack might not be what Docker gets.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Doubt {
+    /// No command names the files together.
+    GuessedMerge,
+    /// The file at this path deploys in a way that could not be followed.
+    UnfollowedDeploy(String),
+}
+
+impl Doubt {
+    /// Returns the reason as a clause.
+    pub fn reason(&self) -> String {
+        match self {
+            Self::GuessedMerge => "no command merges these files".to_owned(),
+            Self::UnfollowedDeploy(path) => {
+                format!("swarm-plan cannot follow the deploy in `{}`", path.escape_debug())
+            }
+        }
     }
 }
 

@@ -4,6 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::sync::Arc;
 
+use swarm_plan_core::stack::unknown::Doubt;
+
 use crate::deploy::change::{Relation, Request, destination};
 use crate::deploy::earlier::EarlierProject;
 use crate::deploy::report::{Baseline, Stacks};
@@ -174,6 +176,9 @@ fn kept(old: &StackDeploy, today: &Stacks, project: &mut Project) -> Option<Stac
     kept.sourced.retain(exists);
     kept.env_files.retain(exists);
     kept.listed_nodes = None;
+    if kept.files.len() > 1 {
+        kept.unknown.doubt = Some(Doubt::GuessedMerge);
+    }
     kept.configured_in(project, &mut Inventories::default(), files).ok().map(shown)
 }
 

@@ -59,8 +59,13 @@ pub(super) fn confirm_refusals(base: &Base, today: &Stacks, earlier: &Report, re
     };
     for stack in &mut report.stacks {
         let Past::Own(old) = base.pasts[stack.index] else { continue };
-        let has_same_steps =
-            base.stacks.chosen[old].unknown.steps == today.chosen[stack.index].unknown.steps;
+        let deploy = &today.chosen[stack.index];
+        // The owner says that this program changes the files, so it can also repair what is new.
+        if deploy.rendering.rewritten_by.is_some() {
+            continue;
+        }
+
+        let has_same_steps = base.stacks.chosen[old].unknown.steps == deploy.unknown.steps;
         if !has_same_steps || earlier.stack(old).is_none_or(|it| it.findings.iter().any(is_refusal))
         {
             continue;

@@ -148,8 +148,12 @@ impl Change {
             return Ok(change);
         }
         for revision in revisions {
-            let earlier =
-                EarlierProject::of(&project.root, Arc::clone(&revision), request.settings.clone())?;
+            let earlier = EarlierProject::of(
+                &project.root,
+                Arc::clone(&revision),
+                request.settings.clone(),
+                Some(project),
+            )?;
             let is_first = change.bases.is_empty();
             if is_first {
                 change.is_local = earlier.project().has_deploys_of(project);

@@ -28,7 +28,7 @@ use crate::deploy::reach::way::{Call, Way};
 use crate::repository::disk::revision::Revision;
 use crate::repository::project::kind::{Kind, kind};
 use crate::repository::project::{
-    DeployGap, Overview, Project, Reason, deployed_by, path, resembles_stack,
+    DeployGap, Overview, Project, Reason, deployed_by, is_stack_template, path,
 };
 
 /// The size in bytes of the largest file whose lines are searched.
@@ -101,10 +101,11 @@ impl Reach {
             let name = memchr::memmem::Finder::new(path::name(file));
             overview.scripts.values().any(|it| name.find(it.as_bytes()).is_some())
         };
+        let rewriters = project.declarations.rewriters();
         changed.retain(|it| {
             !stack_files.contains(it)
                 && kind(it) != Some(Kind::Document)
-                && (!is_content(it) || is_named(it))
+                && (!is_content(it) || is_named(it) || rewriters.contains(it))
         });
         let loaded = deploys.iter().flat_map(|it| &it.method.loaded.files);
         (!changed.is_empty()).then(|| Self {
@@ -142,31 +143,33 @@ impl Reach {
     }
 
     /// Returns the absolute paths of the changed files that a deploy without a stack reads, and of the changed
-    /// templates of stacks.
+    /// files that were skipped although they might be deployed.
     pub(super) fn of_gaps(&self, project: &Project) -> BTreeSet<PathBuf> {
         let gaps = &self.overview.gaps;
-        let reason =
-            |file: &str| project.left_out.iter().find(|it| it.path == file).map(|it| &it.reason);
-        let is_template = |file: &str| match reason(file) {
-            Some(Reason::MadeBase(_)) => true,
-            Some(Reason::Template | Reason::Unreadable) => {
-                resembles_stack(file, &self.text(self.base.later(), file))
-            }
-            None if kind(file).is_none() && !is_content(file) => {
-                let text = self.text(self.base.later(), file);
-                text.lines().any(|it| it.starts_with("services:")) && resembles_stack(file, &text)
-            }
-            _ => false,
+        let mut unread = project.declarations.rewriters();
+        unread.extend(project.skipped().filter(|it| it.may_be_deployed).map(|it| it.path));
+        unread.extend(gaps.iter().flat_map(|it| it.reads.iter().cloned()));
+
+        // Discovery opens only files with a telling name. A changed file is worth opening anyway.
+        let is_template = |file: &str| {
+            kind(file).is_none()
+                && !is_content(file)
+                && !self.is_illustration(file)
+                && is_stack_template(file, &self.text(self.base.later(), file))
         };
-        let is_read = |file: &&String| {
-            gaps.iter().any(|it| it.reads.contains(*file))
-                || !self.is_illustration(file) && is_template(file)
-        };
-        let read = self.changed.iter().filter(is_read).filter(|it| self.versions(it).differ());
+        let read = self
+            .changed
+            .iter()
+            .filter(|it| unread.contains(*it) || is_template(it))
+            .filter(|it| self.versions(it).differ());
+
         let mut found: BTreeSet<_> = read.map(|it| self.root.join(it)).collect();
         found.extend(gaps.iter().flat_map(|it| self.of_deploy(&self.unknowns_of(it))));
         found.extend(self.refused_scripts());
-        found.retain(|it| reason(&project.relative(it)) != Some(&Reason::Excluded));
+
+        let excluded = project.left_out.iter().filter(|it| it.reason == Reason::Excluded);
+        let excluded: BTreeSet<_> = excluded.map(|it| &it.path).collect();
+        found.retain(|it| !excluded.contains(&project.relative(it)));
         found
     }
 

@@ -15,7 +15,8 @@ use crate::lsp::{schema, toml, trees};
 use crate::rules;
 
 /// The settings whose values are file paths.
-const FILES: &[&str] = &["nodes", "stacks.*.files.*", "stacks.*.env-files.*"];
+const FILES: &[&str] =
+    &["nodes", "stacks.*.files.*", "stacks.*.env-files.*", "stacks.*.rewritten-by"];
 
 /// Offers completions in an inventory.
 pub(super) fn inventory(root: &Node, place: &Place) -> Vec<Item> {
@@ -80,6 +81,9 @@ pub(super) fn settings(document: &Document, place: &Place, folder: &Path) -> Vec
     let root = schema::settings();
     let found = schema::at(root, &place.path).into_iter();
     if place.slot != Slot::Key {
+        if found.clone().any(|it| schema::accepts(it, "boolean")) {
+            return ["true", "false"].map(word).into();
+        }
         return found.flat_map(schema::enum_values).map(word).map(quoted).collect();
     }
     if place.column == 0 {
@@ -107,6 +111,8 @@ fn in_line(value: &Value) -> String {
     let words = schema::enum_values(value);
     if !words.is_empty() {
         format!("\"${{1|{}|}}\"", words.join(","))
+    } else if schema::accepts(value, "boolean") {
+        "${1|true,false|}".to_owned()
     } else if schema::accepts(value, "array") {
         "[\"$0\"]".to_owned()
     } else if schema::accepts(value, "object") {

@@ -2,6 +2,7 @@
 //! commands.
 
 mod causes;
+mod corrections;
 mod finding;
 mod next;
 mod repeated;
@@ -10,6 +11,7 @@ mod words;
 
 pub(crate) use causes::Quoted;
 pub(super) use causes::{names, of as causes};
+pub(crate) use corrections::Corrections;
 pub(super) use verdict::sentence;
 
 use std::io;
@@ -48,6 +50,10 @@ pub(super) fn write(
         }
         None => verdict::write(report, gaps, by_cause, out)?,
     }
+    if let Some(corrections) = extras.and_then(|it| it.corrections) {
+        corrections.write(report.text_width(), out)?;
+    }
+
     let commands = next::suggestions(report, extras, by_cause);
     next::write(report, &commands, out)?;
     if report.whole {

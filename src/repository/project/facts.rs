@@ -22,7 +22,7 @@ pub(crate) struct DeployFacts {
     pub(crate) evidence: Evidence,
     /// The one-based line of the comment in the last stack file that describes the deploy.
     pub(crate) comment: Option<usize>,
-    /// The unknown inputs of the deploy. Empty for a stack that the settings list.
+    /// The unknown inputs of the deploy. Empty for an entry without a command, unless discovery is off.
     pub(crate) unknown: Unknown,
     /// The tool, its flags and the variables that it sets.
     pub(crate) method: Method,

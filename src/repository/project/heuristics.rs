@@ -4,23 +4,18 @@
 use rustc_hash::FxHashSet;
 use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
-use swarm_plan_core::source::{SourceId, Sources};
-use swarm_plan_core::stack::environment::{Environment, Given};
+use swarm_plan_core::source::SourceId;
 use swarm_plan_core::stack::loader::ComposeUse;
-use swarm_plan_core::stack::{self, Input};
 use swarm_plan_core::yaml::{self, Node};
 
 use crate::repository::disk::discover::{Kind, kind_of};
-use crate::repository::project::Evidence;
 use crate::repository::project::deployment::{Deployment, LeftOut, Origin, Reason};
-use crate::repository::project::facts::Discovered;
 use crate::repository::project::marks::without_template_ending;
 use crate::repository::project::path;
 use crate::repository::project::purpose::{Meaning, Purposes, is_vendored, means};
-use crate::repository::project::role::{Role, is_named_for_swarm, needs_swarm};
+use crate::repository::project::role::{Role, needs_swarm};
 use crate::repository::project::stack_file::StackFile;
 use crate::repository::project::world::World;
-use crate::rules;
 
 /// The facts about the repository that the heuristics use.
 #[derive(Default)]
@@ -228,43 +223,4 @@ fn base(world: &World, file: &str) -> Option<String> {
     }
     let sibling = ["yml", "yaml"].map(|it| path::join(path::folder(file), &format!("{base}.{it}")));
     sibling.into_iter().find(|it| world.stack_files.get(it).is_some_and(|it| it.has_services))
-}
-
-/// Removes the guessed stacks that only Compose could run, if other files are clearly the stacks. Returns their files.
-pub(super) fn take_refuted(
-    world: &World,
-    context: &RepositoryContext,
-    stacks: &mut Vec<Discovered>,
-) -> Vec<LeftOut> {
-    let is_for_swarm =
-        |file: &String| world.stack_files.get(file).is_some_and(|it| it.is_for_swarm);
-    let is_clear = |file: &String| is_for_swarm(file) && is_named_for_swarm(file);
-    let has =
-        |test: &dyn Fn(&String) -> bool| stacks.iter().flat_map(|it| &it.stack.files).any(test);
-    let (has_clear, has_likely) = (!context.nothing_deployed || has(&is_clear), has(&is_for_swarm));
-    let refuted = stacks.extract_if(.., |found| {
-        let [file] = &found.stack.files[..] else { return false };
-        found.facts.evidence == Evidence::Resembles
-            && found.facts.method.pipeline.is_none()
-            && found.facts.unknown.steps.is_empty()
-            && (has_clear && !is_clear(file) || has_likely && !is_for_swarm(file))
-            && needs_compose(world, file)
-    });
-    let files: BTreeSet<_> = refuted.flat_map(|it| it.stack.files).collect();
-    files.into_iter().map(|path| LeftOut { path, reason: Reason::Development }).collect()
-}
-
-fn needs_compose(world: &World, file: &str) -> bool {
-    let (text, mut sources) = (world.stack_text(file), Sources::default());
-    if !rules::may_need_compose(&text) {
-        return false;
-    }
-    let input = Input {
-        files: &[sources.add(file, &*text)],
-        working_dir: &world.tree.path(path::folder(file)),
-        environment: &Environment::default().with(Given { others: true, ..Given::default() }),
-        interpolate: true,
-        disk: world.tree.texts,
-    };
-    rules::needs_compose(&stack::load(&mut sources, &input))
 }

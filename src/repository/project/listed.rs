@@ -2,15 +2,37 @@
 
 use std::collections::BTreeSet;
 
-use rustc_hash::FxHashMap;
+use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::stack::unknown::Unknown;
 
 use crate::deployers::Method;
+use crate::repository::project::declared::Declarations;
 use crate::repository::project::facts::Discovered;
 use crate::repository::project::forgotten::assignments;
 use crate::repository::project::label::telling_words;
 use crate::repository::project::words::{environment, spelled_out};
-use crate::repository::project::{Evidence, Origin, Route, Tree};
+use crate::repository::project::{Evidence, LeftOut, Origin, Reason, Route, Tree};
+
+/// Replaces the `stacks` to which `discover = false` applies with the `declared` ones. Their other files are left out.
+pub(super) fn replace_discovered(
+    declarations: &Declarations,
+    declared: Vec<Discovered>,
+    stacks: &mut Vec<Discovered>,
+    left_out: &mut Vec<LeftOut>,
+) {
+    let replaced = stacks.extract_if(.., |it| is_in_complete_list(declarations, it));
+    let files: BTreeSet<_> = replaced.flat_map(|it| it.stack.files).collect();
+    left_out.extend(files.into_iter().map(|path| LeftOut { path, reason: Reason::NoSign }));
+
+    let listed: FxHashSet<_> = declared.iter().flat_map(|it| &it.stack.files).collect();
+    left_out.retain(|it| !listed.contains(&it.path));
+    stacks.extend(declared);
+}
+
+/// Whether `discover = false` applies to a stack.
+pub(super) fn is_in_complete_list(declarations: &Declarations, found: &Discovered) -> bool {
+    found.stack.files.first().is_some_and(|it| declarations.are_complete_at(it))
+}
 
 /// Returns the deploys of the `entries`, with the facts from the commands that they describe. Also returns
 /// the indexes of those `found` deploys that have the name and the files of an entry, but are not meant by it.

@@ -228,7 +228,7 @@ pub(super) fn variable_keys(text: &str) -> impl Iterator<Item = &str> {
 }
 
 /// Returns whether a string has one of the usual spellings of a mark, or is a word in upper case.
-pub(super) fn looks_like_mark(pattern: &str) -> bool {
+pub(crate) fn looks_like_mark(pattern: &str) -> bool {
     let is_upper = |it: char| it.is_ascii_uppercase() || it.is_ascii_digit() || it == '_';
     marks(pattern).next().is_some()
         || pattern.len() > 3

@@ -10,14 +10,16 @@
 //! 3. **Resolve** the paths in those commands to stacks (`resolve`).
 //! 4. **Choose** among those, and the files that resemble stacks (`evidence`, `role`, `heuristics`).
 //! 5. **Complete** each stack with its env files, variables and generated files (`gather`).
-//! 6. **Record** which inputs of each deploy remain unknown (`unknown`).
+//! 6. **Record** which inputs of each deploy remain unknown (`unknown`, `doubt`), and what was not read (`skipped`).
 //!
-//! [`Project`] combines the result with the settings.
+//! [`Project`] combines the result with the settings (`declared`, `listed`).
 
 mod absent;
 mod builds;
 mod conflicts;
+mod declared;
 mod deployment;
+mod doubt;
 mod earlier;
 mod evidence;
 mod facts;
@@ -41,6 +43,7 @@ mod placeholder;
 pub(crate) mod programs;
 mod purpose;
 mod read;
+mod refuted;
 mod resolve;
 mod role;
 mod route;
@@ -49,6 +52,7 @@ mod script;
 mod script_facts;
 mod settings;
 mod shell;
+mod skipped;
 mod stack_file;
 mod steps;
 mod tree;
@@ -66,7 +70,7 @@ pub(crate) use facts::DeployFacts;
 pub use inventory::{Inventories, is_named_inventory};
 pub(crate) use inventory::{SkippedInventory, mark_as_assumed};
 pub(crate) use label::{DeployId, is_in_label, label};
-pub(crate) use marks::template_marks;
+pub(crate) use marks::{looks_like_mark, template_marks};
 pub use neighbors::{Home, deployed_by, neighbors};
 pub(crate) use neighbors::{Member, ingress_ports, related_stacks};
 pub use open::{Failure, Project, root_of};
@@ -77,6 +81,7 @@ pub(crate) use route::{Route, Site};
 pub(crate) use script::{mentions_deploy, mentions_rollout, recipes};
 pub(crate) use settings::Configuration;
 pub use settings::{NAME, SettingsCache, SettingsFile, Unreadable, is_repository};
+pub(crate) use skipped::{SkippedFile, is_stack_template};
 pub(crate) use stack_file::resembles_stack;
 pub use tree::Tree;
 pub(crate) use words::EnvironmentSet;
@@ -90,6 +95,7 @@ use rustc_hash::FxHashSet;
 use crate::analysis::not_checked::GivenUp;
 use crate::deployers::{SourceCode, Tool};
 use crate::repository::disk::walk::link_target;
+use crate::repository::project::declared::Declarations;
 use crate::repository::project::facts::Discovered;
 use crate::repository::project::heuristics::RepositoryContext;
 use crate::repository::project::kind::Kind;
@@ -100,7 +106,7 @@ use crate::repository::project::world::{Among, World};
 
 /// Finds the stacks that a tree deploys, and the files that resemble stacks but were skipped.
 pub fn find(tree: &Tree) -> Found {
-    let Discovery { stacks, left_out, .. } = discover(tree);
+    let Discovery { stacks, left_out, .. } = discover(tree, &Declarations::default(), Vec::new());
     let deployments = stacks.into_iter().map(|it| it.stack).filter(|it| is_requested(tree, it));
     Found { deployments: deployments.collect(), left_out }
 }
@@ -109,6 +115,8 @@ pub fn find(tree: &Tree) -> Found {
 struct Discovery {
     stacks: Vec<Discovered>,
     left_out: Vec<LeftOut>,
+    /// The paths of those that a deploy might use.
+    possibly_deployed: BTreeSet<String>,
     nodes: role::NodesByEnvironment,
     /// The scripts and deploy commands that are not followed.
     given_up: Vec<GivenUp>,
@@ -116,23 +124,21 @@ struct Discovery {
     overview: Overview,
 }
 
-fn discover(tree: &Tree) -> Discovery {
-    let ClassifiedFiles {
-        stack_files,
-        stack_texts,
-        scripts,
-        possible_callers,
-        without_services,
-        tools,
-    } = read::read(tree);
+/// Finds the stacks of a tree. Where the `declarations` are complete, the `declared` stacks replace all others.
+fn discover(tree: &Tree, declarations: &Declarations, declared: Vec<Discovered>) -> Discovery {
+    let ClassifiedFiles { stack_files, stack_texts, scripts, possible_callers, set_aside, tools } =
+        read::read(tree, !declarations.are_complete_at(""));
     let mut world = World::new(tree, stack_files, callable_scripts(&scripts, &possible_callers));
     world.stack_texts = stack_texts;
 
     let facts = interpret_scripts(&world, &scripts, &possible_callers);
 
     let steps = steps::UnreadSteps::of(&world, &facts);
-    let (commands, missing_bases, mut given_up, gaps) = resolve_deploys(&world, &facts, &steps);
+    let (commands, missing_bases, mut given_up, mut unresolved) =
+        resolve_deploys(&world, &facts, &steps);
     given_up.extend(facts.given_up.iter().cloned());
+    given_up.retain(|it| !declarations.are_complete_at(&it.path));
+    unresolved.retain(|it| !declarations.are_complete_at(&it.path));
 
     let all_scripts: Vec<&Script> = scripts.iter().chain(&possible_callers).collect();
     let (mut context, mut left_out) = Default::default();
@@ -142,32 +148,44 @@ fn discover(tree: &Tree) -> Discovery {
         context = repository_context(world, &facts, &all_scripts, chosen);
         keep_requested(world, chosen);
         let guessed;
-        (guessed, left_out) =
-            guess_stacks(world, &context, chosen, &missing_bases, without_services);
+        (guessed, left_out) = guess_stacks(world, &context, chosen, &missing_bases, set_aside);
         guessed.into_iter().map(|it| with_comment(world, it)).collect()
     });
 
-    steps.add_to_guesses(&gaps, &mut stacks);
-    left_out.extend(heuristics::take_refuted(&world, &context, &mut stacks));
+    steps.add_to_guesses(&unresolved, &mut stacks);
+    left_out.extend(refuted::take(&world, &context, &mut stacks));
+    if !tree.asked.is_empty() {
+        world.read_all(declared.iter().flat_map(|it| &it.stack.files));
+    }
+    listed::replace_discovered(declarations, declared, &mut stacks, &mut left_out);
     left_out.sort_by(|a, b| a.path.cmp(&b.path));
     complete_stacks(&world, &facts, &tools, &context, &mut stacks);
 
     conflicts::record(tree, &all_scripts, &mut stacks);
     forgotten::record_commands(&world, &mut stacks);
     unknown::record(&world, &all_scripts, &facts, &left_out, &mut stacks);
+    let gaps = DeployGap::of_all(&world, &facts, &unresolved);
+    doubt::record(&unresolved, &gaps, &mut stacks);
 
     let unreadable = facts.unreadable.iter().cloned();
     left_out.extend(unreadable.map(|path| LeftOut { path, reason: Reason::Unreadable }));
+    let surroundings = skipped::Surroundings {
+        world: &world,
+        context: &context,
+        declarations,
+        stacks: &stacks,
+        gaps: &gaps,
+    };
+    let possibly_deployed = surroundings.possibly_deployed(&left_out);
 
     let nodes = role::NodesByEnvironment::new(&world, &all_scripts, &context);
     let scripts =
         scripts.into_iter().chain(possible_callers).filter(|it| it.kind != Kind::Document);
     let scripts = scripts.map(|it| (it.path, it.text)).collect();
-    let gaps = DeployGap::of_all(&world, &facts, &gaps);
     let overview =
         Overview { files: tree.files.clone(), scripts, purposes: context.purposes, gaps };
     let absent = absent::find(&world, &facts, &stacks);
-    Discovery { stacks, left_out, nodes, given_up, absent, overview }
+    Discovery { stacks, left_out, possibly_deployed, nodes, given_up, absent, overview }
 }
 
 /// Returns the contents of the shell scripts and Makefiles that deploy, remove or edit a stack, build an image,
@@ -325,7 +343,7 @@ fn guess_stacks(
     context: &RepositoryContext,
     deployed: &[Discovered],
     missing_bases: &MissingBases,
-    without_services: Vec<LeftOut>,
+    set_aside: Vec<LeftOut>,
 ) -> (Vec<Deployment>, Vec<LeftOut>) {
     let mut deployed: FxHashSet<&String> = deployed.iter().flat_map(|it| &it.stack.files).collect();
     let links = deployed.iter().filter(|it| !world.tree.has(it));
@@ -343,7 +361,7 @@ fn guess_stacks(
         });
     let (stacks, mut left_out) = heuristics::stacks(world, candidates.collect(), context);
 
-    left_out.extend(without_services.into_iter().filter(|it| !deployed.contains(&it.path)));
+    left_out.extend(set_aside.into_iter().filter(|it| !deployed.contains(&it.path)));
     let only_resources = undeployed()
         .filter(|(path, file)| !file.has_services && heuristics::is_called_stack(path))
         .map(|(path, _)| LeftOut { path: path.clone(), reason: Reason::NoServices });

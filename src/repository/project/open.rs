@@ -10,22 +10,20 @@ use swarm_plan_core::source::Files;
 use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::stack::nodes::NodeSigns;
 
-use globset::GlobSet;
-
 use crate::analysis::not_checked::GivenUp;
-use crate::analysis::settings::StackSetting;
 use crate::deployers::shell_file::misread::MisreadFile;
 use crate::repository::disk::{base, below, clean, is_tidy, stack_name};
 use crate::repository::project::absent::AbsentFile;
-use crate::repository::project::facts::{Discovered, ListedEntry};
+use crate::repository::project::declared::Declarations;
+use crate::repository::project::facts::Discovered;
 use crate::repository::project::role::NodesByEnvironment;
 use crate::repository::project::settings::{
-    Configuration, NAME, SettingsCache, SettingsFile, Unreadable, is_repository,
+    Configuration, SettingsCache, SettingsFile, Unreadable, is_repository,
 };
 use crate::repository::project::words::GENERIC;
 use crate::repository::project::{
-    DeployFacts, DeployId, Deployment, Discovery, Evidence, LeftOut, Origin, Overview, Reason,
-    Tree, discover, forgotten, label, listed, name_of,
+    DeployFacts, DeployId, Deployment, Evidence, LeftOut, Overview, Reason, Tree, discover,
+    forgotten, label, listed, name_of,
 };
 
 /// The stacks of a repository, both discovered and listed in the settings.
@@ -37,6 +35,9 @@ pub struct Project {
     pub stacks: Vec<Deployment>,
     /// The files that resemble stack files but belong to no stack.
     pub left_out: Vec<LeftOut>,
+    /// The paths of those that a deploy might use.
+    pub(super) possibly_deployed: BTreeSet<String>,
+    pub(crate) declarations: Declarations,
     /// The facts about each of `stacks`, in the same order.
     facts: Vec<DeployFacts>,
     nodes: NodesByEnvironment,
@@ -60,6 +61,13 @@ pub type Failure = (PathBuf, Unreadable);
 pub fn root_of(folder: &Path, files: &dyn Files) -> PathBuf {
     let top = folder.ancestors().find(|it| is_repository(it, files));
     top.unwrap_or(folder).to_owned()
+}
+
+/// Returns an absolute `path` relative to `root`, with `/` as the separator. A path outside the root stays absolute.
+pub(super) fn relative_to(root: &Path, path: &Path) -> String {
+    let path = if is_tidy(path) { Cow::from(path) } else { clean(path).into() };
+    let path = below(&path, root).unwrap_or(&path).to_string_lossy().into_owned();
+    if cfg!(windows) { path.replace('\\', "/") } else { path }
 }
 
 /// Names unnamed stacks after their files if several share a directory. They would otherwise all
@@ -99,31 +107,46 @@ impl Project {
 
     /// Like [`Self::open`], but reuses settings that have already been read.
     pub fn open_with(tree: &Tree, settings: SettingsCache) -> Result<Self, Failure> {
-        let (root, asked) = (tree.root.clone(), tree.asked.clone());
-        let mut project = Self { root, settings, asked, ..Self::default() };
-        let files = tree.texts;
-        let mut listed: Vec<Arc<Configuration>> = Vec::new();
-        let below = tree.files.iter().filter(|it| it.rsplit('/').next() == Some(NAME));
-        let folders = below.filter_map(|it| tree.path(it).parent().map(Path::to_owned));
-        for folder in std::iter::once(tree.root.clone()).chain(folders) {
-            let Some(found) = project.settings.configuration(&folder, files)? else { continue };
-            if !listed.iter().any(|it| it.file.path == found.file.path) {
-                listed.push(found);
-            }
-        }
-        let Discovery { stacks: found, left_out, nodes, given_up, absent, overview } =
-            discover(tree);
-        project.nodes = nodes;
-        project.given_up = given_up;
-        project.absent = absent;
-        project.overview = Arc::new(overview);
-        project.left_out = left_out;
-        let entries: Vec<_> = listed.iter().flat_map(|it| project.entries(it)).collect();
-        let (named, unlisted) = listed::describe(tree, &entries, &found);
-        let settings: Vec<_> = listed.iter().map(|it| Arc::clone(&it.file)).collect();
-        project.add_discovered(found, &named, &unlisted, &settings, tree);
+        Self::open_before(tree, settings, None)
+    }
+
+    /// Like [`Self::open_with`], for a tree that is compared with a `later` one. The corrections in the later settings
+    /// apply to both.
+    pub(crate) fn open_before(
+        tree: &Tree,
+        mut settings: SettingsCache,
+        later: Option<&Self>,
+    ) -> Result<Self, Failure> {
+        let declarations =
+            Declarations::read(tree, &mut settings, later.map(|it| &it.declarations))?;
+        let (declared, entries): (Vec<_>, Vec<_>) = declarations
+            .entries(tree)
+            .into_iter()
+            .partition(|it| listed::is_in_complete_list(&declarations, it));
+
+        let discovery = discover(tree, &declarations, declared);
+        let (declared, found): (Vec<_>, Vec<_>) =
+            discovery.stacks.into_iter().partition(|it| it.facts.entry.is_some());
+        let mut project = Self {
+            root: tree.root.clone(),
+            left_out: discovery.left_out,
+            possibly_deployed: discovery.possibly_deployed,
+            declarations,
+            nodes: discovery.nodes,
+            given_up: discovery.given_up,
+            absent: discovery.absent,
+            overview: Arc::new(discovery.overview),
+            settings,
+            asked: tree.asked.clone(),
+            ..Self::default()
+        };
+
+        let (mut named, unlisted) = listed::describe(tree, &entries, &found);
+        named.extend(declared);
+        project.add_discovered(found, &named, &unlisted, tree);
         project.facts.splice(0..0, named.iter().map(|it| it.facts.clone()));
         project.stacks.splice(0..0, named.into_iter().map(|it| it.stack));
+
         name_siblings(&mut project.stacks);
         forgotten::record_environments(tree, &project.stacks, &mut project.facts);
         label::identify(&project.root, &project.stacks, &mut project.facts);
@@ -142,19 +165,12 @@ impl Project {
         found: Vec<Discovered>,
         named: &[Discovered],
         unlisted: &BTreeSet<usize>,
-        settings: &[Arc<SettingsFile>],
         tree: &Tree,
     ) {
         let taken: BTreeSet<&String> = named.iter().flat_map(|it| &it.stack.files).collect();
         self.left_out.retain(|it| !taken.contains(&it.path));
-        let matches_any = |globs: fn(&SettingsFile) -> &GlobSet, path: &str| {
-            let path = tree.path(path);
-            settings
-                .iter()
-                .any(|it| path.strip_prefix(&it.folder).is_ok_and(|path| globs(it).is_match(path)))
-        };
         for file in &mut self.left_out {
-            if matches_any(|it| &it.settings.exclude, &file.path) {
+            if self.declarations.exclude(&file.path) {
                 file.reason = Reason::Excluded;
             }
         }
@@ -169,7 +185,7 @@ impl Project {
             {
                 continue;
             }
-            if stack.files.iter().any(|file| matches_any(|it| &it.settings.exclude, file)) {
+            if stack.files.iter().any(|file| self.declarations.exclude(file)) {
                 let left = |path: &String| LeftOut { path: path.clone(), reason: Reason::Excluded };
                 self.left_out.extend(stack.files.iter().map(left));
             } else {
@@ -177,15 +193,11 @@ impl Project {
                 self.facts.push(facts);
             }
         }
-        if settings.iter().all(|it| it.settings.include.is_empty()) {
-            return;
-        }
+
         let known: FxHashSet<&String> =
             taken.into_iter().chain(self.stacks.iter().flat_map(|it| &it.files)).collect();
-        let wanted = tree
-            .files
-            .iter()
-            .filter(|it| !known.contains(it) && matches_any(|it| &it.settings.include, it));
+        let wanted =
+            tree.files.iter().filter(|it| self.declarations.include(it) && !known.contains(it));
         let wanted: Vec<String> = wanted.cloned().collect();
         self.left_out.retain(|it| !wanted.contains(&it.path));
         let alone = |it: String| Deployment { files: vec![it], ..Deployment::default() };
@@ -262,33 +274,6 @@ impl Project {
         self.is_whole() || self.asked.contains(&self.relative(folder))
     }
 
-    /// Returns a deploy for each `[[stacks]]` entry of a settings file.
-    fn entries(&self, Configuration { file, deploys }: &Configuration) -> Vec<Discovered> {
-        let entries = file.settings.stacks.iter().zip(&deploys.stacks).map(|(stack, deploy)| {
-            let mut it = Discovered::from(self.listed(stack, file));
-            it.facts.evidence = Evidence::Deployed;
-            it.facts.entry =
-                Some(ListedEntry { folder: file.folder.clone(), deploy: deploy.clone() });
-            it
-        });
-        entries.collect()
-    }
-
-    /// Converts a `[[stacks]]` entry of the settings to a deployment.
-    fn listed(&self, stack: &StackSetting, file: &SettingsFile) -> Deployment {
-        let paths = |all: &[swarm_plan_core::source::Spanned<String>]| {
-            all.iter().map(|it| self.relative(&file.path(&it.value))).collect()
-        };
-        let line = file.sources.get(stack.name.span().source).line_of(stack.name.span().start());
-        Deployment {
-            name: Some(stack.name.value.clone()),
-            files: paths(&stack.files),
-            env_files: paths(&stack.env_files),
-            from: Origin::Settings { path: self.relative(&file.path), line: line + 1 },
-            ..Deployment::default()
-        }
-    }
-
     /// Returns the settings that apply to the directory at the absolute path `folder`.
     pub fn settings(
         &mut self,
@@ -314,9 +299,7 @@ impl Project {
 
     /// Returns `path` relative to the root. A path outside the root stays absolute.
     pub fn relative(&self, path: &Path) -> String {
-        let path = if is_tidy(path) { Cow::from(path) } else { clean(path).into() };
-        let path = below(&path, &self.root).unwrap_or(&path).to_string_lossy().into_owned();
-        if cfg!(windows) { path.replace('\\', "/") } else { path }
+        relative_to(&self.root, path)
     }
 
     /// Returns the absolute directory of a stack's first file.

@@ -15,8 +15,10 @@ use crate::repository::project::builds::mentions_build;
 use crate::repository::project::deployment::{LeftOut, Reason};
 use crate::repository::project::kind::{Kind, kind};
 use crate::repository::project::path;
+use crate::repository::project::purpose::Purposes;
 use crate::repository::project::script::budget::MAX_SCRIPT;
 use crate::repository::project::script::{self, Script, read_script};
+use crate::repository::project::skipped::{is_stack_template, may_be_template};
 use crate::repository::project::stack_file::{StackFile, resembles_stack};
 use crate::repository::project::tree::Tree;
 
@@ -31,15 +33,24 @@ pub(super) struct ClassifiedFiles {
     pub(super) scripts: Vec<Script>,
     /// The files that do not mention a deploy but may call a script that does, or write one of its files.
     pub(super) possible_callers: Vec<Script>,
-    /// The files that are named like stack files but have no services.
-    pub(super) without_services: Vec<LeftOut>,
+    /// The files that are named like stack files but have no services, and the templates that are not named like YAML.
+    pub(super) set_aside: Vec<LeftOut>,
     /// The stack files whose content shows which tool deploys them.
     pub(super) tools: BTreeMap<String, Tool>,
 }
 
-pub(super) fn read(tree: &Tree) -> ClassifiedFiles {
-    let wanted: Vec<(&String, Kind)> =
-        tree.files.iter().filter_map(|it| Some((it, kind(it)?))).collect();
+/// Reads the stack files of a tree, and its scripts and documents if the caller `needs_scripts`.
+pub(super) fn read(tree: &Tree, needs_scripts: bool) -> ClassifiedFiles {
+    let mut files = ClassifiedFiles::default();
+    let mut wanted: Vec<(&String, Kind)> = Vec::new();
+    for path in &tree.files {
+        match kind(path) {
+            Some(kind) if needs_scripts || kind == Kind::Yaml => wanted.push((path, kind)),
+            Some(_) => {}
+            None => files.set_aside.extend(template(tree, path)),
+        }
+    }
+
     let size = wanted.len().div_ceil(THREADS).max(200);
     let all = |part: &[(&String, Kind)]| -> Vec<_> {
         part.iter().map(|it| classify(tree, it.0, it.1)).collect()
@@ -53,7 +64,7 @@ pub(super) fn read(tree: &Tree) -> ClassifiedFiles {
             parts.into_iter().filter_map(|it| it.join().ok()).collect()
         })
     };
-    let mut files = ClassifiedFiles::default();
+
     for (path, class) in parts.into_iter().flatten().flatten() {
         match class {
             FileClass::StackFile(it, text) => {
@@ -63,14 +74,23 @@ pub(super) fn read(tree: &Tree) -> ClassifiedFiles {
                 files.stack_texts.extend(text.map(|it| (path.clone(), it)));
                 files.stack_files.insert(path, it);
             }
+            FileClass::Script(_) | FileClass::PossibleCaller(_) if !needs_scripts => {}
             FileClass::Script(it) => files.scripts.push(it),
             FileClass::PossibleCaller(it) => files.possible_callers.push(it),
             FileClass::NoServices => {
-                files.without_services.push(LeftOut { path, reason: Reason::NoServices });
+                files.set_aside.push(LeftOut { path, reason: Reason::NoServices });
             }
         }
     }
     files
+}
+
+/// Returns a file of no known kind as skipped, if it is the template of a stack.
+fn template(tree: &Tree, path: &str) -> Option<LeftOut> {
+    let is_template = may_be_template(path)
+        && !Purposes::default().is_illustration(path)
+        && is_stack_template(path, &tree.text_to_guess(path)?);
+    is_template.then(|| LeftOut { path: path.to_owned(), reason: Reason::Template })
 }
 
 enum FileClass {

@@ -519,7 +519,7 @@ pub(super) fn is_stack_name(name: &str) -> bool {
 }
 
 /// Returns whether a path can name any file, as `$1` does.
-fn is_arbitrary(wanted: &str) -> bool {
+pub(super) fn is_arbitrary(wanted: &str) -> bool {
     let is_unknown = |it: &Part| !matches!(it, Part::Known(_));
     placeholder::settled(wanted).is_none()
         && !is_specific(wanted)

@@ -9,7 +9,9 @@ use rustc_hash::FxHashMap;
 use swarm_plan_core::source::{Files, Sources, Spanned};
 
 use crate::analysis::policy;
-use crate::analysis::settings::{self, DeploySettings, Levels, Mistake, Settings};
+use crate::analysis::settings::{
+    self, DeploySettings, Levels, Mistake, Settings, StackSetting, WILDCARD,
+};
 use crate::repository::disk::clean;
 use crate::repository::disk::decode::{Undecodable, decode};
 
@@ -115,6 +117,36 @@ impl SettingsFile {
             files.size(&self.path(&it.value)).is_err_and(|it| it.kind() == ErrorKind::NotFound)
         };
         named.filter(is_absent).collect()
+    }
+
+    /// Returns a mistake for each path of an entry that leads to no file. `is_in_stack` tests an absolute path: a
+    /// pattern remains among the files of a stack only if it matches nothing.
+    pub(crate) fn missing_files(
+        &self,
+        entry: &StackSetting,
+        files: &dyn Files,
+        is_in_stack: impl Fn(&Path) -> bool,
+    ) -> Vec<Mistake> {
+        const RELATIVE: &str = "use a path relative to the directory of this file";
+
+        let mut mistakes = Vec::new();
+        for path in self.absent(entry.files.iter().chain(&entry.env_files), files) {
+            let (message, help) = if !path.contains(WILDCARD) {
+                ("there is no file", RELATIVE)
+            } else if !entry.name.contains(WILDCARD) {
+                (
+                    "there is no file",
+                    "list each file, or write `name = \"*\"` for one stack per file",
+                )
+            } else if is_in_stack(&self.path(&path.value)) {
+                ("no file matches", RELATIVE)
+            } else {
+                continue;
+            };
+            let message = format!("{message} `{}`", path.value);
+            mistakes.push(Mistake { span: path.span(), message, help: Some(help.to_owned()) });
+        }
+        mistakes
     }
 }
 

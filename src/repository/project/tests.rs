@@ -36,7 +36,12 @@ pub(super) fn deployed(files: &[(&str, &str)]) -> Vec<Discovered> {
     let mut paths: Vec<String> = memory.0.iter().map(|it| it.0.to_owned()).collect();
     paths.sort();
     paths.dedup();
-    let mut stacks = discover(&Tree::new("/repository".into(), paths, &memory)).stacks;
+    let mut stacks = discover(
+        &Tree::new("/repository".into(), paths, &memory),
+        &super::Declarations::default(),
+        Vec::new(),
+    )
+    .stacks;
     stacks.retain(|it| !it.facts.routes.is_empty());
     stacks
 }

@@ -6,7 +6,7 @@ echo TAG=1.4 > production.env
 put Makefile <<< $'staging production:\n\tset -a; . ./$@.env; docker --context $@ stack deploy -c stack.yml shop'
 commit
 run init; exits 0; says 'production-nodes.yml'; says 'staging-nodes.yml'
-sed -n '/^# \[\[stacks\]\]/,/^$/s/^# //p' swarm-plan.toml > "$HOME/entries"
+sed -n '/^# stacks = /,/^$/s/^# //p' swarm-plan.toml > "$HOME/entries"
 cp "$HOME/entries" swarm-plan.toml
 echo 'nodes: {p1: {role: manager}}' > production-nodes.yml
 echo 'nodes: {s1: {role: manager}}' > staging-nodes.yml

@@ -61,6 +61,8 @@ pub(crate) struct Member {
     /// Whether it may be on a network that another stack uses.
     pub(crate) may_share_network: bool,
     pub(crate) evidence: Evidence,
+    /// Whether it is in a list with `discover = false`.
+    pub(crate) is_declared: bool,
     /// Whether it runs on a developer's machine.
     pub(crate) is_for_development: bool,
     /// The file and the line of the evidence.
@@ -98,6 +100,7 @@ pub fn neighbors(
         routes: Vec::new(),
         may_share_network: false,
         evidence: Evidence::Deployed,
+        is_declared: false,
         is_for_development: false,
         place: None,
     };
@@ -239,6 +242,10 @@ impl Ties {
                     || is_other_environment()
                     || replaces()
                     || one.site().is_apart_from(other.site()))
+            }
+            // Entries with one name are parts of one stack, unless they have a service in common.
+            None if one.is_declared && other.is_declared => {
+                !(replaces() || one.site().is_apart_from(other.site()))
             }
             None => one.adds_to(other),
         }

@@ -20,11 +20,21 @@ use crate::repository::project::script::{
 };
 use crate::repository::project::script_facts::{Place, ScriptFacts, Wanted};
 use crate::repository::project::shell::{FileEdit, Output, Runner, State, Trail};
+use crate::repository::project::words::words;
 use crate::repository::project::world::World;
 
 /// Parts of the names of actions that deploy a stack or build an image.
-pub(super) const ACTIONS: [&str; 5] =
-    ["portainer", "stack-deploy", "swarm-deploy", "deploy-stack", "build-push-action"];
+pub(super) const ACTIONS: [&str; 9] = [
+    "portainer",
+    "deploy-swarm",
+    "docker-swarm",
+    "docker-stack-",
+    "swarm-stack",
+    "stack-deploy",
+    "swarm-deploy",
+    "deploy-stack",
+    "build-push-action",
+];
 
 /// The keys that hold the name of a stack.
 const NAMES: [&str; 5] = ["stack_name", "stack-name", "stackName", "stack", "name"];
@@ -222,6 +232,11 @@ impl<'r, 't> Reader<'r, 't> {
             && self.action(&action, inputs, &scope)
         {
             return;
+        }
+        if let Some(uses) = map.get("uses")
+            && deploys_unnamed_file(&action, map.get("with"))
+        {
+            self.entry(uses, &scope, None, "", &Method::default());
         }
         self.record_step(map, &action, name, &scope);
         let mut record_write = |module: &str, argument: &dyn Fn(&str) -> Option<String>| {
@@ -497,6 +512,28 @@ impl<'r, 't> Reader<'r, 't> {
             let name = name.map(|it| state.resolve(it, &self.facts.budget));
             self.facts.deploy(&place, 0, &state, name, files, method.clone());
         }
+    }
+}
+
+/// Whether an action without a known input for the stack file deploys to a swarm, as far as its name tells.
+fn deploys_unnamed_file(action: &str, inputs: Option<&Node>) -> bool {
+    /// These have stacks too.
+    const CLOUDS: [&str; 8] =
+        ["aws", "azure", "cdk", "cfn", "cloudformation", "pulumi", "spacelift", "terraform"];
+
+    // The commands of a local action, and those in the inputs, are read where they are written.
+    let mut texts = super::entries(inputs).iter().filter_map(|it| it.node.as_text());
+    if action.starts_with('.') || texts.any(mentions_deploy) {
+        return false;
+    }
+
+    let name = words(action.split('@').next().unwrap_or_default());
+    let has = |word: &str| name.iter().any(|it| it == word);
+    let deploys = name.iter().any(|it| it.contains("deploy"));
+    if has("swarm") || has("portainer") {
+        deploys || has("stack")
+    } else {
+        has("stack") && (deploys || has("docker")) && !CLOUDS.into_iter().any(has)
     }
 }
 
