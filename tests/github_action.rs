@@ -163,14 +163,15 @@ impl Job {
 
     /// Runs the action's gate in a directory, and returns its exit code and its output.
     fn compare(&self, folder: &str, variables: &[(&str, &str)]) -> (i32, String) {
-        self.shell("bash", &action_step(1), folder, variables)
+        self.shell("bash", &action_step("Check"), folder, variables)
     }
 
     /// Like [`Self::compare`], and also posts the comment.
     fn run_with(&self, variables: &[(&str, &str)]) -> (i32, String) {
         let gate = self.compare(".", variables);
         let own = [("TOKEN", "a"), ("SWARM_PLAN_COMMENT", "true"), ("SWARM_PLAN_FOLDER", "infra")];
-        let (code, output) = self.shell("bash", &action_step(2), ".", &[&own, variables].concat());
+        let (code, output) =
+            self.shell("bash", &action_step("Comment"), ".", &[&own, variables].concat());
         assert_eq!(code, 0, "{output}");
         gate
     }
@@ -275,10 +276,12 @@ fn ci_file(name: &str) -> Node {
     yaml::parse(SourceId::default(), &fs::read_to_string(root().join(name)).unwrap()).root
 }
 
-fn action_step(index: usize) -> String {
+/// Returns the script of the step whose name starts with `verb`.
+fn action_step(verb: &str) -> String {
     let action = ci_file("action.yml");
     let steps = action.get("runs").and_then(|it| it.get("steps")?.as_list()).unwrap();
-    script(steps[index].get("run").unwrap())
+    let step = steps.iter().find(|it| it.get("name").unwrap().as_text().unwrap().starts_with(verb));
+    script(step.unwrap().get("run").unwrap())
 }
 
 /// Runs a CI script with a fake `swarm-plan`, and returns the arguments and variables of its `check`.
@@ -300,7 +303,7 @@ fn calls(shell: &str, script: &str, variables: &[(&str, &str)]) -> String {
 #[test]
 fn the_action_passes_only_its_inputs() {
     let inputs = [("SWARM_PLAN_IMAGES", "true"), ("SWARM_PLAN_VARIABLES", "TAG\n NAME=a b=c\n")];
-    let calls = calls("bash", &action_step(1), &inputs);
+    let calls = calls("bash", &action_step("Check"), &inputs);
     assert!(calls.starts_with("check --images=true --gate="), "{calls}");
     assert!(calls.contains("TAG=1.27\n") && calls.contains("NAME=a b=c\n"), "{calls}");
     assert!(!calls.contains("DEPLOY_HOST"), "{calls}");
@@ -320,7 +323,7 @@ fn the_gitlab_job_passes_only_its_variables_and_starts_no_pipeline() {
 
 #[test]
 fn only_the_workflow_lets_registries_be_asked() {
-    let of_action = calls("bash", &action_step(1), &[]);
+    let of_action = calls("bash", &action_step("Check"), &[]);
     assert!(of_action.starts_with("check --images=false "), "{of_action}");
     let of_job = calls("sh", &gitlab_script(), &[]);
     assert!(of_job.starts_with("check --images=false "), "{of_job}");
@@ -425,7 +428,7 @@ fn pull_request_target_is_refused_unless_the_pull_request_is_checked_out() {
 
 #[test]
 fn arguments_can_have_quotes_and_patterns() {
-    let script = format!("touch a.yml ./--fix.yml\n{}", action_step(1));
+    let script = format!("touch a.yml ./--fix.yml\n{}", action_step("Check"));
     let calls = calls("bash", &script, &[("SWARM_PLAN_ARGS", "*.yml\n-s 'shop'")]);
     assert!(calls.starts_with("check ./--fix.yml a.yml -s shop --images=false "), "{calls}");
 
@@ -599,6 +602,80 @@ fn both_jobs_give_one_verdict_for_every_event() {
             }
         }
     }
+}
+
+/// Runs both jobs on shallow clones, for a push to `main` of what the shell `commands` commit. `in_clone` runs in each.
+fn push(job: &Job, commands: &str, in_clone: &str) -> [(i32, String); 2] {
+    let before = job.git("git rev-parse HEAD");
+    job.git(&format!(
+        "{commands}; rm -rf .git/github .git/gitlab
+         for it in github gitlab; do git clone -q --depth 1 \"file://$PWD\" .git/$it; (cd .git/$it; {in_clone}); done"
+    ));
+
+    let event = json!({ "before": before, "repository": { "default_branch": "main" } });
+    fs::write(job.path(".git/event.json"), event.to_string()).unwrap();
+    let variables = [
+        ("SWARM_PLAN_ONLY_NEW", "true"),
+        ("GITHUB_EVENT_NAME", "push"),
+        ("GITHUB_REF", "refs/heads/main"),
+        ("CI_PIPELINE_SOURCE", "push"),
+        ("CI_COMMIT_BRANCH", "main"),
+        ("CI_DEFAULT_BRANCH", "main"),
+        ("CI_COMMIT_BEFORE_SHA", &before),
+    ];
+    let action = action_step("Fetch") + &action_step("Check");
+    [
+        job.shell("bash", &action, ".git/github", &variables),
+        job.shell("sh", &gitlab_script(), ".git/gitlab", &variables),
+    ]
+}
+
+#[test]
+fn a_good_push_and_the_revert_of_a_refused_one_pass() {
+    let job = with_database();
+    for (commands, expected, words) in [
+        ("sed -i.old s/1.26/1.27/ stack.yml; git commit -qam good", 0, "1 new image"),
+        ("sed -i.old s/:16/:17/ stack.yml; git commit -qam bad", 1, "error[image-major-jump]"),
+        ("git revert --no-edit HEAD", 0, "probably never ran"),
+    ] {
+        for (code, log) in push(&job, commands, ":") {
+            assert!(code == expected && log.contains(words), "{commands}: {code}\n{log}");
+        }
+    }
+}
+
+#[test]
+fn a_forced_push_is_compared_with_the_commit_that_it_replaces() {
+    let job = with_database();
+    let upgrade = ":17 # swarm-plan: ignore[image-major-jump: 17] migrated";
+    fs::write(job.path("stack.yml"), WITH_DATABASE.replace(":16", upgrade)).unwrap();
+    job.git("git commit -qam upgrade");
+    for (code, log) in push(&job, "git reset -q --hard old", ":") {
+        assert!(code == 1 && log.contains("error[image-major-jump]"), "{log}");
+    }
+}
+
+#[test]
+fn the_summary_has_the_reason_for_a_missing_base() {
+    let job = Job::new();
+    let jobs =
+        push(&job, "git commit -q --allow-empty -m more", "git remote set-url origin absent");
+    assert_eq!(jobs.map(|(code, _)| code), [0, 0]);
+
+    let summary = fs::read_to_string(job.path(".git/summary.md")).unwrap();
+    assert!(summary.contains("does not appear to be a git repository"), "{summary}");
+    assert!(!summary.contains('✅'), "{summary}");
+}
+
+#[test]
+fn the_action_reads_a_checkout_of_another_user() {
+    const OTHER_OWNER: &str = "GIT_TEST_ASSUME_DIFFERENT_OWNER";
+
+    let job = Job::new();
+    fs::write(job.path("stack.yml"), STACK.replace("1.26", "1.27")).unwrap();
+    let (code, log) =
+        job.compare(".", &[(OTHER_OWNER, "1"), ("SWARM_PLAN_VARIABLES", OTHER_OWNER)]);
+    assert!(code == 0 && log.contains("web restarts"), "{log}");
 }
 
 #[test]

@@ -250,8 +250,12 @@ impl<'a> Trial<'a, '_> {
         let mut directives = directives(sources, stack);
         let line_of = |span: Span| sources.get(span.source).line_of(span.start());
         let mut refused = take_refused(&mut findings);
-        let Suppressed { all: mut silenced, unnamed_harms } =
-            suppressions::apply(&mut directives, line_of, &mut findings);
+        let Suppressed { all: mut silenced, unnamed_harms } = suppressions::apply(
+            &mut directives,
+            prepared.context.request.stack_name,
+            line_of,
+            &mut findings,
+        );
         classify_unused(&mut directives, prepared, &refused, line_of, |directive| {
             unparsed.is_covered_by(directive, sources) || uncertainty.may_need(directive)
         });

@@ -51,7 +51,11 @@ fn env_file_comments(id: SourceId, source: &Source) -> Vec<Comment> {
 /// Gives the losses of each finding their spelling in comments, and adds the note that has the comment.
 pub(super) fn offer_comments(findings: &mut [Finding], request: &Request) {
     for finding in findings {
-        let losses: IndexSet<_> = finding.losses.iter().map(|it| portable(it, request)).collect();
+        let losses: IndexSet<_> = finding
+            .losses
+            .iter()
+            .map(|it| acceptance::word(&portable(it, request), request.stack_name))
+            .collect();
         finding.losses = losses.into_iter().collect();
         if finding.can_be_planned() {
             let note = acceptance::advice(&finding.name_in_comment());
@@ -60,13 +64,11 @@ pub(super) fn offer_comments(findings: &mut [Finding], request: &Request) {
     }
 }
 
-/// Spells a loss in the same way in every checkout, and in every stack that has the file.
+/// Spells a path of the repository in the same way in every checkout.
 fn portable(loss: &str, request: &Request) -> String {
     let path = Path::new(loss);
     if !path.is_absolute() {
-        return acceptance::word(
-            loss.strip_prefix(&format!("{}_", request.stack_name)).unwrap_or(loss),
-        );
+        return loss.to_owned();
     }
 
     let is_root = |directory: &Path| {
@@ -76,8 +78,8 @@ fn portable(loss: &str, request: &Request) -> String {
     let root =
         request.working_dir.ancestors().find(|it| is_root(it)).unwrap_or(request.working_dir);
     match path.strip_prefix(root) {
-        Ok(inside) => acceptance::word(&format!("./{}", inside.display()).replace('\\', "/")),
-        Err(_) => acceptance::word(loss),
+        Ok(inside) => format!("./{}", inside.display()).replace('\\', "/"),
+        Err(_) => loss.to_owned(),
     }
 }
 
@@ -91,10 +93,11 @@ pub(super) struct Suppressed {
 /// Removes the findings that the directives accept or silence.
 pub(super) fn apply(
     directives: &mut [Directive],
+    stack: &str,
     line_of: impl Fn(Span) -> usize,
     findings: &mut Vec<Finding>,
 ) -> Suppressed {
-    let mut all = acceptance::accept(directives, &line_of, findings);
+    let mut all = acceptance::accept(directives, stack, &line_of, findings);
 
     // A standing property, such as a caller that retries, has nothing to name.
     let is_standing = |finding: &Finding| finding.can_be_planned() && finding.losses.is_empty();

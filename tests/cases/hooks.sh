@@ -8,6 +8,21 @@ shop() {
     echo 'docker stack deploy -c stack.yml shop' > deploy.sh
 }
 
+# Like `shop`, for a database with a volume.
+shop_with_database() {
+    shop
+    put stack.yml <<'END'
+volumes: {data: {}, data2: {}, data3: {}}
+secrets: {db: {external: true}}
+services:
+  db:
+    image: postgres:15.8
+    environment: {POSTGRES_PASSWORD_FILE: /run/secrets/db}
+    secrets: [db]
+    volumes: ["data:/var/lib/postgresql/data"]
+END
+}
+
 # try_commit ARGUMENTS: like `run`, for `git commit` with the plain hook.
 try_commit() {
     printf '#!/bin/sh\nexec "%s" check --new --changed\n' "$SWARM_PLAN" | put "$HOME/hooks/pre-commit"
@@ -18,8 +33,9 @@ try_commit() {
 
 # try_push FROM TO: runs the hook as pre-commit does for a push.
 try_push() {
-    mapfile -t files < <(git diff --name-only --diff-filter=d "$1...$2")
-    PRE_COMMIT=1 PRE_COMMIT_REMOTE_NAME=origin PRE_COMMIT_FROM_REF=$1 PRE_COMMIT_TO_REF=$2 hook "${files[@]}"
+    local file files=()
+    while IFS= read -r file; do files+=("$file"); done < <(git diff --name-only --diff-filter=d "$1...$2")
+    PRE_COMMIT=1 PRE_COMMIT_REMOTE_NAME=origin PRE_COMMIT_FROM_REF=$1 PRE_COMMIT_TO_REF=$2 hook ${files[@]+"${files[@]}"}
 }
 
 # encrypt PATTERN: lets a filter store these files.

@@ -9,7 +9,7 @@ use crate::cli::args::Global;
 use crate::cli::choose;
 use crate::cli::diff::arguments::Arguments;
 use crate::cli::error::Error;
-use crate::cli::project::Projects;
+use crate::cli::project::{Projects, Reach};
 use crate::deploy::{self, earlier, full_path};
 use crate::repository::disk::revision::TreeSource;
 use crate::repository::disk::{Checkout, Disk, Overlay, history};
@@ -123,6 +123,13 @@ fn take_sides(
             return Ok(Some(TreeSource::Commit(new.clone())));
         }
 
+        // The work tree may lack a stack of the range.
+        [Word::Revision(range), Word::Name(stack)] | [Word::Name(stack), Word::Revision(range)]
+            if range.contains("..") =>
+        {
+            args.git = Some(range.clone());
+            args.sides.push(stack.clone());
+        }
         [Word::Name(name)]
         | [Word::Revision(_), Word::Name(name)]
         | [Word::Name(name), Word::Revision(_)]
@@ -141,12 +148,19 @@ fn take_sides(
             projects.here = full_path(new);
             args.path_side = Some(old_directory(old, &projects.here));
         }
-        [Word::Directory(old), Word::File(new) | Word::Name(new)] => {
-            let directory = full_path(&deploy::directory_of(Some(new))?);
-            args.path_side = Some(old_directory(old, &directory));
-            args.sides.push(new.clone());
-        }
-        _ => args.sides = typed,
+        [Word::Directory(old), Word::File(new)] if !deploy::is_stdin(new) => {
+ let file = full_path(new);
+ let directory = deploy::directory_of(Some(&file))?;
+ // The old side is searched as a whole, so the new one must be too.
+ projects.around(&directory, Reach::Whole)?;
+ args.path_side = Some(old_directory(old, &directory));
+ args.sides.push(deploy::relative(file));
+}
+[Word::Directory(old), Word::Name(stack)] => {
+ args.path_side = Some(old_directory(old, &here));
+ args.sides.push(stack.clone());
+}
+_ => args.sides = typed,
     }
     Ok(None)
 }

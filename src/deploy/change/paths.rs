@@ -88,7 +88,10 @@ impl ChangedPaths {
         let Some(base) = &self.base else { return true };
         let mut compared = self.compared.lock().unwrap_or_else(PoisonError::into_inner);
         *compared.entry(full_path(path)).or_insert_with_key(|path| {
-            let Ok(inside) = path.strip_prefix(&self.root) else { return false };
+            let Ok(inside) = path.strip_prefix(&self.root) else {
+                // Only a directory has its own version of the files above it.
+                return base.commit().is_none() && base.differs(path);
+            };
             base.differs(path)
                 || base.staged().changed.contains(&inside.to_string_lossy().replace('\\', "/"))
         })

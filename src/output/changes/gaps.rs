@@ -80,6 +80,9 @@ impl Gaps {
 
     /// Keeps the line from repeating the values that "no changes" has named.
     pub(super) fn leave_values_to_headline(&mut self) {
+        let mut named = NotChecked::default();
+        named.add(Kind::Variables, assumed_values(&self.relevant));
+        self.relevant.subtract(&named);
         self.relevant.remove(Kind::EarlierValues);
     }
 

@@ -35,14 +35,17 @@ pub(crate) fn advice(name: &str) -> String {
     format!("If this is planned, add above that line: `# swarm-plan: ignore[{name}] REASON`")
 }
 
-/// Returns a loss as one word that cannot end its comment.
-pub(crate) fn word(loss: &str) -> String {
-    loss.replace(|it: char| it.is_whitespace() || it.is_control() || ",[]`".contains(it), "_")
+/// Returns a loss as one word that cannot end its comment. It lacks the prefix of the `stack`, because other stacks can
+/// have the same file.
+pub(crate) fn word(loss: &str, stack: &str) -> String {
+    let own = loss.strip_prefix(stack).and_then(|it| it.strip_prefix('_')).unwrap_or(loss);
+    own.replace(|it: char| it.is_whitespace() || it.is_control() || ",[]`".contains(it), "_")
 }
 
 /// Removes and returns the findings of which each loss is in a comment that applies to their line.
 pub(crate) fn accept(
     directives: &mut [Directive],
+    stack: &str,
     line_of: impl Fn(Span) -> usize,
     findings: &mut Vec<Finding>,
 ) -> Vec<Silenced> {
@@ -51,11 +54,10 @@ pub(crate) fn accept(
     for (at, directive) in directives.iter().enumerate() {
         for (name_at, name) in directive.names.iter().enumerate() {
             let (rule, losses) = name.rule_and_losses();
-            for loss in losses.split_whitespace() {
-                places
-                    .entry((directive.span.source, rule, loss.to_owned()))
-                    .or_default()
-                    .push((at, name_at));
+            let spellings =
+                losses.split_whitespace().flat_map(|it| [it.to_owned(), word(it, stack)]);
+            for loss in spellings {
+                places.entry((directive.span.source, rule, loss)).or_default().push((at, name_at));
             }
         }
     }

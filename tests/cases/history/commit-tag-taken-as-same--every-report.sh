@@ -1,0 +1,19 @@
+# The first line names the value, or else "Not checked" does. The hook says nothing about code.
+. "$LIB/hooks.sh"
+shop
+sed -i 's/1.4/${TAG}/' stack.yml
+printf 'services:\n  wiki:\n    image: example/wiki:2.0\n' > wiki.yml
+printf 'export TAG=$(git rev-parse HEAD)\ndocker stack deploy -c stack.yml shop\ndocker stack deploy -c wiki.yml wiki\n' > deploy.sh
+commit
+echo 'print(1)' > app.py; git add app.py
+try_commit; exits 0; lacks '[a-z]'
+run diff HEAD~ --exit-code; exits 0; says '^✓ no changes in 2 stacks, if `TAG` is the same $'
+run diff HEAD~ shop; says '^✓ shop: no changes, if `TAG` is the same $'
+run diff HEAD~ wiki; lacks TAG
+
+mkdir "$HOME/reports"
+run check --gate="$HOME/reports" --gate-base=HEAD~; exits 0; says '`TAG` is the same'
+[ ! -e "$HOME/reports/touched" ] || fail 'a commit of code would get a comment'
+
+sed -i s/2.0/2.1/ wiki.yml
+run diff HEAD; says '^✓ wiki: wiki restarts.*Not checked.*TAG'
