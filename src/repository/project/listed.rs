@@ -16,7 +16,7 @@ use crate::repository::project::{Evidence, LeftOut, Origin, Reason, Route, Tree}
 /// Replaces the `stacks` to which `discover = false` applies with the `declared` ones. Their other files are left out.
 pub(super) fn replace_discovered(
     declarations: &Declarations,
-    declared: Vec<Discovered>,
+    mut declared: Vec<Discovered>,
     stacks: &mut Vec<Discovered>,
     left_out: &mut Vec<LeftOut>,
 ) {
@@ -26,6 +26,9 @@ pub(super) fn replace_discovered(
 
     let listed: FxHashSet<_> = declared.iter().flat_map(|it| &it.stack.files).collect();
     left_out.retain(|it| !listed.contains(&it.path));
+
+    // A finding about two stacks is reported for the first, so they get the order of discovered stacks.
+    declared.sort_by(|one, other| one.stack.files.cmp(&other.stack.files));
     stacks.extend(declared);
 }
 
