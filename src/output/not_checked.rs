@@ -209,7 +209,9 @@ fn unusual_lines(not_checked: &NotChecked) -> Vec<Line<'_>> {
 /// Returns a few words for each topic, for a report about a change. A single topic comes with its remedy.
 pub(super) fn topics(not_checked: &NotChecked) -> Vec<String> {
     match &unusual_lines(not_checked)[..] {
-        [only] => vec![format!("{}: {}", only.subject(NAMED), only.remedy)],
+        [only] if only.kind != Kind::EarlierValues => {
+            vec![format!("{}: {}", only.subject(NAMED), only.remedy)]
+        }
         all => all.iter().map(|it| it.subject(NAMED - 1)).collect(),
     }
 }

@@ -71,6 +71,12 @@ pub(super) fn run(
     let mut novelty = change
         .as_mut()
         .and_then(|it| novelty::mark(it, &mut stacks, &mut found, (args, compared_from)));
+    // The verdict about a change, and the report of a CI job, name these themselves.
+    if novelty.is_none() && args.job.gate.is_none() && !global.quiet {
+        for harm in novelty::unnamed_harms(&found) {
+            terminal::complain(&format!("a comment ignores that {harm}"));
+        }
+    }
     errors.extend(found.unreadable.into_iter().map(|it| Error::from(it.1)));
     for error in &errors {
         terminal::complain(&error.to_string());

@@ -113,16 +113,16 @@ pub(super) fn mark(
             kept: Vec::new(),
             failures: failures.collect(),
             repaired: difference.repaired,
-            unnamed_harms: unnamed_harms(report, &deploys),
+            unnamed_harms: unnamed_harms(report),
         },
     )
 }
 
 /// Describes the harms that comments silence without naming them, each once.
-fn unnamed_harms(report: &Report, deploys: &BTreeMap<usize, Consequences>) -> Vec<String> {
+pub(super) fn unnamed_harms(report: &Report) -> Vec<String> {
     let mut sentences = BTreeSet::new();
     for stack in &report.stacks {
-        for harm in deploys.get(&stack.index).into_iter().flat_map(|it| &it.unnamed_harms) {
+        for harm in &stack.unnamed_harms {
             let secrets = Checked { hidden: stack.hidden(), ..Checked::new(&stack.sources, &[]) };
             sentences.insert(masked(&secrets, &located(harm, &stack.sources)));
         }

@@ -7,7 +7,7 @@ use swarm_plan_core::cluster::running::Running;
 use swarm_plan_core::cluster::snapshot::Snapshot;
 
 use crate::analysis::Depth;
-use crate::analysis::not_checked::NotChecked;
+use crate::analysis::not_checked::{Kind, NotChecked};
 use crate::analysis::{Context, PlanRequest, prepare};
 use crate::cli::args::Global;
 use crate::cli::diff::arguments::Arguments;
@@ -53,7 +53,7 @@ pub(super) fn compare<T>(
     global: &Global,
     show: &mut dyn FnMut(&Reviewed) -> Result<T, Error>,
 ) -> Result<Compared<T>, Error> {
-    let Pair { old, new: Some(new), workspace, effect, assumed } = pair else {
+    let Pair { old, new: Some(new), workspace, effect, mut assumed } = pair else {
         return Ok(Compared::Same);
     };
     let inputs = new.read_from(&workspace)?;
@@ -62,6 +62,10 @@ pub(super) fn compare<T>(
     }
     if let Some(cluster) = &inputs.cluster {
         planning::check_policy(inputs.deploy.levels.policy(), cluster)?;
+    }
+    // Without a report of the repository, nothing has listed these yet.
+    if effect.is_none() && matches!(old, Old::File(_) | Old::Revision { .. }) {
+        assumed.add(Kind::EarlierValues, inputs.outside_values(&inputs.clone().load()));
     }
     let assumptions = planning::assumptions(&args.assume)?;
     let simulation = Some(PlanRequest { assumptions, is_brief: false });

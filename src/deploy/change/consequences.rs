@@ -123,6 +123,7 @@ impl Change {
             let specific = || findings.iter().map(|it| &it.diagnostic).chain(&common.accepted);
             stack.findings.retain(|own| !specific().any(|it| own.is_covered_by(it)));
             stack.add(findings);
+            stack.unnamed_harms.append(&mut common.unnamed_harms);
             Some((index, common))
         });
         report.settle(&today.baselines);

@@ -56,7 +56,7 @@ impl Inputs {
     }
 
     /// Returns the variables and placeholders of a stack that the shell or the deploy fills in.
-    pub(in crate::deploy) fn outside_values(&self, stack: &Stack) -> BTreeSet<String> {
+    pub(crate) fn outside_values(&self, stack: &Stack) -> BTreeSet<String> {
         /// They describe this machine, and no release.
         const OF_MACHINE: [&str; 3] = ["HOME", "PWD", "USER"];
 

@@ -11,6 +11,7 @@ use crate::analysis::Analyzed;
 use crate::analysis::not_checked::{Gap, Kind, NotChecked};
 use crate::deploy::{Inputs, make_names_relative};
 use crate::rules::framework::assumption::Assumption;
+use crate::rules::framework::diagnostic::Diagnostic;
 use crate::rules::framework::finding::{Finding, Listing, Origin};
 use crate::rules::framework::found::place;
 use crate::rules::framework::suppression::Silenced;
@@ -28,6 +29,8 @@ pub(crate) struct StackReport {
     pub findings: Vec<Finding>,
     /// The findings that comments in the files suppress.
     pub silenced: Vec<Silenced>,
+    /// The harms of its change that comments silence without naming them.
+    pub unnamed_harms: Vec<Diagnostic>,
     pub not_checked: NotChecked,
     /// How many options and files of its proxies were not read.
     pub unread_routing: usize,
@@ -106,6 +109,7 @@ impl StackReport {
             sources,
             findings,
             silenced: std::mem::take(&mut analysis.report.silenced),
+            unnamed_harms: std::mem::take(&mut analysis.report.unnamed_harms),
             not_checked,
             unread_routing: traefik::unread_parts(stack),
             services: (!stack.is_broken())

@@ -6,3 +6,5 @@ echo '    environment: [LEVEL]' >> stack.yml
 commit
 printf 'TAG=2.0\nUNUSED=1\n' > local.env
 LEVEL=debug run diff HEAD --env-file local.env; says 'if `LEVEL` and `TAG` are the same'; lacks UNUSED
+cp stack.yml ../old.yml
+TAG=2.0 run diff ../old.yml stack.yml; says 'if `TAG` is the same'
