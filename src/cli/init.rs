@@ -23,7 +23,7 @@ use crate::deploy::{self, StackDeploy, Workspace, neighbors};
 use crate::deployers::shell_file;
 use crate::output::{escaped, few};
 use crate::repository::disk::Disk;
-use crate::repository::project::{DeployId, Project, mark_as_assumed};
+use crate::repository::project::{Project, mark_as_assumed};
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {
@@ -51,7 +51,7 @@ pub(super) fn run(
     let workspace = Workspace::disk();
     let swarms = swarms_without_inventory(&mut deploys, &workspace);
     let project = projects.around(&folder, Reach::Whole)?;
-    let stacks = stack_list::write(project, &folder, &swarms);
+    let stacks = stack_list::write(project, &folder);
     let settings = format!("{stacks}{}{SETTINGS}", given(project));
     let nodes = assumed_nodes(&deploys, &workspace).inventory();
     let nodes = mark_as_assumed(&NODES.replace("nodes: {}\n", &nodes));
@@ -86,7 +86,7 @@ pub(super) fn run(
     if !swarms.is_empty() {
         writeln!(out, "nodes.yml is for one swarm; for several, set `nodes` for each stack:")?;
     }
-    for Swarm { inventory, labels, .. } in swarms.iter().take(MAX_SWARMS) {
+    for Swarm { inventory, labels } in swarms.iter().take(MAX_SWARMS) {
         writeln!(out, "  nodes = \"{inventory}\" for {}", escaped(&few(labels)))?;
     }
     if swarms.len() > MAX_SWARMS {
@@ -99,7 +99,6 @@ pub(super) fn run(
 struct Swarm {
     /// The name that is suggested for its inventory.
     inventory: String,
-    deploys: BTreeSet<DeployId>,
     labels: Vec<String>,
 }
 
@@ -121,7 +120,6 @@ fn swarms_without_inventory(deploys: &mut [StackDeploy], workspace: &Workspace) 
         }
         Swarm {
             inventory: format!("{name}-nodes.yml"),
-            deploys: all().filter_map(|it| it.id.clone()).collect(),
             labels: all().map(StackDeploy::label).collect(),
         }
     });

@@ -15,7 +15,8 @@ fn section(report: &str) -> Vec<&str> {
 fn usual_gaps_take_a_few_words_of_the_verdict() {
     let folder = repository(&[("stack.yml", PLAIN)]);
     let verdict = "✓ no problems found in stack.yml; images not checked\n";
-    assert_eq!(folder.run("check").out, verdict);
+    let guess = "Guessed: work. To correct this: swarm-plan init\n";
+    assert_eq!(folder.run("check").out, [verdict, guess].concat());
     let gaps = folder.json("check")["not_checked"].clone();
     assert_eq!((&gaps[0]["kind"], &gaps[1]["kind"]), (&"images".into(), &"stack-name".into()));
 }

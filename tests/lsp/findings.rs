@@ -83,7 +83,7 @@ fn files_of_one_stack_are_checked_together() {
 #[test]
 fn an_override_is_checked_on_top_of_its_base() {
     let base = "services:\n  web:\n    image: nginx:1.27\n";
-    let over = "services:\n  web:\n    deploy: {replicas: 2, mode: wrong}\n";
+    let over = "services:\n  web:\n    deploy: {replicas: 2, mode: globl}\n";
     let files = [("docker-compose.yml", base), ("docker-compose.prod.yml", over)];
     let folder = Repository::with(&files);
     let mut client = Client::in_folder(&folder);

@@ -1,11 +1,11 @@
 //! The report of one stack, in the form that the output formats take.
 
-use crate::cli::check::corrections::OpenQuestions;
 use crate::deploy::StackDeploy;
 use crate::deploy::report::StackReport;
 use crate::deployers::Tool;
 use crate::output::{About, Checked, Mark};
-use crate::repository::project::Evidence;
+use crate::repository::disk::Disk;
+use crate::repository::project::{Evidence, is_repository};
 use crate::rules::framework::diagnostic::Diagnostic;
 use crate::rules::id;
 
@@ -100,6 +100,35 @@ impl CheckedStack {
             unshown: &self.unshown,
             accepted: self.accepted,
             ..Checked::new(&self.report.sources, &self.diagnostics)
+        }
+    }
+}
+
+/// What is open about the deploy of one stack.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct OpenQuestions {
+    pub(super) is_guessed: bool,
+    /// Whether a step that was not read might change its files.
+    pub(super) may_be_rendered: bool,
+    /// Whether the files that Git ignores count as unknown.
+    pub(super) may_have_ignored_files: bool,
+}
+
+impl OpenQuestions {
+    /// Returns the questions about one of `count` stacks.
+    fn about(deploy: &StackDeploy, count: usize) -> Self {
+        // A single file outside a repository has no deploy that settings could describe.
+        let is_lone_file =
+            count == 1 && deploy.files.len() == 1 && !is_repository(&deploy.root, &Disk);
+        if is_lone_file || deploy.strict || deploy.has_known_inputs || deploy.from.is_none() {
+            return Self::default();
+        }
+
+        let has_command = deploy.evidence == Evidence::Deployed && !deploy.routes.is_empty();
+        Self {
+            is_guessed: deploy.is_guessed(),
+            may_be_rendered: !has_command && deploy.rendering.rewritten_by.is_none(),
+            may_have_ignored_files: deploy.unknown.files.repository.is_some(),
         }
     }
 }

@@ -2,42 +2,10 @@
 
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::checked_stack::CheckedStack;
-use crate::deploy::StackDeploy;
 use crate::output::Corrections;
-use crate::repository::disk::Disk;
-use crate::repository::project::{Evidence, is_repository};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::words::is_spelling;
 use crate::rules::{self, id};
-
-/// What is open about the deploy of one stack.
-#[derive(Clone, Copy, Debug, Default)]
-pub(super) struct OpenQuestions {
-    is_guessed: bool,
-    /// Whether a step that was not read might change its files.
-    may_be_rendered: bool,
-    /// Whether the files that Git ignores count as unknown.
-    may_have_ignored_files: bool,
-}
-
-impl OpenQuestions {
-    /// Returns the questions about one of `count` stacks.
-    pub(super) fn about(deploy: &StackDeploy, count: usize) -> Self {
-        // A single file outside a repository has no deploy that settings could describe.
-        let is_lone_file =
-            count == 1 && deploy.files.len() == 1 && !is_repository(&deploy.root, &Disk);
-        if is_lone_file || deploy.strict || deploy.has_known_inputs || deploy.from.is_none() {
-            return Self::default();
-        }
-
-        let has_command = deploy.evidence == Evidence::Deployed && !deploy.routes.is_empty();
-        Self {
-            is_guessed: deploy.is_guessed(),
-            may_be_rendered: !has_command && deploy.rendering.rewritten_by.is_none(),
-            may_have_ignored_files: deploy.unknown.files.repository.is_some(),
-        }
-    }
-}
 
 /// Returns the corrections that could change the listed findings, or the stacks themselves.
 pub(super) fn suggest(checked: &[CheckedStack], args: &Arguments) -> Corrections {

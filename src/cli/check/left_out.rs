@@ -96,10 +96,9 @@ pub(super) fn no_stacks_message(
         );
     }
 
-    let has = |reason| left_out.iter().any(|it| it.reason == reason && !it.is_unlisted);
-    if !unfollowed.is_empty() || has(Reason::Template) {
+    if !unfollowed.is_empty() {
         text.push_str("\nTo list your stacks: swarm-plan init");
-    } else if has(Reason::NoSign) {
+    } else if left_out.iter().any(|it| it.reason == Reason::NoSign && !it.is_unlisted) {
         text.push_str("\n`swarm-plan convert` writes a stack file for a Compose project.");
     }
     if let Ok(project) = projects.around(&projects.here.clone(), Reach::Whole) {
@@ -131,7 +130,7 @@ fn describe_reason(file: &SkippedFile) -> Cow<'static, str> {
         Reason::NoServices => "it has no `services`",
         Reason::NoSign => "no command names it, and it has no key that only Swarm reads",
         Reason::Sample => "its path shows that it is a sample, a test or a copy",
-        Reason::Template => "it is a template that another program fills in",
+        Reason::Template => "it is a template; list it with `swarm-plan init`",
         Reason::Override => "it only adds to another file, and no command names both",
         Reason::MadeBase(base) => {
             return format!("it is deployed together with {base}, which only the deploy has")

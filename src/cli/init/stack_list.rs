@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use crate::cli::init::Swarm;
 use crate::cli::project::indexes_below;
 use crate::deploy::StackDeploy;
 use crate::deployers::{Method, ResolveImage, Tool};
@@ -16,15 +15,14 @@ const HEAD: &str =
 const EXAMPLE: &str = r#"{ name = "shop", files = ["stack.yml", "stack.prod.yml"] },"#;
 
 /// Returns the commented settings for the stacks below an absolute directory, with one line for each.
-pub(super) fn write(project: &Project, folder: &Path, swarms: &[Swarm]) -> String {
+pub(super) fn write(project: &Project, folder: &Path) -> String {
     let list = List { project, folder };
     let mut entries = Vec::new();
     let mut placeholders = BTreeSet::new();
     for index in indexes_below(project, folder) {
         let stack = &project.stacks[index];
         let deploy = StackDeploy::found(project, stack, None);
-        let swarm = swarms.iter().find(|it| it.deploys.contains(project.id(index)));
-        entries.push(list.entry(stack, &deploy, swarm));
+        entries.push(list.entry(stack, &deploy));
         // Other marks are real values that a script replaces, and can be secrets.
         placeholders.extend(deploy.unknown.marks.into_iter().filter(|it| looks_like_mark(it)));
     }
@@ -56,15 +54,13 @@ struct List<'a> {
 }
 
 impl List<'_> {
-    fn entry(&self, stack: &Deployment, deploy: &StackDeploy, swarm: Option<&Swarm>) -> String {
+    fn entry(&self, stack: &Deployment, deploy: &StackDeploy) -> String {
         let mut keys = vec![self.name_and_files(stack)];
         if !stack.env_files.is_empty() {
             keys.push(format!("env-files = {}", self.paths(&stack.env_files)));
         }
         keys.extend(flags(&deploy.method));
-        let rewriter = deploy.rendering.rewritten_by.as_ref().or(deploy.unknown.steps.first());
-        keys.extend(rewriter.map(|it| format!("rewritten-by = {}", string(it))));
-        keys.extend(swarm.map(|it| format!("nodes = {}", string(&it.inventory))));
+        keys.extend(rewriter(deploy).map(|it| format!("rewritten-by = {}", string(it))));
 
         let source = match &stack.from {
             Origin::Look => "guessed".to_owned(),
@@ -95,6 +91,16 @@ impl List<'_> {
             }
         }
         file.to_owned()
+    }
+}
+
+/// Returns the program that might change the files of a deploy.
+fn rewriter(deploy: &StackDeploy) -> Option<&str> {
+    let step = deploy.rendering.rewritten_by.as_ref().or(deploy.unknown.steps.first());
+    match step {
+        Some(step) => Some(step),
+        None if deploy.unknown.doubt.is_some() => deploy.script(),
+        None => None,
     }
 }
 

@@ -2,6 +2,7 @@
 
 use swarm_plan_core::stack::unknown::Doubt;
 
+use crate::analysis::not_checked::GivenUp;
 use crate::repository::project::facts::Discovered;
 use crate::repository::project::resolve::is_arbitrary;
 use crate::repository::project::script_facts::{DeployCommand, Wanted};
@@ -13,10 +14,18 @@ const PROGRAMS: [&str; 12] =
     ["cjs", "cs", "exs", "go", "js", "mjs", "php", "pl", "py", "rake", "rb", "ts"];
 
 /// Records the doubt about each stack. The `commands` are those of the `gaps`.
-pub(super) fn record(commands: &[&DeployCommand], gaps: &[DeployGap], stacks: &mut [Discovered]) {
+///
+/// A command can be reached in several ways. It casts doubt only if it was `given_up`, because none leads to a file.
+pub(super) fn record(
+    commands: &[&DeployCommand],
+    gaps: &[DeployGap],
+    given_up: &[GivenUp],
+    stacks: &mut [Discovered],
+) {
     let lacks_source = |command: &DeployCommand| {
         let mut own = gaps.iter().filter(|it| it.script == command.path && it.line == command.line);
-        own.all(|it| it.reads.is_empty())
+        given_up.iter().any(|it| it.path == command.path && it.line == Some(command.line))
+            && own.all(|it| it.reads.is_empty())
     };
     let unfollowed = commands.iter().find(|it| !passes_any_file(it) && lacks_source(it));
 

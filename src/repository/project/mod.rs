@@ -165,7 +165,7 @@ fn discover(tree: &Tree, declarations: &Declarations, declared: Vec<Discovered>)
     forgotten::record_commands(&world, &mut stacks);
     unknown::record(&world, &all_scripts, &facts, &left_out, &mut stacks);
     let gaps = DeployGap::of_all(&world, &facts, &unresolved);
-    doubt::record(&unresolved, &gaps, &mut stacks);
+    doubt::record(&unresolved, &gaps, &given_up, &mut stacks);
 
     let unreadable = facts.unreadable.iter().cloned();
     left_out.extend(unreadable.map(|path| LeftOut { path, reason: Reason::Unreadable }));
