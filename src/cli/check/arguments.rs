@@ -6,14 +6,14 @@ use clap::{Args, ValueEnum};
 use swarm_plan_core::value::release::Version;
 
 use crate::cli::args::{DeployWords, FindingsFormat, Global, Level, Stack};
-use crate::cli::check::hook::Judged;
+use crate::cli::check::push::Push;
 use crate::cli::choose;
 use crate::cli::error::Error;
 use crate::cli::project::Projects;
 use crate::cli::rule_selection::RuleOptions;
 use crate::cli::swarm_args::Live;
 use crate::deploy;
-use crate::repository::disk::{Disk, history};
+use crate::repository::disk::{Checkout, Disk, history};
 use crate::repository::project::root_of;
 
 #[derive(Clone, Debug, Args)]
@@ -73,6 +73,13 @@ pub(in crate::cli) struct Arguments {
     pub fail_on: Option<Level>,
     #[arg(skip)]
     pub judged: Judged,
+}
+
+/// What a run of `check` judges. Outside a hook, that is the work tree.
+#[derive(Clone, Debug, Default)]
+pub(in crate::cli) struct Judged {
+    pub checkout: Checkout,
+    pub(super) push: Option<Push>,
 }
 
 /// The options of `check` that only the action and the GitLab job use.

@@ -11,6 +11,9 @@ mod left_out;
 mod novelty;
 mod offered_fixes;
 mod patch;
+mod pre_commit;
+mod process;
+mod push;
 mod repeated_options;
 mod stack_selection;
 

@@ -7,11 +7,11 @@ use swarm_plan_core::value::release::Version;
 
 use crate::cli::args::{self, Global};
 use crate::cli::check;
-use crate::cli::diff::words::PathSide;
 use crate::cli::rule_selection::RuleOptions;
 use crate::cli::swarm_args::Live;
 use crate::output::views::order::OrderSections;
 use crate::output::{Reviewed, View};
+use crate::repository::disk::Overlay;
 
 #[derive(Debug, Args)]
 pub(in crate::cli) struct Arguments {
@@ -72,6 +72,19 @@ pub(in crate::cli) struct Arguments {
     /// The file or directory that was taken out of `sides`.
     #[arg(skip)]
     pub path_side: Option<PathSide>,
+}
+
+/// A side that is named by its path, and compared as a whole.
+#[derive(Debug)]
+pub(in crate::cli) enum PathSide {
+    OldFile(PathBuf),
+    /// `name` is its path as the user typed it.
+    OldDirectory {
+        name: String,
+        overlay: Overlay,
+    },
+    /// A stack file outside Git that follows the revision of `--git`.
+    NewFile(PathBuf),
 }
 
 impl From<check::Arguments> for Arguments {

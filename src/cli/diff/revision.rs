@@ -8,9 +8,8 @@ use swarm_plan_core::value::shell;
 
 use crate::analysis::not_checked::{Kind, NotChecked};
 use crate::cli::args::Global;
-use crate::cli::diff::arguments::{Arguments, Section};
+use crate::cli::diff::arguments::{Arguments, PathSide, Section};
 use crate::cli::diff::pair::{Old, Pair, Remainder};
-use crate::cli::diff::words::PathSide;
 use crate::cli::error::Error;
 use crate::cli::project::{Projects, Reach};
 use crate::cli::{check, choose, terminal};

@@ -7,10 +7,10 @@ use swarm_plan_core::cluster::running::Running;
 use swarm_plan_core::cluster::snapshot::Snapshot;
 
 use crate::cli::args::Global;
-use crate::cli::diff::arguments::Arguments;
+use crate::cli::diff::arguments::{Arguments, PathSide};
 use crate::cli::diff::pair::{Old, Pair, Remainder};
 use crate::cli::diff::revision;
-use crate::cli::diff::words::{self, PathSide};
+use crate::cli::diff::words;
 use crate::cli::error::Error;
 use crate::cli::project::Projects;
 use crate::cli::{check, choose, live};

@@ -7,7 +7,7 @@ use swarm_plan_core::value::shell;
 
 use crate::cli::args::Global;
 use crate::cli::choose;
-use crate::cli::diff::arguments::Arguments;
+use crate::cli::diff::arguments::{Arguments, PathSide};
 use crate::cli::error::Error;
 use crate::cli::project::{Projects, Reach};
 use crate::deploy::{self, earlier, full_path};
@@ -23,19 +23,6 @@ enum Word {
     File(PathBuf),
     /// A stack, or nothing.
     Name(PathBuf),
-}
-
-/// A side that is named by its path, and compared as a whole.
-#[derive(Debug)]
-pub(in crate::cli) enum PathSide {
-    OldFile(PathBuf),
-    /// `name` is its path as the user typed it.
-    OldDirectory {
-        name: String,
-        overlay: Overlay,
-    },
-    /// A stack file outside Git that follows the revision of `--git`.
-    NewFile(PathBuf),
 }
 
 /// Takes the sides out of the arguments, so that only words remain that choose stacks. Returns the repositories as the
@@ -149,18 +136,18 @@ fn take_sides(
             args.path_side = Some(old_directory(old, &projects.here));
         }
         [Word::Directory(old), Word::File(new)] if !deploy::is_stdin(new) => {
- let file = full_path(new);
- let directory = deploy::directory_of(Some(&file))?;
- // The old side is searched as a whole, so the new one must be too.
- projects.around(&directory, Reach::Whole)?;
- args.path_side = Some(old_directory(old, &directory));
- args.sides.push(deploy::relative(file));
-}
-[Word::Directory(old), Word::Name(stack)] => {
- args.path_side = Some(old_directory(old, &here));
- args.sides.push(stack.clone());
-}
-_ => args.sides = typed,
+            let file = full_path(new);
+            let directory = deploy::directory_of(Some(&file))?;
+            // The old side is searched as a whole, so the new one must be too.
+            projects.around(&directory, Reach::Whole)?;
+            args.path_side = Some(old_directory(old, &directory));
+            args.sides.push(deploy::relative(file));
+        }
+        [Word::Directory(old), Word::Name(stack)] => {
+            args.path_side = Some(old_directory(old, &here));
+            args.sides.push(stack.clone());
+        }
+        _ => args.sides = typed,
     }
     Ok(None)
 }

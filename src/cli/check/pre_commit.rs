@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use swarm_plan_core::source::SourceId;
 use swarm_plan_core::yaml::{self, Document, Node};
 
-use crate::cli::check::hook::process::Process;
+use crate::cli::check::process::Process;
 use crate::deploy;
 use crate::repository::disk::history;
 use crate::repository::disk::{ask_git, regular_files};

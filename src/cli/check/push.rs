@@ -3,7 +3,7 @@
 use std::path::Path;
 use std::{env, io};
 
-use crate::cli::check::hook::process::Process;
+use crate::cli::check::process::Process;
 use crate::repository::disk::{ask_git, history};
 
 /// The most programs between Git and this one, such as shells, husky and npm.

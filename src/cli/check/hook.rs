@@ -1,9 +1,5 @@
 //! Tells from the variables of Git and of pre-commit what a hook has to judge.
 
-mod pre_commit;
-mod process;
-mod push;
-
 use std::collections::BTreeSet;
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
@@ -11,21 +7,14 @@ use std::path::{Path, PathBuf};
 use swarm_plan_core::source::Files;
 
 use crate::cli::check::arguments::Arguments;
-use crate::cli::check::hook::pre_commit::{Batch, Run};
-use crate::cli::check::hook::push::{Push, PushHook, variable};
+use crate::cli::check::pre_commit::{self, Batch, Run};
+use crate::cli::check::push::{Push, PushHook, variable};
 use crate::cli::error::Error;
 use crate::deploy::change::prose;
 use crate::deploy::{self, earlier, full_path};
 use crate::repository::disk::revision::TreeSource;
 use crate::repository::disk::{Checkout, Disk, ask_git, has_many_files, history, touched};
 use crate::repository::project::root_of;
-
-/// What a run of `check` judges. Outside a hook, that is the work tree.
-#[derive(Clone, Debug, Default)]
-pub(in crate::cli) struct Judged {
-    pub checkout: Checkout,
-    push: Option<Push>,
-}
 
 fn is_run_by_pre_commit() -> bool {
     variable("PRE_COMMIT").is_some()
@@ -88,7 +77,7 @@ pub(in crate::cli) fn enter(mut args: Arguments) -> Result<Option<Arguments>, Er
 
     if args.new == Some(None) && is_run_by_pre_commit() {
         // Only `--all-files` and `--files` pass a file that is not staged.
-        let staged = args.judged.changed_since(&root, "HEAD");
+        let staged = changed_since(&args.judged.checkout, &root, "HEAD");
         if run == Some(Run::AllFiles)
             || args.paths.iter().any(|it| !staged.contains(&full_path(it)))
         {
@@ -138,10 +127,8 @@ fn has_names(args: &Arguments, root: &Path) -> bool {
     !args.paths.is_empty() || is_run_by_pre_commit() && pre_commit::passes_file_names(root)
 }
 
-impl Judged {
-    fn changed_since(&self, root: &Path, commit: &str) -> BTreeSet<PathBuf> {
-        self.checkout.since(root, commit).changed.iter().map(|it| root.join(it)).collect()
-    }
+fn changed_since(checkout: &Checkout, root: &Path, commit: &str) -> BTreeSet<PathBuf> {
+    checkout.since(root, commit).changed.iter().map(|it| root.join(it)).collect()
 }
 
 /// Returns the commits that the change starts from.
@@ -176,7 +163,7 @@ pub(super) fn given(args: &Arguments, root: &Path, bases: &[String]) -> Option<B
     let mut named: BTreeSet<_> = args.paths.iter().map(|it| in_repository(it, root)).collect();
     let has_names = has_names(args, root);
     let changed = match (args.judged.checkout.tree_of(root), bases.first()) {
-        (Some(_), Some(base)) => args.judged.changed_since(root, base),
+        (Some(_), Some(base)) => changed_since(&args.judged.checkout, root, base),
         _ => BTreeSet::new(),
     };
     if changed.is_empty() {
