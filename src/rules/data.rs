@@ -10,6 +10,10 @@ use crate::rules::mounts::{ending, holds};
 const DATA_DIRECTORIES: [&str; 8] =
     ["attachments", "data", "database", "db", "files", "media", "storage", "uploads"];
 
+/// Directories with packages that come with the image. Docker copies them into a new volume.
+const PACKAGES: &[&str] =
+    &[".venv", "bower_components", "node_modules", "site-packages", "vendor", "venv"];
+
 /// The directory in which a known program keeps its data.
 pub(super) struct DataDirectory<'a> {
     /// Its path in the container.
@@ -92,11 +96,12 @@ pub(super) fn is_data_directory(target: &str, paths: &[&str]) -> bool {
         || target.rsplit('/').next().is_some_and(|it| DATA_DIRECTORIES.contains(&it))
 }
 
-/// Whether a directory of a container is for temporary files or sockets. Some programs keep data below `/tmp`.
+/// Whether a directory of a container is for temporary files, sockets or packages. Some programs keep data below `/tmp`.
 pub(super) fn is_scratch(target: &str) -> bool {
     matches!(target.trim_end_matches('/'), "/tmp" | "/var/tmp")
         || holds("/run", target)
         || holds("/var/run", target)
+        || target.rsplit('/').next().is_some_and(|it| PACKAGES.contains(&it))
 }
 
 /// Whether the program of the `new` spec finds the files that the one of the `old` spec has written.

@@ -306,8 +306,11 @@ impl<'a> Trace<'a> {
     fn may_be_loaded(&self, file: &Versions, station: &Station) -> bool {
         let Unknowns { lacks_source, products, env_files, service_files, .. } = self.unknowns;
         let path = file.path.as_str();
-        // A template has the name of its result, and one more ending.
-        if path::name(path).rsplit_once('.').is_some_and(|(name, _)| products.contains(name)) {
+        // A template has the name of its result, and one more ending. A file that is used as it stands is not one.
+        let is_used = env_files.contains(path) || service_files.contains(path);
+        if !is_used
+            && path::name(path).rsplit_once('.').is_some_and(|(name, _)| products.contains(name))
+        {
             return !self.reach.is_illustration(path);
         }
         if file.is_script || is_content(path) {
@@ -322,8 +325,7 @@ impl<'a> Trace<'a> {
                 && !file.only_sets_variables()
         };
         station.is_loaded
-            && !env_files.contains(path)
-            && !service_files.contains(path)
+            && !is_used
             && !self.reach.is_illustration(path)
             && (*lacks_source || may_set())
     }

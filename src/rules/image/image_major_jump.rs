@@ -52,6 +52,8 @@
 use swarm_plan_core::image;
 use swarm_plan_core::image::upgrade::Jump;
 use swarm_plan_core::plan::diff::{Diff, Object};
+use swarm_plan_core::stack::field::has_unknown;
+use swarm_plan_core::stack::model::text;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::rules::data::{chosen_directory, gets_same_data};
@@ -79,10 +81,8 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         let Some(service) = change.key.as_ref().and_then(|it| deployment.stack.service(it)) else {
             continue;
         };
-        let Some(known) = services::known(service).filter(|it| data_mount(service, it).is_some())
-        else {
-            continue;
-        };
+        let Some(known) = services::known(service) else { continue };
+        let Some(data) = data_mount(service, &known) else { continue };
         let Some((image, new)) = services::image(service).zip(deployment.spec(service)) else {
             continue;
         };
@@ -100,10 +100,16 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
                 left.map(|(_, it)| it).collect()
             }
         };
+
+        // The specs lack a mount with an unknown source, but the fields show whether it changes.
+        let path = format!("Mounts[{}]", text(data.target.as_ref()));
+        let keeps_unknown_mount = field.is_some()
+            && has_unknown(&data.source)
+            && !change.fields.iter().any(|it| it.path.contains(&path));
         let mut writers = writers
             .iter()
             .map(|it| &it.spec)
-            .filter(|old| gets_same_data(old, new) && can_start(old));
+            .filter(|old| (keeps_unknown_mount || gets_same_data(old, new)) && can_start(old));
         let Some(Jump { from: was, to: is, skipped }) =
             writers.find_map(|old| jump(&old.task_template.container_spec.image, image))
         else {

@@ -63,10 +63,6 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits { needs_registry: true, ..Traits::BREAKS };
 
-/// Directories with packages that come with the image.
-const PACKAGES: &[&str] =
-    &[".venv", "bower_components", "node_modules", "site-packages", "vendor", "venv"];
-
 /// Directories whose content a new task does not need.
 const TRANSIENT: &[&str] = &["/run", "/tmp", "/var/cache", "/var/log", "/var/run", "/var/tmp"];
 
@@ -124,10 +120,6 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
                 )
                 .help("give the volume a name with 2 or more letters")
                 .note("Docker mounts a new volume without a name at this path.");
-            continue;
-        }
-        // Docker fills a new volume with the files of the image, and these are all that is needed.
-        if target.rsplit('/').next().is_some_and(|it| PACKAGES.contains(&it)) {
             continue;
         }
         // A read-only root needs a volume for each directory that the program writes to.

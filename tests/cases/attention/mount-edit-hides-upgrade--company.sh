@@ -16,3 +16,10 @@ edit 's/15.6/16.4/; s,/dumps,/backups,'; says image-major-jump
 edit 's/15.6/16.4/; s/ledger/books/'; says image-major-jump
 edit 's/15.6/15.8/; s|trust|&, PGDATA: /var/lib/postgresql/data/next|'; says data-left-behind
 edit 's|postgresql/data|postgresql|; s/15.6/18.1/; s/oak/elm/'; says 'another node'
+
+# An unknown volume stays the same as long as its variable does.
+edit "s/tables:\//\${TABLES}:\//"; lacks data-left-behind
+commit
+edit 's/15.6/16.4/'; says image-major-jump
+edit 's/15.6/16.4/; s/TABLES/NEXT/'; lacks image-major-jump
+edit 's/..TABLES./tables/'; lacks data-left-behind

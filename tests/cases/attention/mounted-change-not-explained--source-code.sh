@@ -8,6 +8,7 @@ services:
     deploy: {replicas: 1}
 END
 echo 'print(1)' | put app/main.py
+echo 'docker stack deploy -c stack.dev.yml shop' > deploy.sh
 commit
 echo 'print(2)' > app/main.py
 run diff HEAD; says '^✓'

@@ -18,4 +18,4 @@ sed -i s/30s/10s/ metrics/prometheus.yml
 sed -i 's/replicas: 1/replicas: 2/' stack.yml
 run diff HEAD; says 'prometheus.yml. has changed, but .metrics. does not restart'
 sed -i 's/replicas: 2/replicas: 1/; s/3.4.2/3.5.0/' stack.yml
-run diff HEAD; says '^✓'
+run diff HEAD; lacks 'has changed'

@@ -5,4 +5,4 @@ echo 'services: {web: {image: "example/web:1.0"}}' | put "$file"
 echo "docker stack deploy -c $file shop" | put "$script"
 commit
 git rm -q "$file"
-hook; exits 0; says "deploys .$file., which is missing --> $script:1"
+hook; exits 1; says "deploys .$file., which is missing --> $script:1"

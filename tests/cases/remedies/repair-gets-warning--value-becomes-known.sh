@@ -15,7 +15,7 @@ sed -i.old 's/${TAG}/1.4/' stack.yml && rm stack.yml.old
 run diff HEAD; says '^✓'; says '1\.4'
 commit
 sed -i.old 's/${VERSION}/17/' stack.yml && rm stack.yml.old
-run diff HEAD; says 'change-effect-unknown'
+run diff HEAD; says '\? .*depends on'
 commit
 sed -i.old 's/1\.4/${TAG}/' stack.yml && rm stack.yml.old
-run diff HEAD; says 'change-effect-unknown'
+run diff HEAD; says '\? .*depends on'

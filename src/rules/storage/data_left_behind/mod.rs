@@ -99,7 +99,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         let own =
             predecessor(change, diff).or_else(|| in_other_stack(key, new, diff, deployment.stack));
         if let Some(old) = own {
-            replaced::check(old, new, service, found);
+            replaced::check(change, old, new, service, found);
         }
         // Data belongs to a volume, whichever service has written it.
         let shares_volume = |old: &&ServiceSpec| {

@@ -1,6 +1,7 @@
 //! Finds data that a service no longer looks for where it is.
 
 use swarm_plan_core::image;
+use swarm_plan_core::plan::diff::Change;
 use swarm_plan_core::source::{Named, Span};
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::field::has_unknown;
@@ -10,6 +11,7 @@ use swarm_plan_core::swarm::spec::{Mount, ServiceSpec};
 
 use crate::rules::data::{DataDirectory, chosen_directory, data_mounts, gets_same_data, storage};
 use crate::rules::framework::rule::Findings;
+use crate::rules::mounts::holds;
 use crate::rules::words::{code, path};
 
 /// Data that stays behind.
@@ -23,22 +25,32 @@ struct Loss<'a> {
 
 /// Reports the data of the `old` spec that the `new` one does not find.
 pub(super) fn check(
+    change: &Change,
     old: &ServiceSpec,
     new: &ServiceSpec,
     service: &Named<Service>,
     found: &mut Findings,
 ) {
-    // A mount with a variable may replace any other, unless it was already there.
+    // A mount with a variable may hold the data, unless its target is known to be elsewhere.
+    let mut places: Vec<_> = data_mounts(old).map(|it| it.target.as_str()).collect();
+    places.extend(DataDirectory::of(new).map(|it| it.path));
     let is_open = service.volumes.iter().any(|mount| {
-        let is_same = |it: &Mount| {
-            it.source == text(mount.source.as_ref()) && it.target == text(mount.target.as_ref())
-        };
-        has_unknown(mount.source.iter().chain(&mount.target))
-            && !old.task_template.container_spec.mounts.iter().any(is_same)
+        let target = text(mount.target.as_ref());
+        let is_elsewhere = target.starts_with('/')
+            && !target.contains('$')
+            && !places.iter().any(|it| holds(it, target) || holds(target, it));
+        has_unknown(mount.source.iter().chain(&mount.target)) && !is_elsewhere
     });
+
     let mut losses = replaced_mounts(old, new);
     losses.retain(|it| it.after.map_or(!is_open, |it| !it.source.contains('$')));
-    if losses.is_empty() && !is_open {
+
+    // The old spec lacks a mount whose source was not known.
+    let was_open = change.fields.iter().any(|field| {
+        let old = field.old.as_ref().and_then(|it| it.as_str());
+        field.path.contains(".Mounts[") && old.is_some_and(|it| it.contains("${"))
+    });
+    if losses.is_empty() && !is_open && !was_open {
         losses.extend(moved_directory(old, new));
     }
     // The same key and image in another stack only suggest a move.
