@@ -1,6 +1,7 @@
 //! The checks that would matter for a stack but could not be made, and how to make them.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
 
 use serde::ser::{Serialize, Serializer};
 
@@ -204,6 +205,16 @@ impl NotChecked {
     pub(crate) fn subtract(&mut self, earlier: &Self) {
         self.0.retain(|kind, gaps| {
             gaps.retain(|gap| earlier.0.get(kind).is_none_or(|it| !it.contains(gap)));
+            !gaps.is_empty()
+        });
+    }
+
+    /// Forgets the skipped and changed files that are checked after all.
+    pub(crate) fn remove_files(&mut self, is_checked: impl Fn(&Path) -> bool) {
+        self.0.retain(|kind, gaps| {
+            if matches!(kind, Kind::SkippedFiles | Kind::ChangedFiles) {
+                gaps.retain(|it| !is_checked(Path::new(&it.name)));
+            }
             !gaps.is_empty()
         });
     }

@@ -112,6 +112,8 @@ pub(super) fn pairs(
         };
         skipped.retain(|it| is_listed(it) && change.edits(Path::new(&it.path)));
         gaps = check::skipped_files(&skipped);
+        let checked = || pairs.iter().flat_map(|it| &it.new).flat_map(|it| &it.files);
+        gaps.remove_files(|file| checked().any(|it| it == file));
         gaps.extend(&projects.given_up(&directory)?);
         gaps.extend(&change.gaps);
     }

@@ -105,6 +105,10 @@ impl Change {
         project: &mut Project,
     ) -> Result<Self, Error> {
         let mut change = Self::with_bases(request, today, project)?;
+        // A stack of the base is still checked if today's search skips its file.
+        change
+            .gaps
+            .remove_files(|file| today.chosen.iter().flat_map(|it| &it.files).any(|it| it == file));
         change.gaps.add_commands(&change.broken);
         if request.directory.is_some() {
             change.loose = change.loose_findings(request, project);
