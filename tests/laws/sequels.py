@@ -11,6 +11,6 @@ SEQUELS: dict[str, tuple[Replacement, Replacement]] = {
     "next-major-version": (("postgres:16.4", "postgres:17.2"), ("postgres:17.2", "postgres:15.8")),
     "next-host": (("outlet.example", "bargain.example"), ("store.example", "stroe.example")),
     "next-service": ((MAILER, "  postman:\n    image:"), (RESIZER, "  scaler:\n    image:")),
-    "next-node": (("hostname == w1", "hostname == w2"), ("hostname == w2", "hostname == w1")),
+    "next-node": (("hostname == w1", "hostname == m1"), ("hostname == m1", "hostname == w1")),
     "next-volume": (("tables", "records"), ("records", "entries")),
 }

@@ -16,6 +16,8 @@ use crate::rules::words::{code, path};
 
 /// Data that stays behind.
 struct Loss<'a> {
+    /// The volume or directory that has the data.
+    storage: String,
     /// The mount in which the service now looks.
     after: Option<&'a Mount>,
     /// The end of the message.
@@ -59,8 +61,10 @@ pub(super) fn check(
     } else {
         format!("if {} has moved here, it", code(&old.name))
     };
-    for Loss { after, reason, help } in losses {
+    for Loss { storage, after, reason, help } in losses {
         let finding = found
+            .draft()
+            .giving_up([storage])
             .report(span(after, service), format!("{subject} starts without its data{reason}"));
         finding.service = Some(service.name.value.clone());
         finding.help(help);
@@ -105,6 +109,7 @@ fn replaced_mounts<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Vec<Loss<'a>>
             None => format!(": it no longer mounts {source}"),
         };
         Some(Loss {
+            storage: before.source.clone(),
             after,
             reason,
             help: format!("copy the data before the deploy, or keep {source}"),
@@ -147,7 +152,8 @@ fn moved_directory<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Option<Loss<'
                 .to_owned(),
         ),
     };
-    Some(Loss { after: is.mount, reason, help })
+    let storage = was.location().unwrap_or_else(|| was.path.to_owned());
+    Some(Loss { storage, after: is.mount, reason, help })
 }
 
 /// Whether an option of the volume's driver has a variable whose value is not known.
