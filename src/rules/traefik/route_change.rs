@@ -127,6 +127,7 @@ pub(crate) fn between<'a>(
     let Routing { routes: mut before, disabled: disabled_before } = old.routing();
     let Routing { routes: mut after, disabled: disabled_after } = new.routing();
     before.retain(|it| !was_blind || it.proxy.is_some());
+    before.retain(|it| !it.owner.iter().chain(&it.proxy).any(|id| new.may_stay_stopped(id, old)));
     after.retain(|it| !is_blind || it.proxy.is_some());
 
     let is_edited = |id: &ServiceId| {

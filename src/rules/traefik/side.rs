@@ -39,6 +39,7 @@ pub(crate) struct Side<'a> {
 pub(super) struct Resident<'a> {
     labels: Cow<'a, [Named<Text>]>,
     has_tasks: bool,
+    has_unknown_replicas: bool,
     /// Whether its containers have labels for Traefik.
     has_container_labels: bool,
     /// The port in the container behind each published one. `None` if that is not known.
@@ -65,6 +66,11 @@ impl<'a> Resident<'a> {
             labels: labels::written(service).into(),
             has_tasks: replicas(service) != Some(0),
             has_container_labels: service.labels.iter().any(|it| is_label(&it.name)),
+            has_unknown_replicas: service
+                .deploy
+                .iter()
+                .flat_map(|it| &it.replicas)
+                .any(|it| it.place.is_unset()),
             ports: if is_open { None } else { ports.collect() },
             is_tied: tie != Some(Tie::Named),
             is_own: tie.is_none(),
@@ -83,6 +89,7 @@ impl<'a> Resident<'a> {
                 .labels
                 .keys()
                 .any(|it| is_label(it)),
+            has_unknown_replicas: false,
             ports: Some(ports.map(|it| (it.published_port, it.target_port)).collect()),
             is_tied: true,
             is_own,
@@ -171,6 +178,12 @@ impl<'a> Side<'a> {
         if self.proxies.is_empty() {
             self.proxies = proxies;
         }
+    }
+
+    /// Whether a service has no tasks, and a variable hides whether it had any on the `old` side.
+    pub(super) fn may_stay_stopped(&self, id: &ServiceId, old: &Self) -> bool {
+        self.services.get(id).is_some_and(|it| !it.has_tasks)
+            && old.services.get(id).is_some_and(|it| it.has_unknown_replicas)
     }
 
     /// Returns the service that runs a proxy.

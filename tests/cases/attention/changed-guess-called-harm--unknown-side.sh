@@ -17,3 +17,9 @@ run diff HEAD; says '^\?'
 git checkout -q .
 sed -i "s/shop.org/\$(choose site)/" deploy.sh
 run diff HEAD; says '^\?'
+
+# The service may have had no tasks before either.
+echo "      replicas: \${COUNT}" >> stack.yml
+commit
+sed -i 's/replicas: .*/replicas: 0/' stack.yml
+run diff HEAD; says '^\?'
