@@ -1,11 +1,14 @@
 //! The labels of one service, decoded into routers, middlewares and services.
 
 use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex, PoisonError};
 
+use rustc_hash::FxHashMap;
 use swarm_plan_core::image::traefik::{Key, Release};
 use swarm_plan_core::source::{Named, Place, Spanned};
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::model::Text;
+use swarm_plan_core::stack::neighborhood::{Neighborhood, Resident};
 
 use crate::rules::calls::config::traefik::tree::{
     Location, MAX_SETTINGS, Node, Origin, Value, boolean, has_unknown_part, may_be_equal,
@@ -159,6 +162,27 @@ impl Labels {
     /// Like [`Self::of`], for the labels of a spec.
     pub(crate) fn of_spec(labels: &BTreeMap<String, String>) -> Self {
         Self::read(&of_spec(labels), Version::default())
+    }
+
+    /// Decodes the labels of a service of another stack, once for all its neighbors.
+    pub(super) fn of_neighbor(
+        other: Resident,
+        version: Version,
+        neighbors: &Neighborhood,
+    ) -> Arc<Self> {
+        type ByService = Mutex<FxHashMap<((usize, usize), Version), Arc<Labels>>>;
+
+        let written = written(&other.service.service);
+        let read = || Arc::new(Self::read(written, version));
+        match neighbors.labels() {
+            // The copy of a stack has the same positions, but no labels.
+            Some(shared) if !written.is_empty() => {
+                let known = shared.get_or_init(ByService::default);
+                let mut known = known.lock().unwrap_or_else(PoisonError::into_inner);
+                Arc::clone(known.entry((other.order, version)).or_insert_with(read))
+            }
+            _ => read(),
+        }
     }
 
     pub(crate) fn read(labels: &[Named<Text>], version: Version) -> Self {

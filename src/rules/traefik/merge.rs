@@ -57,8 +57,8 @@ fn difference(one: Definition, other: Definition) -> Option<String> {
         (None, None) => false,
     };
     own.keys().chain(others.keys()).find(differs).cloned().or_else(|| {
-        let own = service_of(one.object, one.entry.map(|it| &it.labels))?;
-        let others = service_of(other.object, other.entry.map(|it| &it.labels))?;
+        let own = service_of(one.object, one.entry.map(|it| &*it.labels))?;
+        let others = service_of(other.object, other.entry.map(|it| &*it.labels))?;
         let differs =
             is_router && own != others && !has_unknown_part(own) && !has_unknown_part(others);
         differs.then(|| "service".to_owned())

@@ -144,7 +144,7 @@ impl View {
         {
             let mut used = references(object.node);
             if object.section == Section::Routers {
-                let name = service_of(object, entry.map(|it| &it.labels));
+                let name = service_of(object, entry.map(|it| &*it.labels));
                 used.extend(name.map(|name| Reference {
                     section: Section::Services,
                     name,

@@ -179,7 +179,7 @@ impl View {
     /// Returns the routes that a router has if it works. `name` is that of the own stack.
     fn routes_of(&self, router: Definition, parts: &Parts, name: &str) -> Vec<Route> {
         let Definition { object, entry } = router;
-        let service = service_of(object, entry.map(|it| &it.labels)).unwrap_or_default();
+        let service = service_of(object, entry.map(|it| &*it.labels)).unwrap_or_default();
         let is_own = |it: &&Entry| {
             it.labels.of_protocol(object.protocol, Section::Services).any(|it| it.name() == service)
         };

@@ -112,7 +112,7 @@ pub(super) fn faults(stack: &Stack) -> &[Fault] {
 pub(crate) fn labels_of<'s>(service: &Named<Service>, stack: &'s Stack) -> Option<&'s Labels> {
     let entry = table(stack).views.first()?.entry(&service.name)?;
     let is_on = entry.selection != Selection::Off && !entry.labels.may_be_off();
-    Some(&entry.labels).filter(|it| is_on && !it.is_empty())
+    Some(&*entry.labels).filter(|it| is_on && !it.is_empty())
 }
 
 /// Returns the options of a service as `name=value` in lowercase, each with the text that sets it. For Traefik 2 and

@@ -9,7 +9,7 @@ const LAST: u32 = u32::MAX;
 const NEWEST: Release = CHECKED[CHECKED.len() - 1];
 
 /// A range of releases, with both ends.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Version {
     low: Release,
     high: Release,

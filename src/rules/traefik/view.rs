@@ -78,7 +78,7 @@ pub(crate) struct Entry {
     pub service: String,
     /// The name of its stack, if that is another one. Places in its labels then mean nothing here.
     pub stack: Option<String>,
-    pub labels: Labels,
+    pub labels: Arc<Labels>,
     pub selection: Selection,
     pub(super) has_tasks: bool,
     pub(super) is_tied: bool,
@@ -235,13 +235,12 @@ impl View {
                     // A stack without a name is told apart by its file.
                     let id = if name.is_empty() { other.stack.file.as_str() } else { name };
                     if taken.insert((id, service.name.as_str())) {
-                        view.add(
-                            &Member {
-                                is_tied: other.tie > Tie::Named,
-                                ..Member::of(service, Some(name))
-                            },
-                            stack,
-                        );
+                        let member = Member {
+                            is_tied: other.tie > Tie::Named,
+                            ..Member::of(service, Some(name))
+                        };
+                        let labels = Labels::of_neighbor(other, view.version(), neighbors);
+                        view.add_decoded(&member, labels, stack);
                         links.extend(
                             view.entries
                                 .last()
@@ -278,9 +277,15 @@ impl View {
         }
     }
 
+    fn version(&self) -> Version {
+        self.proxy().map(|it| it.version).unwrap_or_default()
+    }
+
     fn add(&mut self, member: &Member, stack: &Stack) {
-        let version = self.proxy().map(|it| it.version).unwrap_or_default();
-        let labels = Labels::read(member.labels, version);
+        self.add_decoded(member, Arc::new(Labels::read(member.labels, self.version())), stack);
+    }
+
+    fn add_decoded(&mut self, member: &Member, labels: Arc<Labels>, stack: &Stack) {
         if labels.is_empty() && !labels.is_open {
             return;
         }
@@ -294,10 +299,12 @@ impl View {
             is_tied: member.is_tied,
         };
         let fault: Option<Fault> = match self.level {
-            Level::Service => complete::check_ports(&entry, version, stack),
+            Level::Service => complete::check_ports(&entry, self.version(), stack),
             Level::Container => complete::check_replicas(&entry, stack),
         };
-        entry.labels.faults.extend(fault);
+        if let Some(fault) = fault {
+            Arc::make_mut(&mut entry.labels).faults.push(fault);
+        }
         if entry.stack.is_none() {
             self.own.insert(entry.service.clone(), self.entries.len());
         }

@@ -16,7 +16,7 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
     let Some(first) = service.labels.iter().find(|it| is_label(&it.name)) else { return };
     let (table, labels) = (table(stack), Labels::read(&service.labels, Version::default()));
     let may_be_off = labels.is_off() || labels.tree.child("enable").is_some_and(Node::is_unknown);
-    let deployed = table.views.iter().find_map(|it| it.entry(&service.name)).map(|it| &it.labels);
+    let deployed = table.views.iter().find_map(|it| it.entry(&service.name)).map(|it| &*it.labels);
     let is_enough = |it: &Labels| {
         it.is_open || it.is_off() || it.router().is_some() || labels.router().is_none()
     };
@@ -31,7 +31,7 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
     let mut names = service
         .labels
         .iter()
-        .chain(service.deploy.iter().flat_map(|it| &it.labels))
+        .chain(service.deploy.iter().flat_map(|it| &*it.labels))
         .map(|it| it.name.to_ascii_lowercase());
     let has_port = names.any(|it| matches!(it.rsplit('.').next(), Some("port" | "url")));
     let port = if has_port || labels.router().is_none() {
@@ -46,7 +46,7 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
     if is_sure {
         let patch =
             if deployed.is_none() { labels_to_deploy(found, service, is_label) } else { None };
-        let of_service = service.deploy.iter().flat_map(|it| &it.labels);
+        let of_service = service.deploy.iter().flat_map(|it| &*it.labels);
         let all: Vec<_> = service.labels.iter().chain(of_service).cloned().collect();
         let is_outage = labels.router().is_some()
             && replicas(service) != Some(0)
