@@ -191,6 +191,28 @@ fn all_of_300_stacks_edited(bencher: Bencher, (words, edit): (&str, &str)) {
     });
 }
 
+/// All stacks load one env file, which has a password for each.
+#[divan::bench(args = [50, 200], sample_count = 3, sample_size = 1)]
+fn diff_with_passwords_in_one_env_file(bencher: Bencher, stacks: usize) {
+    let directory = repository_with_one_edit(Shape::Swarm, stacks);
+    let script = r#"set -e
+        for name in app*; do
+            echo "${name}_PASSWORD=Harbor17x$name" >> live.env
+            sed -i "s/SMTP_HOST/SMTP_PASSWORD: '\${${name}_PASSWORD}', &/" $name/stack.yml
+        done
+        sed -i '1i set -a; . ./live.env' run.sh
+        git add . && git -c user.name=a -c user.email=a@example.org commit -qm passwords
+        sed -i 's/:1.0$/:1.1/' */stack.yml"#;
+    let prepared = Command::new("sh").args(["-c", script]).current_dir(&directory).status();
+    assert!(prepared.unwrap().success());
+
+    bencher.bench(|| {
+        let mut diff = Command::new(env!("CARGO_BIN_EXE_swarm-plan"));
+        diff.args(["diff", "--git", "HEAD"]).current_dir(&directory);
+        assert!(diff.output().unwrap().status.success());
+    });
+}
+
 /// Each service calls the one before it, so that the first affects all others.
 #[divan::bench(args = [200, 1000], sample_count = 5, sample_size = 1)]
 fn page_of_services_that_call_each_other(bencher: Bencher, services: usize) {

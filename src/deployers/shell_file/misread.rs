@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
+use swarm_plan_core::memo::Memo;
 use swarm_plan_core::secret;
 use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_core::stack::environment::Environment;
@@ -36,6 +37,10 @@ impl MisreadFile {
         let files = loaded.files.iter().filter_map(|it| {
             let (name, text) = read(&it.path)?;
             let has_mark = it.is_sourced() && text.starts_with('\u{feff}');
+            if it.syntax == Syntax::Shell && !has_mark && is_plain_for_shell(&text) {
+                return None;
+            }
+
             let file =
                 Self { name, text, has_mark, syntax: it.syntax, cut_secrets: BTreeSet::new() };
             let lines: Vec<_> = file.misread(&file.text, environment).collect();
@@ -109,6 +114,12 @@ impl MisreadFile {
             Some((line, cause?))
         })
     }
+}
+
+/// Whether a shell reads all lines of a file as they are meant. That is the same for all stacks that source it.
+fn is_plain_for_shell(text: &str) -> bool {
+    static ANSWERS: Memo<bool> = Memo::new();
+    ANSWERS.of(text.as_bytes(), || lines(text).flatten().all(|it| it.misreading.is_none()))
 }
 
 fn is_indented(line: &Line, text: &str) -> bool {
