@@ -148,10 +148,8 @@ const PROGRAMS: &[Row] = &[
     row(Action::Docker, "docker docker.exe docker-compose"),
 ];
 
-/// Subcommands with which any tool only checks its files, unless it gets one of the [`REPAIRING`] options.
+/// Subcommands with which any tool only checks its files, unless an option [asks it to write](asks_to_write).
 const CHECKING: [&str; 5] = ["check", "lint", "scan", "validate", "verify"];
-
-const REPAIRING: [&str; 3] = ["--fix", "--in-place", "--write"];
 
 fn find(name: &str) -> Option<&'static Row> {
     static BY_NAME: LazyLock<FxHashMap<&str, &Row>> = LazyLock::new(|| {
@@ -200,7 +198,6 @@ pub(super) fn mentions_renderer(text: &str) -> bool {
 pub(crate) fn only_reads(program: &str, arguments: &[impl AsRef<str>]) -> bool {
     let mut words = arguments.iter().map(AsRef::as_ref);
     let first = words.clone().next().unwrap_or_default();
-    let repairs = words.clone().any(|it| REPAIRING.contains(&it));
 
     match Action::of(program) {
         Action::Reads
@@ -210,7 +207,7 @@ pub(crate) fn only_reads(program: &str, arguments: &[impl AsRef<str>]) -> bool {
         | Action::Copies(_)
         | Action::RunsRemotely => true,
         Action::Docker => first != "run",
-        _ if CHECKING.contains(&first) => !repairs,
+        _ if CHECKING.contains(&first) => !asks_to_write(arguments),
         Action::RunsTool | Action::Interprets | Action::SplitsWords => {
             let tool =
                 words.find(|it| !it.starts_with('-') && !matches!(*it, "run" | "exec" | "dlx"));
@@ -219,6 +216,11 @@ pub(crate) fn only_reads(program: &str, arguments: &[impl AsRef<str>]) -> bool {
         }
         _ => false,
     }
+}
+
+/// Whether an option tells a tool to change the files that it gets.
+pub(super) fn asks_to_write(arguments: &[impl AsRef<str>]) -> bool {
+    arguments.iter().any(|it| matches!(it.as_ref(), "--fix" | "--in-place" | "--write"))
 }
 
 /// Whether a program is a script or an interpreter, which can do anything with its files.

@@ -114,7 +114,12 @@ impl Purposes {
         let mut deploying = BTreeSet::new();
 
         for Discovered { stack, facts, .. } in stacks {
-            if facts.evidence != Evidence::Deployed {
+            // The deploy in a fixture says nothing about the rest of the repository.
+            let directories = path::folder(deployed_by(&stack.from).unwrap_or_default());
+            let is_fixture = directories
+                .split('/')
+                .any(|it| it != "test" && means(it, Meaning::SampleDirectory));
+            if facts.evidence != Evidence::Deployed || is_fixture {
                 continue;
             }
             let destinations: Vec<_> = facts.routes.iter().filter_map(Route::destination).collect();
@@ -134,9 +139,11 @@ impl Purposes {
 
     /// Notes the environments in the name of a deployed stack, or of one of its files or destinations.
     fn add_name(&mut self, name: &str) {
-        // `example` is in too many addresses.
+        // `example` is in too many addresses, and `tests` is always a suite.
         let is_environment = |it: &String| {
-            (stage(it).is_some() || means(it, Meaning::Local)) && !means(it, Meaning::SampleFile)
+            (stage(it).is_some() || means(it, Meaning::Local))
+                && !means(it, Meaning::SampleFile)
+                && it != "tests"
         };
         self.deployed.extend(words(name).into_iter().filter(is_environment));
     }

@@ -89,7 +89,11 @@ impl<'f> UnreadSteps<'f> {
             let is_above = |UnreadStep { file: own, .. }: &&UnreadStep| {
                 own.folders.iter().any(|it| path::join(it, &own.path) == path::folder(file))
             };
-            steps.extend(self.by_file.of(file).chain(named(path::folder(file)).filter(is_above)));
+            steps.extend(
+                self.by_file
+                    .of(file)
+                    .chain(named(path::folder(file)).chain(named(".")).filter(is_above)),
+            );
         }
         for path in deploy.paths().filter(|it| !is_specific(it)) {
             steps.extend(named(path).filter(|it| it.file.path == *path));

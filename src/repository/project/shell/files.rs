@@ -2,7 +2,7 @@
 
 use crate::repository::project::path::{self, is_yaml};
 use crate::repository::project::placeholder;
-use crate::repository::project::programs::{Action, is_own_program, only_reads};
+use crate::repository::project::programs::{Action, asks_to_write, is_own_program, only_reads};
 use crate::repository::project::script::budget::SEARCH;
 use crate::repository::project::shell::FileEdit;
 use crate::repository::project::shell::docker::{options, positionals};
@@ -120,15 +120,17 @@ impl Runner<'_, '_> {
             _ => program,
         };
 
-        // The last word can be a directory, unless it is a target. A bare `.` names nothing in particular.
+        // The last word can be a directory, unless it is a target. Most tools that get `.` only read it.
         let has_targets = matches!(Action::of(program), Action::RunsTargets(_));
+        let is_here = |word: &str| matches!(word, "." | "./");
         let directory = match words.last() {
+            Some(last) if is_here(last) && asks_to_write(words) => Some("./".to_owned()),
             Some(last) if !has_targets && !last.contains('.') => Some(format!("{last}/")),
             _ => None,
         };
 
         let is_in_deploy = !self.facts.is_example && !self.facts.is_auxiliary;
-        for word in words.iter().chain(&directory) {
+        for word in words.iter().filter(|it| !is_here(it)).chain(&directory) {
             self.facts.unread_step(state, step, word);
 
             // It may also create a file that a stack needs.
