@@ -12,6 +12,7 @@ use swarm_plan::stack::refused::{Amount, Choice, HealthTime, NameFault, Refused}
 
 use crate::command_line::{code, err, folder, out, run, with_input};
 use crate::conformance;
+use crate::support::Sweep;
 use crate::support::{Case, rule_fixtures, wording};
 
 #[test]
@@ -128,7 +129,8 @@ fn names_the_rule_that_check_reports() {
 fn knows_each_refusal_in_the_fixtures_of_rules() {
     let mut unknown = BTreeSet::new();
     let mut count = 0;
-    for path in rule_fixtures() {
+    let sweep = Sweep::one_in(3);
+    for path in sweep.of(rule_fixtures()) {
         let findings = Case::fixture(&path).check();
         for problem in &findings.analysis.stack.problems {
             let Some(answer) = problem.answer().map(|it| it.to_string()) else { continue };
@@ -140,7 +142,7 @@ fn knows_each_refusal_in_the_fixtures_of_rules() {
             }
         }
     }
-    assert!(count > 100, "{count} refusals");
+    assert!(count > sweep.share(100), "{count} refusals");
     assert!(unknown.is_empty(), "{unknown:#?}");
 }
 

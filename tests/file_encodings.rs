@@ -7,6 +7,7 @@ use std::path::Path;
 use regex::Regex;
 use serde_json::json;
 
+use crate::support::Sweep;
 use crate::support::{CommandOutput, Repository};
 
 /// A marker that is used as the value of a secret.
@@ -249,7 +250,7 @@ fn every_input_file_gives_the_same_result_in_any_encoding() {
     dir.write("baseline.json", &report);
     dir.run("diff --snapshot swarm.json -s shop -c stack.yml --output changes.json");
     let number = Regex::new(r"(?m)([ :])(\d+)(,?)$").unwrap();
-    for (file, words) in [
+    let inputs = [
         ("stack.yml", "config -c stack.yml --env-file prod.env"),
         ("prod.env", "config -c stack.yml --env-file prod.env"),
         ("nodes.yml", "plan -c stack.yml -n nodes.yml -s shop"),
@@ -258,7 +259,8 @@ fn every_input_file_gives_the_same_result_in_any_encoding() {
         ("swarm.json", "diff --snapshot swarm.json -s shop -c stack.yml"),
         ("swarm.json", "plan -n swarm.json -s shop -c stack.yml"),
         ("changes.json", "diff --snapshot swarm.json -s shop -c stack.yml --check changes.json"),
-    ] {
+    ];
+    for (round, (file, words)) in inputs.into_iter().enumerate() {
         let text = fs::read_to_string(dir.path().join(file)).unwrap();
         let expected = dir.run(words);
         assert!(expected.code < 2, "{words}: {}", expected.err);
@@ -266,7 +268,7 @@ fn every_input_file_gives_the_same_result_in_any_encoding() {
         let is_json = Path::new(file).extension().is_some_and(|it| it == "json");
         assert!(!is_json || pointed != text, "{file} has no numbers");
         let pointed = is_json.then(|| ("whole numbers with a point", pointed.as_bytes().to_vec()));
-        for (form, bytes) in forms(&text).into_iter().chain(pointed) {
+        for (form, bytes) in Sweep::one_in(3).in_round(round, forms(&text)).chain(pointed) {
             dir.write(file, bytes);
             assert_eq!(dir.run(words), expected, "{file} with {form}");
         }

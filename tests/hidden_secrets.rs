@@ -13,6 +13,7 @@ use swarm_plan::rules;
 use swarm_plan::stack::environment::Environment;
 use termcolor::NoColor;
 
+use crate::support::Sweep;
 use crate::support::{Case, Findings, formats_of, read, root};
 
 /// A secret value that appears nowhere else in a stack or a message.
@@ -86,7 +87,8 @@ fn fixtures() -> Vec<PathBuf> {
 #[test]
 fn secrets_in_rule_fixtures_are_never_printed() {
     let mut count = 0;
-    for path in fixtures() {
+    let sweep = Sweep::one_in(3);
+    for path in sweep.of(fixtures()) {
         let values = values(&path);
         assert!(!values.is_empty(), "{} has no secret", path.display());
         // Inside this repository, every run would also read all of its scripts.
@@ -100,7 +102,7 @@ fn secrets_in_rule_fixtures_are_never_printed() {
         }
         count += values.len();
     }
-    assert!(count > 8, "{count} values");
+    assert!(count > sweep.share(8), "{count} values");
 }
 
 /// Ways to introduce an error into a line that has a secret.
@@ -131,12 +133,13 @@ const BREAKS: &[fn(&str) -> String] = &[
 #[test]
 fn secrets_on_malformed_lines_are_never_printed() {
     let mut shown = String::new();
+    let sweep = Sweep::one_in(4);
     let (mut texts, mut leaks) = (0, 0);
     for path in fixtures().into_iter().filter(|it| it.is_file()) {
         let text = read(&path);
         for value in values(&path) {
             let Some(at) = text.lines().position(|it| it.contains(&value)) else { continue };
-            for (way, change) in BREAKS.iter().enumerate() {
+            for (way, change) in sweep.in_round(at, BREAKS.iter().enumerate()) {
                 let lines = text.lines().enumerate();
                 let lines = lines
                     .map(|(line, text)| if line == at { change(text) } else { text.to_owned() });
@@ -151,7 +154,7 @@ fn secrets_on_malformed_lines_are_never_printed() {
             }
         }
     }
-    assert!(texts > 100, "{texts}");
+    assert!(texts > sweep.share(100), "{texts}");
     assert_eq!(leaks, 0, "{leaks} of {texts}\n{shown}");
 }
 

@@ -43,7 +43,7 @@ pub(super) struct Global {
 pub(super) struct Stack {
     /// A stack file, or `-` for standard input; several files are merged in this order
     #[arg(short = 'c', long = "compose-file", value_name = "FILE", value_delimiter = ',')]
-#[arg(allow_hyphen_values = true)]
+    #[arg(allow_hyphen_values = true)]
     pub files: Vec<PathBuf>,
     /// The name of the stack, or of one under `[[stacks]]` in the settings; by default the name in
     /// its deploy command, or else that of its directory

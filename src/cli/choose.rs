@@ -245,7 +245,7 @@ pub(super) fn using_file(
 /// env files and flags apply.
 pub(super) fn of_files(args: &Stack, projects: &mut Projects) -> Result<StackDeploy, Error> {
     let given = with_quoted_commas(&args.files);
-let directory = deploy::directory_of(given.first().map(PathBuf::as_path))?;
+    let directory = deploy::directory_of(given.first().map(PathBuf::as_path))?;
     let project = projects.around(&directory, Reach::Near)?;
     let root = project.root.clone();
     let mut files = Vec::new();
@@ -259,28 +259,39 @@ let directory = deploy::directory_of(given.first().map(PathBuf::as_path))?;
         Some(index) => projects.deploy_at(&root, index)?,
         None => projects.deploy(&root, &Deployment { files, ..Deployment::default() })?,
     };
-    
-let is_stray = known.is_none();
+
+    let is_stray = known.is_none();
     // The options can give the stack other variables than any of its environments has.
-    Ok(StackDeploy { files: given, strict: true, is_stray, qualifier: None, ..deploy.with_known_inputs() })
+    Ok(StackDeploy {
+        files: given,
+        strict: true,
+        is_stray,
+        qualifier: None,
+        ..deploy.with_known_inputs()
+    })
 }
 
 /// Joins the values of `-c` that were split at a comma between quotes. Docker reads the option as a line of CSV.
 fn with_quoted_commas(pieces: &[PathBuf]) -> Vec<PathBuf> {
-let mut files = Vec::new();
-let mut pieces = pieces.iter();
-while let Some(first) = pieces.next() {
-let Some(start) = first.to_str().and_then(|it| it.strip_prefix('"')) else { files.push(first.clone()); continue; };
+    let mut files = Vec::new();
+    let mut pieces = pieces.iter();
+    while let Some(first) = pieces.next() {
+        let Some(start) = first.to_str().and_then(|it| it.strip_prefix('"')) else {
+            files.push(first.clone());
+            continue;
+        };
 
-// Quotes in the path are doubled, so only the closing one makes their number odd.
-let mut field = start.to_owned();
-while field.matches('"').count() % 2 == 0 && let Some(next) = pieces.next() {
-field.push(',');
-field.push_str(&next.to_string_lossy());
-}
-files.push(field.strip_suffix('"').unwrap_or(&field).replace("\"\"", "\"").into());
-}
-files
+        // Quotes in the path are doubled, so only the closing one makes their number odd.
+        let mut field = start.to_owned();
+        while field.matches('"').count() % 2 == 0
+            && let Some(next) = pieces.next()
+        {
+            field.push(',');
+            field.push_str(&next.to_string_lossy());
+        }
+        files.push(field.strip_suffix('"').unwrap_or(&field).replace("\"\"", "\"").into());
+    }
+    files
 }
 
 /// Applies the options other than `-c`. They override the repository and the settings.

@@ -53,8 +53,10 @@ pub(super) fn missing(
 ) -> String {
     let error = shortfall.error.as_deref().map(masked_task_error);
     let text = missing_tasks(shortfall.running, shortfall.desired, error.as_deref());
-    if shortfall.is_given_up { return format!("{text}; {}", try_again(swarm, &service.spec)); }
-if !shortfall.has_ended {
+    if shortfall.is_given_up {
+        return format!("{text}; {}", try_again(swarm, &service.spec));
+    }
+    if !shortfall.has_ended {
         return text;
     }
     Action::Restart(Workload::of_spec(&service.spec)).advise(format!(

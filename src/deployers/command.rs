@@ -189,24 +189,31 @@ impl Command {
     }
 
     /// Continues the last word.
-pub(crate) fn suffix(mut self, text: &str) -> Self { self.text.push_str(&shell::word(text)); self }
+    pub(crate) fn suffix(mut self, text: &str) -> Self {
+        self.text.push_str(&shell::word(text));
+        self
+    }
 
-/// Adds `-c` for each stack file. Its value is a line of CSV.
-pub(crate) fn stack_files(mut self, paths: &[PathBuf]) -> Self {
-for path in paths {
-let path = as_value(path);
-let field = if path.contains([',', '"']) { format!("\"{}\"", path.replace('"', "\"\"")) } else { path };
-self = self.option("-c", &field);
-}
-self
-}
+    /// Adds `-c` for each stack file. Its value is a line of CSV.
+    pub(crate) fn stack_files(mut self, paths: &[PathBuf]) -> Self {
+        for path in paths {
+            let path = as_value(path);
+            let field = if path.contains([',', '"']) {
+                format!("\"{}\"", path.replace('"', "\"\""))
+            } else {
+                path
+            };
+            self = self.option("-c", &field);
+        }
+        self
+    }
 
-/// Adds `--env-file` for each path.
-pub(crate) fn env_files(self, paths: &[PathBuf]) -> Self {
-paths.iter().fold(self, |command, path| command.option("--env-file", &as_value(path)))
-}
+    /// Adds `--env-file` for each path.
+    pub(crate) fn env_files(self, paths: &[PathBuf]) -> Self {
+        paths.iter().fold(self, |command, path| command.option("--env-file", &as_value(path)))
+    }
 
-/// Adds an option with its value.
+    /// Adds an option with its value.
     pub(crate) fn option(self, name: &'static str, value: &str) -> Self {
         self.text(name).words([value])
     }
@@ -245,8 +252,8 @@ paths.iter().fold(self, |command, path| command.option("--env-file", &as_value(p
 
 /// Returns a path in a form that is not taken for an option.
 fn as_value(path: &Path) -> String {
-let text = path.to_string_lossy();
-if text.starts_with('-') && text != "-" { format!("./{text}") } else { text.into_owned() }
+    let text = path.to_string_lossy();
+    if text.starts_with('-') && text != "-" { format!("./{text}") } else { text.into_owned() }
 }
 
 impl fmt::Display for Command {

@@ -35,7 +35,7 @@ pub(crate) struct Evidence {
     /// Why the nodes refuse the pending tasks, by service.
     pub(crate) refusals: BTreeMap<String, Vec<NodeRefusal>>,
     pub(crate) release: Release,
-pub(crate) state: SwarmState,
+    pub(crate) state: SwarmState,
     pub(crate) logs: Vec<TaskLog>,
     /// The options with which another command finds the stack files, and their values.
     pub(crate) file_options: Vec<String>,

@@ -31,9 +31,12 @@ pub(super) fn sentence(note: &ServiceNote) -> Option<String> {
             "Its last update was rolled back. Check that this is not the same version.".to_owned()
         }
         ServiceNote::Retry(Retry { error, kind }) => {
-let error = if error.is_empty() { "its task exited with 0" } else { error };
-match kind { RetryKind::RolledBack => format!("Swarm rolled this version back before: {error}"), _ => format!("This version has failed: {error}"), }
-}
+            let error = if error.is_empty() { "its task exited with 0" } else { error };
+            match kind {
+                RetryKind::RolledBack => format!("Swarm rolled this version back before: {error}"),
+                _ => format!("This version has failed: {error}"),
+            }
+        }
         ServiceNote::RollbackLost { keys } => format!(
             "After this deploy, `docker service rollback` cannot restore the previous {}.",
             few(keys)

@@ -9,7 +9,6 @@ use swarm_plan_core::plural::count;
 
 use swarm_plan_core::watch::{Details, Earlier, Progress, State};
 
-
 use crate::output::diagnosis::Evidence;
 use crate::output::plan::Page;
 use crate::output::text::listed;
@@ -44,8 +43,6 @@ pub(super) struct LastState<'a> {
     undo: Option<String>,
 }
 
-
-
 impl Evidence {
     /// Returns the services that converged after a change.
     pub(super) fn done(&self) -> Vec<&Progress> {
@@ -62,14 +59,14 @@ impl Evidence {
     }
 
     pub(super) fn last_states(&self) -> Vec<LastState<'_>> {
-        
         let shown =
             self.progress.iter().filter(|it| it.state != State::Converged || self.is_changed(it));
         let states = shown.map(|it| LastState {
             service: &it.service,
             state: it.state,
             images: self.details.get(&it.service).map(|it| it.images.clone()).unwrap_or_default(),
-            undo: match self.undo(it){ Some(Undo::Run { command, .. }) => Some(command.into()),
+            undo: match self.undo(it) {
+                Some(Undo::Run { command, .. }) => Some(command.into()),
                 _ => None,
             },
         });
@@ -77,38 +74,44 @@ impl Evidence {
     }
 
     /// Returns a sentence for each service that another deploy of the same files would harm, or would leave down.
-fn warnings_for_retry(&self) -> Vec<String> {
-let mut sentences = Vec::new();
-for progress in self.progress.iter().filter(|it| it.state.is_bad()) {
-let name = &progress.service;
-let Some(service) = self.state.running.services.get(name) else { continue };
+    fn warnings_for_retry(&self) -> Vec<String> {
+        let mut sentences = Vec::new();
+        for progress in self.progress.iter().filter(|it| it.state.is_bad()) {
+            let name = &progress.service;
+            let Some(service) = self.state.running.services.get(name) else { continue };
 
-let versions = service.versions();
-if versions.current() == VersionState::Failed && versions.serving().next().is_some() {
-sentences.push(format!("While {name} fails, each deploy of this version stops an old task that still serves."));
-} else if service.shortfall(None).is_some_and(|it| it.is_given_up) {
-let advice = try_again(&self.swarm, &service.spec);
-sentences.push(format!("A deploy of the same version does not run {name} again: {advice}."));
-}
-}
-sentences
-}
+            let versions = service.versions();
+            if versions.current() == VersionState::Failed && versions.serving().next().is_some() {
+                sentences.push(format!("While {name} fails, each deploy of this version stops an old task that still serves."));
+            } else if service.shortfall(None).is_some_and(|it| it.is_given_up) {
+                let advice = try_again(&self.swarm, &service.spec);
+                sentences.push(format!(
+                    "A deploy of the same version does not run {name} again: {advice}."
+                ));
+            }
+        }
+        sentences
+    }
 
-/// Writes the commands that finish or undo a failed deploy, unless it has left nothing to undo.
+    /// Writes the commands that finish or undo a failed deploy, unless it has left nothing to undo.
     pub(super) fn write_ways_out(&self, page: &mut Page) -> io::Result<()> {
         let warnings = self.warnings_for_retry();
-if !warnings.is_empty() { page.blank()?; }
-warnings.iter().try_for_each(|it| page.line(0, it))?;
+        if !warnings.is_empty() {
+            page.blank()?;
+        }
+        warnings.iter().try_for_each(|it| page.line(0, it))?;
 
-let mut commands = Vec::new();
-let mut reasons = Vec::new();
+        let mut commands = Vec::new();
+        let mut reasons = Vec::new();
         for undo in self.progress.iter().filter_map(|it| self.undo(it)) {
             match undo {
                 Undo::Run { command, effect } => commands.push(format!("{command}  # {effect}")),
                 Undo::Withheld(reason) => reasons.push(reason),
             }
         }
-        if commands.is_empty() && reasons.is_empty() { return Ok(()); }
+        if commands.is_empty() && reasons.is_empty() {
+            return Ok(());
+        }
 
         page.blank()?;
         let end = if self.release.again.is_some() { ":" } else { "." };

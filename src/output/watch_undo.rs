@@ -21,7 +21,10 @@ pub(crate) struct SwarmState {
 
 /// The way back for one service.
 pub(super) enum Undo {
-    Run { command: Command, effect: String },
+    Run {
+        command: Command,
+        effect: String,
+    },
     /// No command would repair it. Holds the reason as sentences.
     Withheld(String),
 }
@@ -54,9 +57,13 @@ impl Evidence {
         let obstacle = RollbackObstacle::find(service, &self.state.running, &self.state.cluster);
         match (&details.earlier, obstacle) {
             (Earlier::Other(image), None) => Some(self.way_back(progress, details, image)),
-            (Earlier::Other(image), _) if details.is_one_shot => Some(self.way_back(progress, details, image)),
+            (Earlier::Other(image), _) if details.is_one_shot => {
+                Some(self.way_back(progress, details, image))
+            }
             (Earlier::Other(_), Some(obstacle)) => Some(withheld(service, &obstacle)),
-            (Earlier::Same, Some(obstacle)) if service.versions().last_good().is_some() => Some(withheld(service, &obstacle)),
+            (Earlier::Same, Some(obstacle)) if service.versions().last_good().is_some() => {
+                Some(withheld(service, &obstacle))
+            }
             _ => None,
         }
     }
@@ -65,7 +72,8 @@ impl Evidence {
     fn is_deployed(&self, progress: &Progress, details: &Details) -> bool {
         let release = &self.release;
         if release.was_run {
-            return !release.untouched.contains(&progress.service) && !release.unattributed.contains(&progress.service);
+            return !release.untouched.contains(&progress.service)
+                && !release.unattributed.contains(&progress.service);
         }
 
         // Swarm records no update for a job.
@@ -75,7 +83,9 @@ impl Evidence {
     fn resume_rollback(&self, service: &RunningService) -> Undo {
         let name = &service.spec.name;
         if service.versions().current() == VersionState::Failed {
-            return Undo::Withheld(format!("The rollback of {name} cannot go on, because the version that it returns to fails too."));
+            return Undo::Withheld(format!(
+                "The rollback of {name} cannot go on, because the version that it returns to fails too."
+            ));
         }
 
         Undo::Run {
@@ -112,7 +122,9 @@ impl Evidence {
 fn has_failed(progress: &Progress, details: &Details, service: &RunningService) -> bool {
     let versions = service.versions();
     match progress.state {
-        State::Pending => asks_more_of_nodes(service) || service.outdated_tasks().any(|it| it.serves()),
+        State::Pending => {
+            asks_more_of_nodes(service) || service.outdated_tasks().any(|it| it.serves())
+        }
         State::Paused => versions.has_failed_slot() || progress.done == 0,
         State::Restarting => versions.has_failed_slot(),
         State::Crashing | State::Failed | State::NoImage | State::NoNetwork => true,
@@ -138,13 +150,22 @@ fn withheld(service: &RunningService, obstacle: &RollbackObstacle) -> Undo {
     let reason = match obstacle {
         RollbackObstacle::SameVersion => "its previous spec has the same version".to_owned(),
         RollbackObstacle::PreviousFailed => "its previous version has failed too".to_owned(),
-        RollbackObstacle::IsUndo => "this update has already gone back to an earlier version".to_owned(),
-        RollbackObstacle::Missing(object) => format!("its previous version needs a {} that was removed", object.word()),
-        RollbackObstacle::LeavesData(storage) => format!("it could start without the data in {storage}"),
+        RollbackObstacle::IsUndo => {
+            "this update has already gone back to an earlier version".to_owned()
+        }
+        RollbackObstacle::Missing(object) => {
+            format!("its previous version needs a {} that was removed", object.word())
+        }
+        RollbackObstacle::LeavesData(storage) => {
+            format!("it could start without the data in {storage}")
+        }
     };
 
     let last = match service.versions().last_good() {
-        Some(good) => format!(" The version that served last has the image {}.", without_digest(&good.container_spec.image)),
+        Some(good) => format!(
+            " The version that served last has the image {}.",
+            without_digest(&good.container_spec.image)
+        ),
         None => String::new(),
     };
     Undo::Withheld(format!("Do not roll {} back: {reason}.{last}", service.spec.name))

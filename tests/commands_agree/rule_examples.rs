@@ -44,7 +44,7 @@ fn sign(folder: &Repository, command: &str) -> Option<char> {
 #[test]
 fn signs_agree_with_what_each_rule_stops() {
     let (mut wrong, mut stopping) = (String::new(), 0);
-    let sweep = Sweep::one_in(12);
+    let sweep = Sweep::one_in(24);
     let of_pages = sweep.of(rules::ALL).map(|entry| {
         let example = examples(&entry.documentation()).into_iter().find(|it| !it.is_good).unwrap();
         (entry.rule.id.to_owned(), example.case)

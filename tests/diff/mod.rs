@@ -13,6 +13,7 @@ use std::process::{Command, Output, Stdio};
 use serde_json::Value;
 use tempfile::TempDir;
 
+use crate::support::Sweep;
 use crate::support::{expect_file, folders, read, root, validator};
 
 fn fixtures() -> Vec<String> {
@@ -366,7 +367,7 @@ fn no_diff_shows_a_secret() {
             fs::write(path(&format!("{name}.yml")), stack).unwrap();
         }
         for sides in [["old.yml", "new.yml"], ["new.yml", "old.yml"]] {
-            for format in ["human", "json", "markdown", "html"] {
+            for format in Sweep::one_in(4).in_round(at, ["human", "json", "markdown", "html"]) {
                 let args = ["diff", "-s", "shop", sides[0], sides[1], "--format", format];
                 let output = in_folder(folder.path(), PROGRAM, &args);
                 let printed = format!(

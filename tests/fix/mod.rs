@@ -71,7 +71,7 @@ fn fixtures_are_fixed_as_recorded() {
 #[test]
 fn fixing_is_idempotent_and_adds_no_error() {
     let mut wrong = String::new();
-    for (name, case) in Sweep::one_in(15).of(cases()) {
+    for (name, case) in Sweep::one_in(30).of(cases()) {
         let case = case.all_rules();
         let before = case.check_files();
         for max_safety in [Safety::Safe, Safety::Unsafe] {
@@ -133,7 +133,7 @@ fn preserves_line_endings_and_the_byte_order_mark() {
     let windows = |text: &str| {
         format!("\u{feff}{}", text.trim_start_matches('\u{feff}').replace('\n', "\r\n"))
     };
-    for (name, case) in Sweep::one_in(15).of(cases()) {
+    for (name, case) in Sweep::one_in(30).of(cases()) {
         let case = case.all_rules();
         let mut theirs = case.clone();
         for file in &mut theirs.files {

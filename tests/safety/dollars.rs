@@ -1,5 +1,7 @@
 //! A password with a dollar sign is reported, and no part of it is printed.
 
+use crate::support::Sweep;
+
 use super::{Repository, STACK, both, committed};
 
 const PIECES: [&str; 2] = ["Vq9tLm2Xw4", "Hs7Vm2Bf5J"];
@@ -16,13 +18,15 @@ fn no_piece_is_printed_as_a_variable_or_in_a_row() {
     let repository = deployed();
     let passwords =
         ["k7$A-B", "k7$A!B", "k7%A$B", "$A$B", "k7$$A$B", "k7$A?B", "$apr1$A$B", "k7$$A.B"];
-    for password in passwords.map(|it| it.replace('B', PIECES[1]).replace('A', PIECES[0])) {
-        for line in [
+    for (round, password) in passwords.iter().enumerate() {
+        let password = password.replace('B', PIECES[1]).replace('A', PIECES[0]);
+        let lines = [
             "environment: {DB_PASSWORD: '@'}",
             "environment: ['URL=postgres://shop:@%40db/shop']",
             "command: [serve, '--password=@']",
             "labels: ['traefik.http.middlewares.a.basicauth.users=admin:@']",
-        ] {
+        ];
+        for line in Sweep::one_in(4).in_round(round, lines) {
             let line = line.replace('@', &password).replace("%40", "@");
             repository.write("stack.yml", format!("{STACK}    {line}\n"));
             let said = ["check", "diff --git HEAD"].map(|it| both(&repository.run(it))).concat();

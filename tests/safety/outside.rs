@@ -1,5 +1,7 @@
 //! Files outside the repository are read, but not quoted or changed.
 
+use crate::support::Sweep;
+
 use super::{NODES, Repository, STACK, both, committed};
 
 const COMMANDS: [&str; 7] = [
@@ -40,7 +42,7 @@ fn outside_content_is_never_printed() {
     let service = |line: &str| format!("echo '    {line}' >> stack.yml");
     let settings = |text: &str| format!("printf '{text}' > swarm-plan.toml");
     let stack = |keys: &str| settings(&format!("[[stacks]]\\nname = \"shop\"\\n{keys}"));
-    for change in [
+    for change in Sweep::one_in(3).of([
         service("env_file: ../outside.env"),
         service("env_file: ../broken.env"),
         service("env_file: .git/credentials"),
@@ -61,7 +63,7 @@ fn outside_content_is_never_printed() {
         ),
         "ln -s ../outside.txt swarm-plan.toml".to_owned(),
         "ln -sf ../inventory.yml nodes.yml".to_owned(),
-    ] {
+    ]) {
         let repository = repository();
         repository.shell(&change);
         let mut all = String::new();

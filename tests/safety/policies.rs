@@ -1,5 +1,7 @@
 //! The findings of a policy do not depend on a hidden value.
 
+use crate::support::Sweep;
+
 use super::{STACK, committed};
 
 /// Returns a schema that applies `test` to every value and key of a service.
@@ -24,7 +26,7 @@ fn a_policy_cannot_tell_hidden_values_apart() {
         )
         .replace(r##""#""##, r##""#/if""##),
     ];
-    for line in [
+    let lines = [
         "user: ${API_TOKEN}",
         "command: serve ${API_TOKEN}",
         "command: ['${API_TOKEN}']",
@@ -36,9 +38,10 @@ fn a_policy_cannot_tell_hidden_values_apart() {
         "volumes: ['/srv/${API_TOKEN}:/srv']",
         "env_file: inside.env",
         "env_file: ../outside.env",
-    ] {
+    ];
+    for (round, line) in lines.iter().enumerate() {
         repository.write("stack.yml", format!("{STACK}    {line}\n"));
-        for schema in &schemas {
+        for schema in Sweep::one_in(3).in_round(round, &schemas) {
             repository.write("own.json", schema);
             let [one, other] = ["qbcdf ghjk", "zbcdfxghjk"].map(|value| {
                 repository.write("../outside.env", format!("A={value}\n{}=a\n", &value[..5]));

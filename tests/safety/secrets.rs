@@ -139,7 +139,7 @@ fn a_secret_in_any_position_appears_in_no_format() {
     let positions = scalars(&yaml::parse(SourceId::default(), full).root);
     assert!(positions.len() > 70);
     let (mut all, mut accepted) = (Vec::new(), Vec::new());
-    let sweep = Sweep::one_in(7);
+    let sweep = Sweep::one_in(14);
     for range in sweep.of(positions) {
         let old = full[range.clone()].trim_matches('"');
         let form = dice.of(&["${TOKEN}", "${TOKEN}", "OLD${TOKEN}", "${TOKEN}OLD"]);

@@ -25,6 +25,15 @@ impl Sweep {
         inputs.into_iter().step_by(self.step)
     }
 
+    /// Like [`Self::of`], for an inner loop. Each `round` of the outer loop tries other inputs.
+    pub fn in_round<I: IntoIterator>(
+        self,
+        round: usize,
+        inputs: I,
+    ) -> impl Iterator<Item = I::Item> {
+        self.of(inputs.into_iter().skip(round % self.step))
+    }
+
     /// Scales a count that the whole sweep must exceed to show that it tests something. Inputs differ in
     /// size, so a sample needs only half of its share.
     pub fn share(self, whole: usize) -> usize {

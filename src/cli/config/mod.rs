@@ -45,8 +45,9 @@ pub(super) fn run(
 ) -> Result<Outcome, Error> {
     let deploy = choose::one(args.word.as_slice(), &args.stack, &mut Projects::new(global)?)?;
     if !args.only.is_empty() {
-        let deploy = if args.stack.files.is_empty() { deploy } else { as_given(deploy, &args.stack) };
-return only::run(&deploy.read()?, args, terminal);
+        let deploy =
+            if args.stack.files.is_empty() { deploy } else { as_given(deploy, &args.stack) };
+        return only::run(&deploy.read()?, args, terminal);
     }
 
     // Docker treats a variable that is not in the environment as unset, so none is unknown here.
@@ -66,8 +67,17 @@ return only::run(&deploy.read()?, args, terminal);
 /// Returns a deploy with only the values of the shell and of `--env-file`. A script that the repository has for the same
 /// files may deploy them to another environment.
 fn as_given(found: StackDeploy, args: &Stack) -> StackDeploy {
-let StackDeploy { files, name, root, levels, .. } = found;
-StackDeploy { files, name, root, levels, env_files: args.env_files.clone(), strict: true, ..StackDeploy::default() }.with_known_inputs()
+    let StackDeploy { files, name, root, levels, .. } = found;
+    StackDeploy {
+        files,
+        name,
+        root,
+        levels,
+        env_files: args.env_files.clone(),
+        strict: true,
+        ..StackDeploy::default()
+    }
+    .with_known_inputs()
 }
 
 /// Returns the mask for a printed stack. It hides nothing in a pipe or a file, whose content is deployed.

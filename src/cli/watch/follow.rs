@@ -122,7 +122,9 @@ pub(super) struct Manager<'a> {
     /// All specs that each followed service had, by its name. Its log must not show their secrets.
     specs: BTreeMap<String, Vec<Value>>,
     /// The nodes, the followed services and their tasks, from the latest responses.
-nodes: Vec<Value>, services: Vec<Value>, tasks: Vec<Value>,
+    nodes: Vec<Value>,
+    services: Vec<Value>,
+    tasks: Vec<Value>,
 }
 
 impl<'a> Manager<'a> {
@@ -135,7 +137,9 @@ impl<'a> Manager<'a> {
             node_names: BTreeMap::new(),
             nodes_read_at: None,
             specs: BTreeMap::new(),
-            nodes: Vec::new(), services: Vec::new(), tasks: Vec::new(),
+            nodes: Vec::new(),
+            services: Vec::new(),
+            tasks: Vec::new(),
         })
     }
 
@@ -150,34 +154,38 @@ impl<'a> Manager<'a> {
     }
 
     /// Returns the followed services as they were at the latest response. `with_objects` also asks for the configs,
-/// secrets and networks, which are unknown if the manager does not answer.
-pub(super) fn last_state(&mut self, with_objects: bool) -> SwarmState {
-let mut snapshot = Snapshot { schema: SCHEMA.to_owned(), nodes: Some(self.nodes.clone()), ..Snapshot::default() };
-let cluster = live::cluster(&snapshot).unwrap_or_default();
+    /// secrets and networks, which are unknown if the manager does not answer.
+    pub(super) fn last_state(&mut self, with_objects: bool) -> SwarmState {
+        let mut snapshot = Snapshot {
+            schema: SCHEMA.to_owned(),
+            nodes: Some(self.nodes.clone()),
+            ..Snapshot::default()
+        };
+        let cluster = live::cluster(&snapshot).unwrap_or_default();
 
-snapshot.services = Some(self.services.clone());
-snapshot.tasks = Some(self.tasks.clone());
-snapshot.reduce_tasks(self.session.now());
-if with_objects {
-self.session.set_deadline(Instant::now().checked_add(LAST_POLL));
-snapshot.configs = self.session.ask(List::Configs).ok().flatten();
-snapshot.secrets = self.session.ask(List::Secrets).ok().flatten();
-snapshot.networks = self.session.ask(List::Networks).ok().flatten();
-}
+        snapshot.services = Some(self.services.clone());
+        snapshot.tasks = Some(self.tasks.clone());
+        snapshot.reduce_tasks(self.session.now());
+        if with_objects {
+            self.session.set_deadline(Instant::now().checked_add(LAST_POLL));
+            snapshot.configs = self.session.ask(List::Configs).ok().flatten();
+            snapshot.secrets = self.session.ask(List::Secrets).ok().flatten();
+            snapshot.networks = self.session.ask(List::Networks).ok().flatten();
+        }
 
-SwarmState { running: Running::of_snapshot(&snapshot), cluster }
-}
+        SwarmState { running: Running::of_snapshot(&snapshot), cluster }
+    }
 
-/// Finds the tasks that the last update of the followed services has moved away from their local volumes.
-pub(super) fn moved_data(&self, state: &SwarmState) -> Vec<MovedTask> {
-let tasks: Vec<Task> = self.tasks.iter().filter_map(Task::read).collect();
-let moved = |value: &Value| {
-let service = state.running.services.get(&text(value, "/Spec/Name")?)?;
-let started = text(value, "/UpdateStatus/StartedAt")?;
-Some(moved_tasks(service, &started, &tasks, &state.cluster))
-};
-self.services.iter().filter_map(moved).flatten().collect()
-}
+    /// Finds the tasks that the last update of the followed services has moved away from their local volumes.
+    pub(super) fn moved_data(&self, state: &SwarmState) -> Vec<MovedTask> {
+        let tasks: Vec<Task> = self.tasks.iter().filter_map(Task::read).collect();
+        let moved = |value: &Value| {
+            let service = state.running.services.get(&text(value, "/Spec/Name")?)?;
+            let started = text(value, "/UpdateStatus/StartedAt")?;
+            Some(moved_tasks(service, &started, &tasks, &state.cluster))
+        };
+        self.services.iter().filter_map(moved).flatten().collect()
+    }
 
     /// Reads the services with these ids, and their tasks.
     fn poll(&mut self, ids: &[String]) -> Result<Answers, Error> {
@@ -203,8 +211,8 @@ self.services.iter().filter_map(moved).flatten().collect()
         }
         self.context.set_tasks(&tasks);
         self.context.set_time(self.session.now());
-self.services = values;
-self.tasks = tasks;
+        self.services = values;
+        self.tasks = tasks;
         Ok(Answers {
             services,
             tasks: self.tasks.iter().filter_map(Task::read).collect(),
@@ -250,7 +258,7 @@ self.tasks = tasks;
         let name = |it: &Value| Some((text(it, "/ID")?, text(it, "/Description/Hostname")?));
         self.node_names = nodes.iter().filter_map(name).collect();
         self.context.set_nodes(&nodes);
-self.nodes = nodes;
+        self.nodes = nodes;
         self.nodes_read_at = Some(Instant::now());
         Ok(())
     }

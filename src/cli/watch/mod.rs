@@ -47,7 +47,7 @@ pub(super) struct Arguments {
     pub command: Vec<String>,
     /// The stack files that were deployed; by default those that the repository deploys
     #[arg(short = 'c', long = "compose-file", value_name = "FILE", value_delimiter = ',')]
-#[arg(allow_hyphen_values = true)]
+    #[arg(allow_hyphen_values = true)]
     pub files: Vec<std::path::PathBuf>,
     /// A file with values for variables that the shell does not set
     #[arg(long = "env-file", value_name = "FILE")]
@@ -151,7 +151,8 @@ pub(super) fn run(
         }
     }
     printer.evidence.state = manager.last_state(!end.unconverged().is_empty());
-if end.is_good() { notes.extend(manager.moved_data(&printer.evidence.state).into_iter().map(WatchNote::Moved));
+    if end.is_good() {
+        notes.extend(manager.moved_data(&printer.evidence.state).into_iter().map(WatchNote::Moved));
     }
     notes.extend(remarks(&end, &scope, &manager, &printer.evidence));
     if let Some(count) = args.logs.filter(|_| !end.is_good()) {

@@ -67,25 +67,28 @@ impl Snapshot {
     }
 
     /// Reduces the tasks that a manager has listed to what a snapshot needs. `now` is its time, in milliseconds
-/// since 1970.
-#[doc(hidden)]
-pub fn reduce_tasks(&mut self, now: u64) {
-mark_crash_loops(self, now);
-self.keep_old_task_specs();
-self.keep_needed_times();
-}
+    /// since 1970.
+    #[doc(hidden)]
+    pub fn reduce_tasks(&mut self, now: u64) {
+        mark_crash_loops(self, now);
+        self.keep_old_task_specs();
+        self.keep_needed_times();
+    }
 
-/// Removes the specs of up-to-date tasks and of ended tasks. If a task of a service has an error or has exited,
-/// its ended tasks keep their specs, to identify the versions that failed and those that worked.
-pub fn keep_old_task_specs(&mut self) {
-let troubled = self.services_with_task(|it| !text(it, "/Status/Err").is_empty() || it["Status"]["State"] == "complete");
-let templates: FxHashMap<String, &Value> = (self.services.iter().flatten())
+    /// Removes the specs of up-to-date tasks and of ended tasks. If a task of a service has an error or has exited,
+    /// its ended tasks keep their specs, to identify the versions that failed and those that worked.
+    pub fn keep_old_task_specs(&mut self) {
+        let troubled = self.services_with_task(|it| {
+            !text(it, "/Status/Err").is_empty() || it["Status"]["State"] == "complete"
+        });
+        let templates: FxHashMap<String, &Value> = (self.services.iter().flatten())
             .filter_map(|it| Some((text(it, "/ID"), it.pointer("/Spec/TaskTemplate")?)))
             .collect();
         for it in self.tasks.iter_mut().flatten() {
             let ended = ["complete", "shutdown", "failed", "rejected", "remove", "orphaned"];
-            
-            let is_over = ended.contains(&text(it, "/Status/State").as_str()) && !troubled.contains(&text(it, "/ServiceID"));
+
+            let is_over = ended.contains(&text(it, "/Status/State").as_str())
+                && !troubled.contains(&text(it, "/ServiceID"));
             let current = templates.get(&text(it, "/ServiceID")).copied();
             let Value::Object(task) = it else { continue };
             let is_current = task.get("Spec").zip(current).is_some_and(|it| is_same(it.0, it.1));
@@ -97,17 +100,23 @@ let templates: FxHashMap<String, &Value> = (self.services.iter().flatten())
     }
 
     /// Removes the times of tasks and services, except those that tell which task followed which, and whether a service
-/// was deployed while a task was pending.
-fn keep_needed_times(&mut self) {
-let waiting = self.services_with_task(|it| it["Status"]["State"] == "pending");
-let with_history = self.services_with_task(|it| it["Status"]["State"] != "running");
+    /// was deployed while a task was pending.
+    fn keep_needed_times(&mut self) {
+        let waiting = self.services_with_task(|it| it["Status"]["State"] == "pending");
+        let with_history = self.services_with_task(|it| it["Status"]["State"] != "running");
 
-for task in self.tasks.iter_mut().flatten() {
-if let Some(Value::Object(status)) = task.get_mut("Status") { status.shift_remove("Timestamp"); }
-if !with_history.contains(&text(task, "/ServiceID")) && let Value::Object(fields) = task { fields.shift_remove("CreatedAt"); }
-}
+        for task in self.tasks.iter_mut().flatten() {
+            if let Some(Value::Object(status)) = task.get_mut("Status") {
+                status.shift_remove("Timestamp");
+            }
+            if !with_history.contains(&text(task, "/ServiceID"))
+                && let Value::Object(fields) = task
+            {
+                fields.shift_remove("CreatedAt");
+            }
+        }
 
-for service in self.services.iter_mut().flatten() {
+        for service in self.services.iter_mut().flatten() {
             if !waiting.contains(&text(service, "/ID"))
                 && let Value::Object(fields) = service
             {
@@ -117,11 +126,11 @@ for service in self.services.iter_mut().flatten() {
     }
 
     /// Returns the ids of the services that have a task which passes the `test`.
-fn services_with_task(&self, test: impl Fn(&Value) -> bool) -> FxHashSet<String> {
-self.tasks.iter().flatten().filter(|it| test(it)).map(|it| text(it, "/ServiceID")).collect()
-}
+    fn services_with_task(&self, test: impl Fn(&Value) -> bool) -> FxHashSet<String> {
+        self.tasks.iter().flatten().filter(|it| test(it)).map(|it| text(it, "/ServiceID")).collect()
+    }
 
-/// Returns the snapshot with possible secrets replaced by hashes.
+    /// Returns the snapshot with possible secrets replaced by hashes.
     pub fn without_secrets(mut self) -> Self {
         if self.hashed {
             return self;

@@ -2,8 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-
-
 use crate::cluster::running::RunningService;
 use crate::cluster::running::shortfall::{constraints, takes_global_task};
 use crate::cluster::{Cluster, TaskState};
@@ -24,48 +22,70 @@ pub struct MovedTask {
 }
 
 /// Returns the tasks that an update has moved, given the timestamp at which it `started`. `tasks` includes the ended ones.
-pub fn moved_tasks(service: &RunningService, started: &str, tasks: &[Task], cluster: &Cluster) -> Vec<MovedTask> {
-let Some(volume) = kept_volume(service) else { return Vec::new() };
+pub fn moved_tasks(
+    service: &RunningService,
+    started: &str,
+    tasks: &[Task],
+    cluster: &Cluster,
+) -> Vec<MovedTask> {
+    let Some(volume) = kept_volume(service) else { return Vec::new() };
 
-// A task of a global service has no slot, and cannot change its node.
-let own = tasks.iter().filter(|it| it.service == service.id && it.slot > 0 && !it.node.is_empty());
-let (mut old, new): (Vec<&Task>, Vec<&Task>) = own.partition(|it| it.created.as_str() < started);
-old.retain(|it| it.state != TaskState::Rejected);
-old.sort_by_key(|it| &it.created);
-let homes: BTreeMap<u64, &String> = old.iter().map(|it| (it.slot, &it.node)).collect();
+    // A task of a global service has no slot, and cannot change its node.
+    let own =
+        tasks.iter().filter(|it| it.service == service.id && it.slot > 0 && !it.node.is_empty());
+    let (mut old, new): (Vec<&Task>, Vec<&Task>) =
+        own.partition(|it| it.created.as_str() < started);
+    old.retain(|it| it.state != TaskState::Rejected);
+    old.sort_by_key(|it| &it.created);
+    let homes: BTreeMap<u64, &String> = old.iter().map(|it| (it.slot, &it.node)).collect();
 
-let mut moved = Vec::new();
-for task in new.into_iter().filter(|it| it.state == TaskState::Running) {
-let Some(&home) = homes.get(&task.slot) else { continue };
-let has_data = homes.values().any(|it| **it == task.node) || is_return(service, &service.spec, &task.node, cluster);
-if !has_data {
-moved.push(MovedTask { service: service.spec.name.clone(), volume: volume.to_owned(), from: home.clone(), to: task.node.clone() });
-}
-}
-moved
+    let mut moved = Vec::new();
+    for task in new.into_iter().filter(|it| it.state == TaskState::Running) {
+        let Some(&home) = homes.get(&task.slot) else { continue };
+        let has_data = homes.values().any(|it| **it == task.node)
+            || is_return(service, &service.spec, &task.node, cluster);
+        if !has_data {
+            moved.push(MovedTask {
+                service: service.spec.name.clone(),
+                volume: volume.to_owned(),
+                from: home.clone(),
+                to: task.node.clone(),
+            });
+        }
+    }
+    moved
 }
 
 /// Whether `spec` brings a service back to its data: it allows only the node with this id, which the service has left.
-pub fn is_return(service: &RunningService, spec: &ServiceSpec, node: &str, cluster: &Cluster) -> bool {
-let is_only_node = if cluster.nodes.is_empty() { names_node(spec) } else { allowed_nodes(spec, cluster) == BTreeSet::from([node]) };
-is_only_node && service.versions().has_left(node)
+pub fn is_return(
+    service: &RunningService,
+    spec: &ServiceSpec,
+    node: &str,
+    cluster: &Cluster,
+) -> bool {
+    let is_only_node = if cluster.nodes.is_empty() {
+        names_node(spec)
+    } else {
+        allowed_nodes(spec, cluster) == BTreeSet::from([node])
+    };
+    is_only_node && service.versions().has_left(node)
 }
 
 /// Returns the ids of the available nodes that meet the constraints of a spec.
 pub fn allowed_nodes<'a>(spec: &ServiceSpec, cluster: &'a Cluster) -> BTreeSet<&'a str> {
-let nodes = cluster.nodes.iter().filter(|it| takes_global_task(it, constraints(spec)));
-nodes.map(|it| it.value.id.value.as_str()).collect()
+    let nodes = cluster.nodes.iter().filter(|it| takes_global_task(it, constraints(spec)));
+    nodes.map(|it| it.value.id.value.as_str()).collect()
 }
 
 /// Whether a constraint allows only one node, whatever the nodes are.
 pub(crate) fn names_node(spec: &ServiceSpec) -> bool {
-let mut all = constraints(spec).iter().filter_map(|it| constraint::read(it).ok());
-all.any(|it| it.operator == Operator::Equal && matches!(it.key, Key::Hostname | Key::Id))
+    let mut all = constraints(spec).iter().filter_map(|it| constraint::read(it).ok());
+    all.any(|it| it.operator == Operator::Equal && matches!(it.key, Key::Hostname | Key::Id))
 }
 
 /// Returns a local volume that the service has, and had before its last update.
 fn kept_volume(service: &RunningService) -> Option<&str> {
-let previous = service.previous.as_ref().unwrap_or(&service.spec);
-let mut volumes = local_volumes(&service.spec).map(|it| it.source.as_str());
-volumes.find(|name| local_volumes(previous).any(|it| it.source == *name))
+    let previous = service.previous.as_ref().unwrap_or(&service.spec);
+    let mut volumes = local_volumes(&service.spec).map(|it| it.source.as_str());
+    volumes.find(|name| local_volumes(previous).any(|it| it.source == *name))
 }

@@ -53,8 +53,8 @@ pub fn unused(swarm: &Swarm, declared: &Declared) -> Vec<Unused> {
 pub struct Users<'a> {
     /// The IDs in the specs of services and tasks.
     ids: BTreeSet<&'a str>,
-/// The IDs in the version that served last, for each service that has failed. Its repair may go back to that.
-of_last_good: BTreeSet<String>,
+    /// The IDs in the version that served last, for each service that has failed. Its repair may go back to that.
+    of_last_good: BTreeSet<String>,
     declared: &'a Declared,
     /// The items of `GET /volumes`. Swarm does not protect the secrets of cluster volumes from removal. `None` if they
     /// cannot be read, so that they may need any secret.
@@ -64,7 +64,12 @@ of_last_good: BTreeSet<String>,
 impl<'a> Users<'a> {
     /// `nodes` are the items of `GET /nodes`. Tasks that are due to stop on a node that is down need nothing.
     pub fn new(swarm: &'a Swarm, nodes: &[Value], declared: &'a Declared) -> Self {
-        Self { ids: used(swarm, &activity::down_nodes(nodes)), of_last_good: of_last_good_versions(swarm, nodes), declared, volumes: Some(Vec::new()) }
+        Self {
+            ids: used(swarm, &activity::down_nodes(nodes)),
+            of_last_good: of_last_good_versions(swarm, nodes),
+            declared,
+            volumes: Some(Vec::new()),
+        }
     }
 
     /// Whether one of them needs the object, or might.
@@ -74,7 +79,8 @@ impl<'a> Users<'a> {
                 volume["ClusterVolume"]["Spec"]["Secrets"].as_array().into_iter().flatten();
             secrets.any(|it| it["Secret"] == object.id || it["Secret"] == object.name)
         };
-        self.ids.contains(object.id.as_str()) || self.of_last_good.contains(&object.id)
+        self.ids.contains(object.id.as_str())
+            || self.of_last_good.contains(&object.id)
             || self.declared.has(object.object, &object.name)
             || object.object == Object::Secret
                 && self.volumes.as_ref().is_none_or(|it| it.iter().any(has_secret))
@@ -126,20 +132,27 @@ fn used<'a>(swarm: &'a Swarm, down_nodes: &BTreeSet<String>) -> BTreeSet<&'a str
 
 /// Returns the IDs of the objects that a failed service needs to run the version that served last.
 fn of_last_good_versions(swarm: &Swarm, nodes: &[Value]) -> BTreeSet<String> {
-let mut snapshot = Snapshot { nodes: Some(nodes.to_vec()), services: Some(swarm.services.clone()), tasks: Some(swarm.tasks.clone()), ..Snapshot::default() };
-// Without the time, no task has outlived the crashes before it. That errs towards keeping an object.
-snapshot.reduce_tasks(0);
+    let mut snapshot = Snapshot {
+        nodes: Some(nodes.to_vec()),
+        services: Some(swarm.services.clone()),
+        tasks: Some(swarm.tasks.clone()),
+        ..Snapshot::default()
+    };
+    // Without the time, no task has outlived the crashes before it. That errs towards keeping an object.
+    snapshot.reduce_tasks(0);
 
-let mut ids = BTreeSet::new();
-for service in Running::of_snapshot(&snapshot).services.values() {
-let versions = service.versions();
-if versions.current() == VersionState::Failed && let Some(good) = versions.last_good() {
-ids.extend(good.container_spec.secrets.iter().map(|it| it.id.clone()));
-ids.extend(good.container_spec.configs.iter().map(|it| it.id.clone()));
-ids.extend(good.networks.iter().map(|it| it.target.clone()));
-}
-}
-ids
+    let mut ids = BTreeSet::new();
+    for service in Running::of_snapshot(&snapshot).services.values() {
+        let versions = service.versions();
+        if versions.current() == VersionState::Failed
+            && let Some(good) = versions.last_good()
+        {
+            ids.extend(good.container_spec.secrets.iter().map(|it| it.id.clone()));
+            ids.extend(good.container_spec.configs.iter().map(|it| it.id.clone()));
+            ids.extend(good.networks.iter().map(|it| it.target.clone()));
+        }
+    }
+    ids
 }
 
 fn has_ended(task: &Value, down_nodes: &BTreeSet<String>) -> bool {

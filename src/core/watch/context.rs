@@ -50,8 +50,8 @@ pub struct Context {
     deployed_at: BTreeMap<String, Option<String>>,
     /// The host names of the managers that are down.
     lost_managers: Vec<String>,
-/// The time of the manager at its last response, in milliseconds since 1970; 0 if it is unknown.
-now: u64,
+    /// The time of the manager at its last response, in milliseconds since 1970; 0 if it is unknown.
+    now: u64,
 }
 
 /// What is known about the program of a service.
@@ -116,14 +116,17 @@ impl Context {
     }
 
     /// Sets the time of the manager, in milliseconds since 1970.
-pub fn set_time(&mut self, now: u64) { self.now = now; }
+    pub fn set_time(&mut self, now: u64) {
+        self.now = now;
+    }
 
-/// Returns the milliseconds since a task reached its state, or 0 if that is unknown.
-pub(super) fn time_in_state(&self, task: &Task) -> u64 {
-unix_millis(&task.created).map_or(0, |it| self.now.saturating_sub(it).saturating_sub(task.age))
-}
+    /// Returns the milliseconds since a task reached its state, or 0 if that is unknown.
+    pub(super) fn time_in_state(&self, task: &Task) -> u64 {
+        unix_millis(&task.created)
+            .map_or(0, |it| self.now.saturating_sub(it).saturating_sub(task.age))
+    }
 
-/// Whether a task was created before the last deploy of its service. Both times are from the leader's clock.
+    /// Whether a task was created before the last deploy of its service. Both times are from the leader's clock.
     pub(super) fn predates_deploy(&self, task: &Task) -> bool {
         let start = self.deployed_at.get(&task.service).and_then(Option::as_deref);
         start.is_some_and(|it| predates(&task.created, it))

@@ -6,8 +6,6 @@ use crate::cluster::TaskState;
 use crate::cluster::running::crashes;
 use crate::watch::{Answers, Cause, Context, History, Kind, Restart, Service, Slot, Task};
 
-
-
 /// Returns the slot of a task. Swarm counts restart attempts for each slot.
 pub(super) fn slot(service: &Service, task: &Task) -> Slot {
     match service.kind {
@@ -27,7 +25,7 @@ pub(super) fn name(service: &Service, task: &Task) -> String {
 /// Whether a task ended although it should have kept running or completed.
 pub(super) fn is_failure(service: &Service, task: &Task) -> bool {
     let must_keep_running = !service.is_job() && matches!(service.restart, Restart::Always(_));
-crashes::is_failure(task.state, &task.error, must_keep_running)
+    crashes::is_failure(task.state, &task.error, must_keep_running)
 }
 
 /// Whether a node could not pull the image.

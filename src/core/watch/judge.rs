@@ -421,25 +421,27 @@ impl<'a> ServiceView<'a> {
         let was_monitored = self.service.update == "completed" && self.service.reacts;
         let monitor =
             if was_monitored { MIN_MONITOR } else { self.service.monitor.max(MIN_MONITOR) };
-        
-let failed = self.tasks.iter().filter(|it| is_failure(self.service, it));
-let failed = failed.filter(|it| !self.is_outlived(it));
+
+        let failed = self.tasks.iter().filter(|it| is_failure(self.service, it));
+        let failed = failed.filter(|it| !self.is_outlived(it));
         let ages = failed.map(|it| it.age).filter(|it| *it < MAX_CRASH_AGE);
         ages.max().map_or(monitor, |age| monitor.max(age + 1_000))
     }
 
     /// Whether a later task has run for far longer than a `failed` one lived, so that no crash loop is under way.
-fn is_outlived(&self, failed: &Task) -> bool {
-let life = |task: &Task| match task.state {
-TaskState::Running => self.context.time_in_state(task),
-TaskState::Shutdown => task.age,
-_ => 0,
-};
-let mut later = self.tasks.iter().filter(|it| it.created > failed.created && slot(self.service, it) == slot(self.service, failed));
-later.any(|it| life(it) > failed.age.saturating_mul(2).max(MIN_MONITOR))
-}
+    fn is_outlived(&self, failed: &Task) -> bool {
+        let life = |task: &Task| match task.state {
+            TaskState::Running => self.context.time_in_state(task),
+            TaskState::Shutdown => task.age,
+            _ => 0,
+        };
+        let mut later = self.tasks.iter().filter(|it| {
+            it.created > failed.created && slot(self.service, it) == slot(self.service, failed)
+        });
+        later.any(|it| life(it) > failed.age.saturating_mul(2).max(MIN_MONITOR))
+    }
 
-/// Returns the task that explains a state.
+    /// Returns the task that explains a state.
     fn cause(&self, history: &History, state: State) -> Option<Cause> {
         let waiting = |task: &Task, error: &str| Cause {
             task: name(self.service, task),

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
+use crate::cluster::Cluster;
 use crate::cluster::running::shortfall::constraints;
 use crate::cluster::running::{Running, RunningService, VersionState};
-use crate::cluster::Cluster;
 use crate::plan::left_behind;
 use crate::plan::moved::{allowed_nodes, is_return, names_node};
 use crate::stack::Object;
@@ -29,7 +29,9 @@ pub enum RollbackObstacle {
 impl RollbackObstacle {
     /// Returns the first obstacle for a service of `swarm`. `cluster` has no nodes if they are unknown.
     pub fn find(service: &RunningService, swarm: &Running, cluster: &Cluster) -> Option<Self> {
-        let Some(previous) = service.previous.as_ref().filter(|it| !has_same_tasks(it, &service.spec)) else {
+        let Some(previous) =
+            service.previous.as_ref().filter(|it| !has_same_tasks(it, &service.spec))
+        else {
             return Some(Self::SameVersion);
         };
 
@@ -44,20 +46,25 @@ impl RollbackObstacle {
             return Some(Self::Missing(object));
         }
 
-        let storage = dropped_storage(service, previous).or_else(|| storage_on_other_node(service, previous, cluster));
+        let storage = dropped_storage(service, previous)
+            .or_else(|| storage_on_other_node(service, previous, cluster));
         storage.map(Self::LeavesData)
     }
 }
 
 fn has_same_tasks(one: &ServiceSpec, other: &ServiceSpec) -> bool {
-    one.task_template == other.task_template && one.mode == other.mode && one.endpoint_spec == other.endpoint_spec
+    one.task_template == other.task_template
+        && one.mode == other.mode
+        && one.endpoint_spec == other.endpoint_spec
 }
 
 /// Returns the kind of an object that a spec needs and the swarm lacks. Docker protects only those of the current spec.
 fn missing_object(spec: &ServiceSpec, swarm: &Running) -> Option<Object> {
     let container = &spec.task_template.container_spec;
-    let has_secret = |id: &str| swarm.unseen.secrets || swarm.secrets.values().any(|it| it.id == id);
-    let has_config = |id: &str| swarm.unseen.configs || swarm.configs.values().any(|it| it.id == id);
+    let has_secret =
+        |id: &str| swarm.unseen.secrets || swarm.secrets.values().any(|it| it.id == id);
+    let has_config =
+        |id: &str| swarm.unseen.configs || swarm.configs.values().any(|it| it.id == id);
     let has_network = |name: &str| swarm.unseen.networks || swarm.networks.contains_key(name);
 
     if !container.secrets.iter().all(|it| has_secret(&it.id)) {
@@ -70,7 +77,9 @@ fn missing_object(spec: &ServiceSpec, swarm: &Running) -> Option<Object> {
     // The list of networks lacks `host`, which only the services that use it show.
     let in_use = || swarm.services.values().flat_map(|it| &it.spec.task_template.networks);
     let mut unlisted = spec.task_template.networks.iter().filter(|it| !has_network(&it.target));
-    unlisted.any(|network| in_use().all(|it| it.target != network.target)).then_some(Object::Network)
+    unlisted
+        .any(|network| in_use().all(|it| it.target != network.target))
+        .then_some(Object::Network)
 }
 
 /// Returns a volume or a directory that may have the data, and that the previous spec does not mount.
@@ -83,12 +92,17 @@ fn dropped_storage(service: &RunningService, previous: &ServiceSpec) -> Option<S
     let tasks = service.tasks.iter().flat_map(|it| &it.all);
     let mut served = tasks.filter(|it| it.serves() || it.was_stopped()).peekable();
     let is_empty = served.peek().is_some()
-        && served.all(|it| !storage(&service.made_from(versions.version_of(it))).contains(&dropped));
+        && served
+            .all(|it| !storage(&service.made_from(versions.version_of(it))).contains(&dropped));
     (!is_empty).then_some(dropped)
 }
 
 /// Returns a local volume or directory, unless the tasks of the previous spec can only start where their data is.
-fn storage_on_other_node(service: &RunningService, previous: &ServiceSpec, cluster: &Cluster) -> Option<String> {
+fn storage_on_other_node(
+    service: &RunningService,
+    previous: &ServiceSpec,
+    cluster: &Cluster,
+) -> Option<String> {
     let Mode::Replicated(mode) = &previous.mode else { return None };
     let local = storage(previous).into_iter().next()?;
 

@@ -181,8 +181,8 @@ struct TaskStatus {
     state: Option<String>,
     message: Option<String>,
     err: Option<String>,
-/// Not a field of Docker: the tasks before this one have crashed, and it has not outlived them.
-between_crashes: Option<bool>,
+    /// Not a field of Docker: the tasks before this one have crashed, and it has not outlived them.
+    between_crashes: Option<bool>,
 }
 
 #[derive(JsonSchema)]

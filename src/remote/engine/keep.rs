@@ -19,7 +19,7 @@ use Keep::{All, Of};
 pub(super) static INFO: Keep = Of(&[
     ("Name", All),
     ("ServerVersion", All),
-("SystemTime", All),
+    ("SystemTime", All),
     (
         "Swarm",
         Of(&[
@@ -99,7 +99,7 @@ pub(super) static TASK_IN_FULL: Keep = Of(&[
     ("Slot", All),
     ("CreatedAt", All),
     ("Spec", All),
-("NetworksAttachments", Of(&[("Network", Of(&[("ID", All)]))])),
+    ("NetworksAttachments", Of(&[("Network", Of(&[("ID", All)]))])),
     (
         "Status",
         Of(&[

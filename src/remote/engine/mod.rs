@@ -87,7 +87,7 @@ pub fn read(target: &Target) -> Result<Found, Error> {
     let version = negotiate(&mut http)?;
     let mut engine = Engine { http, version, unknown: Vec::new() };
     let mut info = engine.info()?;
-let time = ManagerTime::take_from(&mut info);
+    let time = ManagerTime::take_from(&mut info);
 
     let mut snapshot = Snapshot {
         schema: SCHEMA.to_owned(),
@@ -101,8 +101,8 @@ let time = ManagerTime::take_from(&mut info);
         secrets: engine.list("secrets", &SECRET)?,
         ..Snapshot::default()
     };
-    
-snapshot.reduce_tasks(time.now());
+
+    snapshot.reduce_tasks(time.now());
     engine.other_networks(&mut snapshot)?;
     snapshot.sort();
     Ok(Found { snapshot, unknown: engine.unknown })

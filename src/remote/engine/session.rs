@@ -20,7 +20,7 @@ pub struct Session<'a> {
     engine: Engine<'a>,
     /// No request continues after this time.
     deadline: Option<Instant>,
-time: ManagerTime,
+    time: ManagerTime,
 }
 
 /// A list of objects that a [`Session`] can request.
@@ -48,10 +48,13 @@ impl<'a> Session<'a> {
         let version = negotiate(&mut http)?;
         let mut engine = Engine { http, version, unknown: Vec::new() };
         let time = ManagerTime::take_from(&mut engine.info()?);
-Ok(Self { engine, deadline: None, time }) }
+        Ok(Self { engine, deadline: None, time })
+    }
 
-/// Returns the time of the manager, in milliseconds since 1970.
-pub(crate) fn now(&self) -> u64 { self.time.now() }
+    /// Returns the time of the manager, in milliseconds since 1970.
+    pub(crate) fn now(&self) -> u64 {
+        self.time.now()
+    }
 
     /// Makes all later requests fail at `deadline`, if that comes before their own time limit.
     pub(crate) fn set_deadline(&mut self, deadline: Option<Instant>) {

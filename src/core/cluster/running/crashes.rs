@@ -30,7 +30,9 @@ const MIN_MARGIN: u64 = 10_000;
 /// Whether a task in this state, and with this error, has failed.
 pub(crate) fn is_failure(state: TaskState, error: &str, must_keep_running: bool) -> bool {
     match state {
-        TaskState::Failed | TaskState::Rejected => !error.contains(REASSIGNED) && !error.contains(NETWORK_CLEANUP),
+        TaskState::Failed | TaskState::Rejected => {
+            !error.contains(REASSIGNED) && !error.contains(NETWORK_CLEANUP)
+        }
         TaskState::Complete => must_keep_running,
         _ => false,
     }

@@ -338,7 +338,7 @@ fn tasks(snapshot: &Snapshot, names: &Names) -> Option<BTreeMap<String, Vec<Runn
         .filter(|it| !it["PreviousSpec"].is_null())
         .filter_map(|it| Some((text(it, "ID"), times::deployed_at(it)?)))
         .collect();
-    
+
     // Without times, a failure counts as older than the other tasks.
     let mut values: Vec<&Value> = snapshot.tasks.as_ref()?.iter().collect();
     values.sort_by_key(|it| (it["CreatedAt"].as_str(), it["Status"]["Err"].is_null()));

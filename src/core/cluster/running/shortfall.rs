@@ -1,7 +1,5 @@
 //! Compares the number of running tasks of a service with the number that it should have.
 
-
-
 use crate::cluster::running::activity::NO_NODE;
 use crate::cluster::running::task::most_common_error;
 use crate::cluster::running::{Running, RunningService, RunningTask, VersionState};
@@ -24,8 +22,8 @@ pub struct Shortfall {
     pub is_pending: bool,
     /// Whether a task of a server has exited with 0, and the restart policy does not replace it.
     pub has_ended: bool,
-/// Whether a task has failed, and the restart policy allows no further attempt. A deploy does not start one either.
-pub is_given_up: bool,
+    /// Whether a task has failed, and the restart policy allows no further attempt. A deploy does not start one either.
+    pub is_given_up: bool,
 }
 
 impl RunningService {
@@ -47,7 +45,7 @@ impl RunningService {
         swarm: Option<&Running>,
     ) -> Option<Shortfall> {
         let versions = self.versions();
-let mut positions = versions.by_slot(&self.tasks.as_ref()?.all);
+        let mut positions = versions.by_slot(&self.tasks.as_ref()?.all);
 
         let desired = match &self.spec.mode {
             // Swarm has not created the first task yet.
@@ -60,7 +58,10 @@ let mut positions = versions.by_slot(&self.tasks.as_ref()?.all);
                 if positions.is_empty() && self.spec.mode.is_job() {
                     return None;
                 }
-                positions.retain(|(_, node), tasks| versions.state_of_tasks(tasks) == VersionState::Completed || self.belongs_on(node, tasks, cluster));
+                positions.retain(|(_, node), tasks| {
+                    versions.state_of_tasks(tasks) == VersionState::Completed
+                        || self.belongs_on(node, tasks, cluster)
+                });
                 if positions.is_empty() {
                     let has_node = cluster.is_some_and(|it| matching_nodes(&self.spec, it) > 0);
                     let error = (!has_node).then(|| NO_NODE.to_owned());
@@ -69,31 +70,37 @@ let mut positions = versions.by_slot(&self.tasks.as_ref()?.all);
                 positions.len() as u64
             }
         };
-        
-let has_state = |tasks: &[&RunningTask], state| versions.state_of_tasks(tasks) == state;
-let others = swarm.iter().flat_map(|it| it.services.values()).map(|it| &it.spec);
-let has_ended = positions.values().any(|it| has_state(it, VersionState::Completed)) && Lifetime::of_spec(&self.spec, others) == Lifetime::Server;
 
-let (filled, missing): (Vec<_>, Vec<_>) = positions.into_values().partition(|it| has_state(it, VersionState::Serves) || has_state(it, VersionState::Completed) && !has_ended);
-let running = filled.len() as u64;
+        let has_state = |tasks: &[&RunningTask], state| versions.state_of_tasks(tasks) == state;
+        let others = swarm.iter().flat_map(|it| it.services.values()).map(|it| &it.spec);
+        let has_ended = positions.values().any(|it| has_state(it, VersionState::Completed))
+            && Lifetime::of_spec(&self.spec, others) == Lifetime::Server;
+
+        let (filled, missing): (Vec<_>, Vec<_>) = positions.into_values().partition(|it| {
+            has_state(it, VersionState::Serves)
+                || has_state(it, VersionState::Completed) && !has_ended
+        });
+        let running = filled.len() as u64;
         let error = most_common_error(missing.iter().flat_map(|it| explaining(it)));
         if running >= desired || (self.spec.mode.is_job() && error.is_none()) {
             return None;
         }
-        
-let waits = |task: &&RunningTask| task.is_wanted() && task.state == TaskState::Pending;
+
+        let waits = |task: &&RunningTask| task.is_wanted() && task.state == TaskState::Pending;
         let is_pending = !missing.is_empty() && missing.iter().all(|it| it.iter().any(waits));
         let error = if has_ended { Some(self.why_ended()) } else { error.map(str::to_owned) };
         let mut failed = missing.iter().filter(|it| has_state(it, VersionState::Failed));
-let is_given_up = self.limits_attempts() && failed.any(|tasks| tasks.iter().all(|it| !it.is_desired()));
+        let is_given_up =
+            self.limits_attempts() && failed.any(|tasks| tasks.iter().all(|it| !it.is_desired()));
 
-Some(Shortfall { running, desired, error, is_pending, has_ended, is_given_up }) }
+        Some(Shortfall { running, desired, error, is_pending, has_ended, is_given_up })
+    }
 
-/// Whether Swarm stops replacing tasks that fail. Each deploy gives a job new attempts.
-fn limits_attempts(&self) -> bool {
-let Some(policy) = &self.spec.task_template.restart_policy else { return false };
-!self.spec.mode.is_job() && (policy.condition == "none" || policy.max_attempts > Some(0))
-}
+    /// Whether Swarm stops replacing tasks that fail. Each deploy gives a job new attempts.
+    fn limits_attempts(&self) -> bool {
+        let Some(policy) = &self.spec.task_template.restart_policy else { return false };
+        !self.spec.mode.is_job() && (policy.condition == "none" || policy.max_attempts > Some(0))
+    }
 
     /// Returns the error to show for a completed task of a server. Swarm itself records none.
     fn why_ended(&self) -> String {
@@ -104,8 +111,6 @@ let Some(policy) = &self.spec.task_template.restart_policy else { return false }
             "exited with 0, as after {check}a signal to stop, and `condition: {condition}` starts no other task"
         )
     }
-
-    
 
     /// Whether a global service should have a task on the node with this id.
     fn belongs_on(&self, node: &str, tasks: &[&RunningTask], cluster: Option<&Cluster>) -> bool {
@@ -125,7 +130,9 @@ let Some(policy) = &self.spec.task_template.restart_policy else { return false }
 /// Returns the tasks whose errors explain an empty slot. The error of a waiting task is more recent than
 /// those of the tasks that ended before it.
 fn explaining<'a>(tasks: &[&'a RunningTask]) -> Vec<&'a RunningTask> {
-    let is_current = |task: &&RunningTask| task.is_desired() && !task.error.is_empty() && !task.is_between_crashes();
+    let is_current = |task: &&RunningTask| {
+        task.is_desired() && !task.error.is_empty() && !task.is_between_crashes()
+    };
     let current: Vec<_> = tasks.iter().copied().filter(is_current).collect();
     if current.is_empty() { tasks.to_vec() } else { current }
 }

@@ -61,16 +61,19 @@ impl RunningTask {
 
     /// Whether a node may have started its container.
     pub(super) fn has_started(&self) -> bool {
-        self.state >= TaskState::Running && self.state != TaskState::Rejected && !self.node.is_empty()
+        self.state >= TaskState::Running
+            && self.state != TaskState::Rejected
+            && !self.node.is_empty()
     }
 
     /// Whether it worked, as far as is known, until Swarm stopped it or lost its node.
     pub(crate) fn was_stopped(&self) -> bool {
-        let has_exited = self.state == TaskState::Complete || crashes::is_failure(self.state, &self.error, false);
+        let has_exited = self.state == TaskState::Complete
+            || crashes::is_failure(self.state, &self.error, false);
         self.has_started() && !self.is_wanted() && !has_exited && !self.is_between_crashes()
     }
 
-/// Whether the scheduler has found no node for the task.
+    /// Whether the scheduler has found no node for the task.
     #[doc(hidden)]
     pub fn lacks_node(&self) -> bool {
         self.state == TaskState::Pending && self.is_wanted() && !self.error.is_empty()
@@ -148,7 +151,7 @@ pub(super) fn read(
             Activity::Stranded => (TaskState::Orphaned, NODE_DOWN),
             Activity::Ended if reported <= TaskState::Running => (TaskState::Orphaned, ""),
             _ if value["Status"][crashes::MARK] == true => (reported, BETWEEN_CRASHES),
-_ => (reported, text("/Status/Err")),
+            _ => (reported, text("/Status/Err")),
         };
     RunningTask {
         slot: value.get("Slot").and_then(Value::as_u64).filter(|it| *it > 0),

@@ -61,6 +61,6 @@ mod tests {
         assert_eq!(between(&at("23T20:00:00"), &at("23T20:01:00")), Some(60_000));
         assert_eq!(between(&at("23T20:00:00"), &at("23T19:00:00")), None);
         assert_eq!(between("", "x"), None);
-assert_eq!(between("2026-12-24T01:30:00+05:30", "2026-12-23T15:00:01-05:00"), Some(1000));
+        assert_eq!(between("2026-12-24T01:30:00+05:30", "2026-12-23T15:00:01-05:00"), Some(1000));
     }
 }

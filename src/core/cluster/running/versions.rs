@@ -49,16 +49,19 @@ impl RunningService {
 
     /// Whether Swarm starts no successor for a task that exits with 0.
     #[doc(hidden)]
-pub fn may_complete(&self) -> bool {
+    pub fn may_complete(&self) -> bool {
         let policy = self.spec.task_template.restart_policy.as_ref();
-        self.spec.mode.is_job() || policy.is_some_and(|it| matches!(it.condition.as_str(), "none" | "on-failure"))
+        self.spec.mode.is_job()
+            || policy.is_some_and(|it| matches!(it.condition.as_str(), "none" | "on-failure"))
     }
 
     /// Whether its program is known not to end by itself. The restart policy does not show that, because people also
     /// use it to repeat a script.
     fn must_keep_running(&self) -> bool {
-        let outlives_successors = self.update.ends_with("paused") && self.outdated_tasks().any(RunningTask::serves);
-        !self.may_complete() && (outlives_successors || Lifetime::of_spec(&self.spec, []) == Lifetime::Server)
+        let outlives_successors =
+            self.update.ends_with("paused") && self.outdated_tasks().any(RunningTask::serves);
+        !self.may_complete()
+            && (outlives_successors || Lifetime::of_spec(&self.spec, []) == Lifetime::Server)
     }
 }
 
@@ -80,7 +83,8 @@ impl<'a> Versions<'a> {
     pub fn tasks_of(self, version: &TaskSpec) -> Vec<&'a RunningTask> {
         let counts = |task: &&'a RunningTask| {
             let own = self.version_of(task);
-            is_same_version(own, version) && (!self.has_failed(task) || constraints(own) == constraints(version))
+            is_same_version(own, version)
+                && (!self.has_failed(task) || constraints(own) == constraints(version))
         };
         self.tasks.iter().filter(counts).collect()
     }
@@ -140,7 +144,8 @@ impl<'a> Versions<'a> {
         let Some(previous) = &self.service.previous else { return false };
         let is_of = |task, version| is_same_version(self.version_of(task), version);
 
-        let Some(first) = self.tasks.iter().position(|it| is_of(it, &previous.task_template)) else {
+        let Some(first) = self.tasks.iter().position(|it| is_of(it, &previous.task_template))
+        else {
             return false;
         };
         let mut served = self.tasks[..first].iter().filter(|it| it.serves() || it.was_stopped());
@@ -149,7 +154,8 @@ impl<'a> Versions<'a> {
 
     /// Whether a task ran on the node with this id, and the service has run on another node since.
     pub fn has_left(self, node: &str) -> bool {
-        let has_ended_there = |it: &RunningTask| it.node == node && it.has_started() && !it.is_wanted();
+        let has_ended_there =
+            |it: &RunningTask| it.node == node && it.has_started() && !it.is_wanted();
         let Some(first) = self.tasks.iter().position(has_ended_there) else { return false };
 
         // An older snapshot has no times, so that only a task which runs now is known to be later.
@@ -187,7 +193,9 @@ impl<'a> Versions<'a> {
             return VersionState::Serves;
         }
 
-        let has_result = |it: &&&RunningTask| it.was_stopped() || it.state == TaskState::Complete || self.has_failed(it);
+        let has_result = |it: &&&RunningTask| {
+            it.was_stopped() || it.state == TaskState::Complete || self.has_failed(it)
+        };
         let Some(newest) = tasks.iter().rfind(has_result) else {
             return VersionState::NotKnownToFail;
         };

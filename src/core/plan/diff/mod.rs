@@ -469,7 +469,7 @@ pub enum ServiceNote {
     /// The last update was rolled back, and its version is unknown.
     RolledBack,
     /// The deploy starts tasks of a version that has failed.
-Retry(Retry),
+    Retry(Retry),
     /// The deploy discards the previous spec, which has the same image and differs in these keys.
     RollbackLost { keys: Vec<String> },
     /// The stack is removed before the deploy, so all tasks stop until the service is created again.

@@ -33,11 +33,14 @@ pub enum RetryKind {
 }
 
 impl Change {
-/// Returns what has become of the version that the deploy starts, if that has failed before.
-#[doc(hidden)]
-pub fn retry(&self) -> Option<RetryKind> {
-self.service_notes.iter().find_map(|it| match it { ServiceNote::Retry(retry) => Some(retry.kind), _ => None, })
-}
+    /// Returns what has become of the version that the deploy starts, if that has failed before.
+    #[doc(hidden)]
+    pub fn retry(&self) -> Option<RetryKind> {
+        self.service_notes.iter().find_map(|it| match it {
+            ServiceNote::Retry(retry) => Some(retry.kind),
+            _ => None,
+        })
+    }
 }
 
 /// Returns the note for a change that starts a version which has failed, or may have.
@@ -54,7 +57,8 @@ pub(super) fn note(pair: &Pair, change: &Change) -> Option<ServiceNote> {
     }
 
     let is_new_spec = change.fields.iter().any(|it| it.outcome == Outcome::Restart);
-    (is_new_spec && was_rolled_back(pair) && may_be_given_up_version(pair)).then_some(ServiceNote::RolledBack)
+    (is_new_spec && was_rolled_back(pair) && may_be_given_up_version(pair))
+        .then_some(ServiceNote::RolledBack)
 }
 
 fn kind(pair: &Pair, change: &Change, versions: Versions, failure: &RunningTask) -> RetryKind {
@@ -63,12 +67,17 @@ fn kind(pair: &Pair, change: &Change, versions: Versions, failure: &RunningTask)
         return if was_rolled_back(pair) { RetryKind::RolledBack } else { RetryKind::Other };
     }
 
-    let stops_serving = versions.serving().next().is_some() && !change.remarks.contains(&Remark::RunsAgain);
+    let stops_serving =
+        versions.serving().next().is_some() && !change.remarks.contains(&Remark::RunsAgain);
     if !stops_serving {
         return RetryKind::Other;
     }
 
-    if may_work_now(pair, versions, failure) { RetryKind::MayStopServing } else { RetryKind::StopsServing }
+    if may_work_now(pair, versions, failure) {
+        RetryKind::MayStopServing
+    } else {
+        RetryKind::StopsServing
+    }
 }
 
 /// Whether something suggests that the next task does better than the last.
@@ -94,7 +103,8 @@ fn is_deployed(pair: &Pair, version: &TaskSpec) -> bool {
     new.endpoint_spec = pair.old.made_from(version).endpoint_spec;
 
     let compared = compare_template(pair.old, version, &new);
-    compared.effect != Effect::Replace && shortfall::constraints(&compared.spec) == pair.constraints()
+    compared.effect != Effect::Replace
+        && shortfall::constraints(&compared.spec) == pair.constraints()
 }
 
 fn was_rolled_back(pair: &Pair) -> bool {

@@ -23,7 +23,7 @@ pub fn show_deployable(stack: &Stack, keys: &[&str]) -> String {
     out.section("configs", &stack.configs, file_object);
     let mut document = out.item();
     list_nameless(&mut document);
-escape(&mut document);
+    escape(&mut document);
     emit::document(&document)
 }
 
@@ -135,16 +135,22 @@ fn require(item: &mut Item, key: &str, empty: Item) {
 
 /// Rewrites labels and sysctls as a list if one has no name. Docker's schema refuses an empty key.
 fn list_nameless(item: &mut Item) {
-let Item::Map(fields) = item else { return };
-for (key, value) in fields {
-match value {
-Item::Map(entries) if matches!(key.as_str(), "labels" | "sysctls") && entries.iter().any(|(name, _)| name.is_empty()) => {
-let lines = entries.iter().map(|(name, value)| match value { Item::Text(value) => Item::Text(format!("{name}={value}")), _ => Item::text(name), });
-*value = Item::List(lines.collect());
-}
-_ => list_nameless(value),
-}
-}
+    let Item::Map(fields) = item else { return };
+    for (key, value) in fields {
+        match value {
+            Item::Map(entries)
+                if matches!(key.as_str(), "labels" | "sysctls")
+                    && entries.iter().any(|(name, _)| name.is_empty()) =>
+            {
+                let lines = entries.iter().map(|(name, value)| match value {
+                    Item::Text(value) => Item::Text(format!("{name}={value}")),
+                    _ => Item::text(name),
+                });
+                *value = Item::List(lines.collect());
+            }
+            _ => list_nameless(value),
+        }
+    }
 }
 
 /// Doubles each `$` in the values; Docker does not interpolate keys. Also quotes text that a block would alter.

@@ -117,7 +117,8 @@ impl<'a> Step<'a> {
             () if is_manager => "manager",
             () => "worker",
         };
-        let actions = actions(plan, swarm, step, managers, &services, &without_callee(&services, dependents));
+        let actions =
+            actions(plan, swarm, step, managers, &services, &without_callee(&services, dependents));
         let (node, is_awaited) = (plan.node(step.node), !step.awaited_by.is_empty());
         Self { node, role, has_quorum, quorum, services, actions, is_awaited, is_only_node }
     }
@@ -147,17 +148,21 @@ pub(super) fn set_availability(
 
 /// Returns the services that call one which is down until the node is back. Their new tasks may not start before that.
 fn without_callee<'a>(services: &[Effect], dependents: &Dependents<'a>) -> BTreeSet<&'a str> {
-let mut down: Vec<&str> = services.iter().filter(|it| it.drained == 0).map(|it| it.service).collect();
+    let mut down: Vec<&str> =
+        services.iter().filter(|it| it.drained == 0).map(|it| it.service).collect();
 
-let mut blocked = BTreeSet::new();
-while let Some(callee) = down.pop() {
-for caller in dependents.callers.get(callee).into_iter().flatten() {
-let is_new = !caller.is_scrape && blocked.insert(caller.name);
-let has_no_old_task = services.iter().any(|it| it.service == caller.name && it.at_once == 0);
-if is_new && has_no_old_task { down.push(caller.name); }
-}
-}
-blocked
+    let mut blocked = BTreeSet::new();
+    while let Some(callee) = down.pop() {
+        for caller in dependents.callers.get(callee).into_iter().flatten() {
+            let is_new = !caller.is_scrape && blocked.insert(caller.name);
+            let has_no_old_task =
+                services.iter().any(|it| it.service == caller.name && it.at_once == 0);
+            if is_new && has_no_old_task {
+                down.push(caller.name);
+            }
+        }
+    }
+    blocked
 }
 
 /// Returns what to do for one node. The `blocked` services are awaited only once it is back.
@@ -166,7 +171,9 @@ fn actions(
     swarm: &SwarmSelection,
     step: &maintenance::Step,
     managers: Managers,
-    services: &[Effect], blocked: &BTreeSet<&str>) -> Vec<Action> {
+    services: &[Effect],
+    blocked: &BTreeSet<&str>,
+) -> Vec<Action> {
     let (name, availability) =
         (plan.node(step.node), plan.cluster.nodes[step.node as usize].availability.value);
     let set = |to: Availability| Action::Run(set_availability(plan, swarm, step.node, to).into());
@@ -176,7 +183,8 @@ fn actions(
         let list = Command::docker(swarm, "service ls");
         (!counts.is_empty()).then(|| format!("`{list}` shows {}", listed(&counts)))
     };
-    let while_drained = |it: &Effect| if blocked.contains(it.service) { it.at_once } else { it.drained };
+    let while_drained =
+        |it: &Effect| if blocked.contains(it.service) { it.at_once } else { it.drained };
 
     let is_drained = availability == Availability::Drain;
     let mut actions = Vec::new();
@@ -186,7 +194,8 @@ fn actions(
     if !services.is_empty() {
         let tasks = Command::docker(swarm, "node ps").argument(words::known_as(plan, step.node));
         let moving = services.iter().filter(|it| while_drained(it) > it.at_once);
-let moved = shows(moving.map(|it| (it.service, it.drained)).collect()).map(|it| format!(", and {it}"));
+        let moved = shows(moving.map(|it| (it.service, it.drained)).collect())
+            .map(|it| format!(", and {it}"));
         let moved = moved.unwrap_or_default();
         actions.push(Action::Wait(format!("Wait until `{tasks}` shows no running task{moved}.")));
     }
@@ -207,9 +216,9 @@ let moved = shows(moving.map(|it| (it.service, it.drained)).collect()).map(|it| 
     } else if !step.awaited_by.is_empty() {
         actions.push(set(Availability::Active));
     }
-    
-let returning = services.iter().filter(|it| it.restored > while_drained(it));
-let mut returning: Vec<_> = returning.map(|it| (it.service, it.restored)).collect();
+
+    let returning = services.iter().filter(|it| it.restored > while_drained(it));
+    let mut returning: Vec<_> = returning.map(|it| (it.service, it.restored)).collect();
     returning.extend(step.awaited_by.iter().map(|(at, tasks)| (plan.services[*at].name, *tasks)));
     actions.extend(shows(returning).map(|it| Action::Wait(format!("Wait until {it}."))));
     actions
