@@ -21,6 +21,7 @@ pub(crate) mod policy;
 pub(crate) mod prepare;
 mod problems;
 pub(crate) mod requests;
+pub(crate) mod scaling;
 pub mod settings;
 pub(crate) mod simulation;
 mod suppressions;

@@ -22,6 +22,7 @@ use crate::analysis::certainty::Uncertainty;
 use crate::analysis::contents::Contents;
 use crate::analysis::inventory::Inventory;
 use crate::analysis::problems::{drop_consequences, is_independent_of_variables};
+use crate::analysis::scaling::{History, note_scaling_by_hand};
 use crate::analysis::swarm::{Member, StackInSwarm};
 use crate::analysis::{Request, adapt, clearance};
 use crate::deployers::command::SwarmSelection;
@@ -58,6 +59,8 @@ pub(crate) struct Context<'a> {
     pub loaded: Option<&'a Mutex<Option<Stack>>>,
     /// The facts about the running services, if they come from earlier stack files.
     pub earlier: &'a SpecFacts,
+    /// The earlier revisions of the files, which show what was changed by hand.
+    pub history: Option<&'a dyn History>,
     /// Whether the file only describes a running stack, so that nothing is deployed.
     pub is_export: bool,
     /// How much is read besides the stack files.
@@ -243,6 +246,7 @@ impl<'a> Context<'a> {
             is_inventory_half_read: request.inventory.iter().any(|it| it.kind.loses_value()),
             node_signs: NodeSigns::default(),
             loaded: None,
+            history: None,
             is_export: false,
             depth: Depth::Secrets,
         }
@@ -306,7 +310,11 @@ impl Prepared<'_> {
 
     /// Compares as much of the deploy as could be converted with what runs.
     pub(super) fn compare(&self) -> Option<Diff<'_>> {
-        Some(self.compare_with(self.context.running()?, self.context.earlier))
+        let mut diff = self.compare_with(self.context.running()?, self.context.earlier);
+        if let Some((swarm, history)) = self.context.request.cluster.zip(self.context.history) {
+            note_scaling_by_hand(&mut diff, swarm, history);
+        }
+        Some(diff)
     }
 
     /// Like [`Self::compare`], for any state. `earlier` has the facts about its services.

@@ -1,6 +1,6 @@
 //! The view of `watch` and of a repository's `diff --live`: where a running stack differs from its files.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use swarm_plan_core::plan::diff::{Change, Diff, Field, Object, Outcome};
 
@@ -33,12 +33,17 @@ fn is_certain(change: &Change, field: &Field) -> bool {
     field.outcome > Outcome::Ignored && !is_open
 }
 
-/// Returns the services and configs of the files that the swarm has in the same form.
-pub(crate) fn matching(diff: &Diff) -> BTreeSet<String> {
+/// Returns the keys that differ for each service and config that both the files and the swarm have. Here, the list is
+/// empty for one that is the same.
+pub(super) fn of_existing(diff: &Diff) -> Differences {
     let differences = differences(diff);
-    let services = diff.specs.services.values().map(|it| it.name.clone());
-    let names = services.chain(diff.specs.configs.iter().map(|it| it.name.clone()));
-    names.filter(|it| !differences.contains_key(it)).collect()
+    let existing = diff.changes().filter(|it| {
+        matches!(it.object, Object::Service | Object::Config)
+            && !matches!(it.outcome, Outcome::Create | Outcome::Delete)
+    });
+    existing
+        .map(|it| (it.name.clone(), differences.get(&it.name).cloned().unwrap_or_default()))
+        .collect()
 }
 
 /// Returns the services of the stack that run although no file has them.

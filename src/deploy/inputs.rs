@@ -121,6 +121,7 @@ impl Inputs {
             is_inventory_half_read: self.inventory.iter().any(|it| it.kind.loses_value()),
             node_signs: deploy.node_signs,
             loaded: None,
+            history: Some(self),
             is_export: deploy.exported.is_some(),
             depth: Depth::Secrets,
         }

@@ -18,6 +18,7 @@ mod error;
 pub(crate) mod export;
 pub(crate) mod exposed;
 pub(crate) mod footprint;
+pub(crate) mod history;
 mod inputs;
 pub(crate) mod lookups;
 mod memory;

@@ -2,30 +2,30 @@
 
 use std::collections::BTreeSet;
 
+use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::Text;
-use swarm_plan_core::stack::{Stack, VariableUse};
 
-use crate::deploy::{Inputs, variables};
+use crate::deploy::Inputs;
 
 impl Inputs {
     /// Returns the keys of the services that take a variable from the shell, from `--env-file` or from the deploy.
     pub(crate) fn services_with_outside_values<'a>(&self, stack: &'a Stack) -> BTreeSet<&'a str> {
-        let passed = Vec::new();
-        let uses: Vec<&VariableUse> = stack.variables.iter().chain(&passed).collect();
-        if uses.is_empty() {
-            return BTreeSet::new();
-        }
-
-        let committed = self.environment.clone();
-        let shell = variables::of_process();
+        let given = self.outside_values(stack);
+        let committed = (!self.deploy.env_files.is_empty()).then(|| self.committed_variables());
         let is_outside = |name: &String| {
-            shell.contains_key(name)
-                || !committed.contains_key(name)
-                || committed.get(name) != self.environment.get(name)
+            given.contains(name)
+                || committed.as_ref().is_some_and(|it| it.get(name) != self.environment.get(name))
         };
 
         let mut keys = BTreeSet::new();
-        for used in uses.into_iter().filter(|it| is_outside(&it.name)) {
+        for service in &stack.services {
+            let mut bare =
+                service.environment.iter().filter(|it| it.from_shell || it.value.is_none());
+            if bare.any(|it| is_outside(&it.name.value)) {
+                keys.insert(service.name.value.as_str());
+            }
+        }
+        for used in stack.variables.iter().filter(|it| is_outside(&it.name)) {
             let [section, key, ..] = &used.path[..] else { continue };
             keys.extend(users(section, key, stack));
         }

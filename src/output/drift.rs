@@ -9,6 +9,7 @@ use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::outcome;
+pub use crate::deploy::history::Origin;
 use crate::deployers::command::{Command, SwarmSelection};
 use crate::output::not_checked;
 use crate::output::plan::Page;
@@ -45,20 +46,6 @@ pub struct ServiceDrift {
     pub origin: Origin,
 }
 
-/// The source of the running version of a service.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub enum Origin {
-    /// The files are not tracked by Git.
-    #[default]
-    Unknown,
-    /// The service matches this revision, which was committed on `day`.
-    Revision { id: String, day: String },
-    /// The service matches no revision of the files.
-    ByHand,
-    /// The service matches none of this many recent revisions. Older ones were not searched.
-    NotIn(usize),
-}
-
 /// A whole swarm, compared with the files.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Drift {
@@ -72,6 +59,8 @@ pub struct Drift {
 pub(crate) struct DriftExtras {
     /// The worst sign of a deploy of each stack.
     pub sign: outcome::DeploySign,
+    /// Whether such a deploy adds a finding at the level of `--fail-on`.
+    pub adds_too_much: bool,
     /// The services and stacks that need attention although they match their files, each with the reason.
     pub troubles: Vec<(String, String)>,
     /// The host names of the workers that are down. They do not decide the exit code.

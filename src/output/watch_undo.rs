@@ -1,9 +1,10 @@
 //! The way back after a failed deploy. An undo repairs its service, or is not printed.
 
 use swarm_plan_core::cluster::Cluster;
-use swarm_plan_core::cluster::running::{Running, RunningService, VersionState};
+use swarm_plan_core::cluster::running::{Running, RunningService, RunningTask, VersionState};
+use swarm_plan_core::plan::undo::RollbackObstacle;
 use swarm_plan_core::swarm::spec::Specs;
-use swarm_plan_core::watch::{Details, Earlier, Progress, RollbackObstacle, State};
+use swarm_plan_core::watch::{Details, Earlier, Progress, State};
 
 use crate::deployers::command::Command;
 use crate::output::diagnosis::Evidence;
@@ -54,10 +55,12 @@ impl Evidence {
             });
         }
 
+        // A migration and a new major version have a better reason than any obstacle.
+        let losses = Action::RollBack(progress, details).losses();
+        let is_final = losses.iter().any(|it| !matches!(it, Loss::StopsFirst { .. }));
         let obstacle = RollbackObstacle::find(service, &self.state.running, &self.state.cluster);
         match (&details.earlier, obstacle) {
-            (Earlier::Other(image), None) => Some(self.way_back(progress, details, image)),
-            (Earlier::Other(image), _) if details.is_one_shot => {
+            (Earlier::Other(image), obstacle) if obstacle.is_none() || is_final => {
                 Some(self.way_back(progress, details, image))
             }
             (Earlier::Other(_), Some(obstacle)) => Some(withheld(service, &obstacle)),
@@ -123,7 +126,7 @@ fn has_failed(progress: &Progress, details: &Details, service: &RunningService) 
     let versions = service.versions();
     match progress.state {
         State::Pending => {
-            asks_more_of_nodes(service) || service.outdated_tasks().any(|it| it.serves())
+            asks_more_of_nodes(service) || service.outdated_tasks().any(RunningTask::serves)
         }
         State::Paused => versions.has_failed_slot() || progress.done == 0,
         State::Restarting => versions.has_failed_slot(),

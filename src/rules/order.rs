@@ -2,13 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::{Service, Stack};
-use swarm_plan_core::swarm::lifetime::Lifetime;
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::swarm::lifetime::is_migration;
 
 use crate::rules::calls::{Balancing, Call, Role, ServiceId, Source, Target};
 use crate::rules::clusters::{clusters, store};
-use crate::rules::services::command_line;
 
 /// Which services need which, by their names in the swarm.
 #[derive(Clone, Debug, Default)]
@@ -251,15 +249,6 @@ fn guesses(stack: &Stack, calls: &[Call]) -> Vec<Guess> {
         }));
     }
     guesses
-}
-
-fn is_migration(service: &Named<Service>) -> bool {
-    command_line(service).chain([&service.name]).any(|it| it.contains("migrat"))
-        && match Lifetime::of_service(service, || false) {
-            Lifetime::OneShot => true,
-            Lifetime::Server => false,
-            Lifetime::Unknown => service.name.contains("migrat"),
-        }
 }
 
 /// Services and clusters as numbered nodes.

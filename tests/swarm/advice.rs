@@ -32,13 +32,13 @@ fn the_commands_for_services_do_what_they_promise() {
     user.follow(&report, "service update --force");
     user.sees("shop_web", 1, ONE);
 
-    // A release whose update fails is undone, and its new service is removed.
+    // A release whose update fails is undone, and its new service, which fails too, is removed.
     user.write(&[("api", "init: true")], "");
     user.deploy();
     user.sees("shop_api", 1, ONE);
     user.follow(&user.ask_live("check"), "service rm shop_web");
     assert!(!user.has("/services", "shop_web"));
-    user.write(&[("api", "image: 'lab/crash:1'"), ("new", "init: true")], "");
+    user.write(&[("api", "image: 'lab/crash:1'"), ("new", "image: 'lab/absent:1'")], "");
     let report = user.watch_deploy();
     user.follow(&report, "service rollback");
     user.follow(&report, "service rm");
@@ -162,8 +162,11 @@ fn the_commands_for_failed_releases_do_what_they_promise() {
     release("lab/busybox:3", "$$SLOT = 2", "rollback");
     let report = user.watch_deploy();
     assert_eq!(status()["State"], "rollback_paused", "{report}");
+    assert!(!report.contains("service rollback"), "{report}");
     user.repository.write("up", "");
-    user.follow(&report, "service update --detach");
+    let watch = || user.ask("watch", "-c stack.yml shop");
+    eventually("the old version works again", || watch().contains("resumes the rollback"));
+    user.follow(&watch(), "service update --detach");
     user.sees("shop_api", 2, ONE);
     assert_ne!(status()["State"], "rollback_paused");
 
@@ -179,22 +182,32 @@ fn the_commands_for_failed_releases_do_what_they_promise() {
 #[ignore = "needs a real swarm: bash tests/swarm/lab.sh test"]
 fn the_way_back_keeps_the_order_of_the_update() {
     let user = User::of(Swarm::of_the_lab());
-    let release = |image: &str, seconds: &str| {
-        let update = "init: true, deploy: {update_config: {order: start-first, monitor: 3s}}";
-        let site = format!("image: '{image}', {update}");
-        user.write(
-            &[("site", &site), ("api", &format!("command: [sleep, '{seconds}'], {update}"))],
-            "",
+    let flags = user.repository.path().display();
+    let release = |image: &str| {
+        let keys = format!(
+            "image: '{image}', init: true, volumes: ['{flags}:/flags:ro'], environment: {{SLOT: '{{{{.Task.Slot}}}}'}}, \
+             command: [sh, -c, '[ ! -e /flags/$$SLOT ] && exec sleep 100000'], \
+             deploy: {{replicas: 2, update_config: {{order: start-first, parallelism: 2, monitor: 3s}}}}"
         );
+        user.write(&[("site", &keys)], "");
     };
-    release(ONE, "100000");
+    release(ONE);
     user.deploy();
-    user.sees("shop_site", 1, ONE);
-    user.sees("shop_api", 1, ONE);
+    user.sees("shop_site", 2, ONE);
 
-    release(TWO, "never");
-    user.follow(&user.watch_deploy(), "service update --detach --image");
-    user.sees("shop_site", 1, ONE);
+    // The new version serves in the first slot, and fails in the second.
+    user.repository.write("2", "");
+    release(TWO);
+    user.deploy();
+    let mut report = String::new();
+    eventually("`watch` offers the old image", || {
+        report = user.ask("watch", "-c stack.yml shop");
+        report.contains("--image")
+    });
+
+    std::fs::remove_file(user.repository.file("2")).unwrap();
+    user.follow(&report, "service update --detach --image");
+    user.sees("shop_site", 2, ONE);
     let service = user.swarm.get("/services/shop_site");
     assert!(!text(&service["UpdateStatus"]["State"]).starts_with("rollback"));
     assert_eq!(service["Spec"]["Labels"]["com.docker.stack.image"], ONE);

@@ -31,6 +31,7 @@ mod random;
 mod refusal;
 mod registry;
 mod requests;
+mod retry;
 mod specs;
 mod stack;
 mod steps;

@@ -1,8 +1,7 @@
 //! Compares a whole swarm with the repository, and finds the revision that each differing service
 //! was deployed from.
 
-use std::collections::{BTreeMap, BTreeSet};
-use std::path::{Path, PathBuf};
+use std::collections::BTreeMap;
 
 use swarm_plan_core::cluster::running::Running;
 use swarm_plan_core::cluster::snapshot::Snapshot;
@@ -10,7 +9,7 @@ use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 
 use crate::analysis::not_checked::Kind;
 use crate::analysis::outcome::DeploySign;
-use crate::analysis::prepare;
+
 use crate::cli::args::Global;
 use crate::cli::diff::arguments::Arguments;
 use crate::cli::diff::compare::{Compared, IfSame, compare};
@@ -18,19 +17,11 @@ use crate::cli::diff::pair::{Old, Pair};
 use crate::cli::error::Error;
 use crate::cli::troubles::{missing, of_managers, of_workers, troubles};
 use crate::deploy::drift::{self, Differences};
-use crate::deploy::earlier::EarlierProject;
-use crate::deploy::{CHANGED_BY_HAND, StackDeploy, Workspace};
-use crate::output::{Drift, DriftExtras, Drifted, Origin, Reviewed, ServiceDrift, StackDrift};
-use crate::repository::disk::Disk;
-use crate::repository::disk::revision::recent;
-use crate::repository::project;
+use crate::deploy::history::Revisions;
+use crate::deploy::{CHANGED_BY_HAND, StackDeploy};
+use crate::output::{Drift, DriftExtras, Drifted, Reviewed, ServiceDrift, StackDrift};
+
 use crate::rules;
-
-/// The maximum number of revisions to search, of the files of a stack and of the whole repository.
-const REVISIONS: usize = 30;
-
-/// The revisions that were opened, by the root of their repository and their id.
-type Revisions = BTreeMap<(PathBuf, String), Option<EarlierProject>>;
 
 /// Compares each stack with the swarm. Stacks that have files come first, then those that only run.
 /// Returns `None` if the services of the swarm cannot be read.
@@ -41,7 +32,9 @@ pub(super) fn drift(
 ) -> Result<Option<(Drift, DriftExtras)>, Error> {
     let Some(running) = running(pairs) else { return Ok(None) };
     let mut stacks = stacks(&running);
-    let (mut found, mut revisions) = (Vec::new(), Revisions::new());
+    let mut found = Vec::new();
+    let settings = global.settings.as_ref().and_then(|it| std::path::absolute(it).ok());
+    let mut revisions = Revisions::with_settings(settings);
     let swarm = args.live.engine.selection();
     let mut extras =
         DriftExtras { troubles: troubles(&swarm, &running), swarm, ..DriftExtras::default() };
@@ -137,9 +130,15 @@ fn compared(
     if now.is_empty() {
         return Ok(Drifted::No);
     }
-    let origins = origins(deploy, &now, revisions, args, global);
+
+    let swarm = StackDeploy { live: deploy.live.clone(), ..deploy.without_nodes() }
+        .read()?
+        .cluster
+        .unwrap_or_default();
+    let origins =
+        revisions.search(deploy, &swarm, &now.keys().map(String::as_str).collect::<Vec<_>>());
     let service = |(name, keys): (String, Vec<String>)| {
-        let origin = origins.get(&name).cloned().unwrap_or_default();
+        let origin = origins.get(&name).map(|it| it.origin.clone()).unwrap_or_default();
         ServiceDrift { name, keys, origin }
     };
     Ok(Drifted::Services(now.into_iter().map(service).collect()))
@@ -177,91 +176,14 @@ fn differences(outcome: &Reviewed, extras: &mut DriftExtras) -> Differences {
         || extras.troubles.len() > before
         || extras.troubles.iter().any(|it| is_own(&it.0));
     let is_open = diff.changes().any(|it| !it.depends_on.is_empty());
-    if sign == DeploySign::Fails || sign > DeploySign::Works && !is_told && !is_open {
+    let fails = sign == DeploySign::Fails || review.adds_too_much.is_some();
+    if fails || sign > DeploySign::Works && !is_told && !is_open {
         extras.troubles.push((diff.name.to_owned(), format!("next deploy: {}", outcome.verdict())));
     }
     extras.sign = extras.sign.max(sign);
+    extras.adds_too_much |= review.adds_too_much.is_some();
     extras.unread.extend(diff.changes().filter(|it| it.is_unread()).map(|it| it.name.clone()));
     extras.not_checked.extend(&review.not_checked);
     extras.not_checked.add(Kind::Variables, diff.changes().flat_map(|it| &it.depends_on));
     differences
-}
-
-/// Returns the services and configs that match a revision, deployed with its own scripts, variables and
-/// settings. A revision with missing or refused files cannot have been deployed.
-fn matching(
-    deploy: &StackDeploy,
-    revision: &mut EarlierProject,
-    args: &Arguments,
-) -> Option<BTreeSet<String>> {
-    let mut old = revision.versions_of(&mut [deploy.clone()], true).ok()?.pop()??;
-    old.env_files.extend(args.stack.env_files.iter().cloned());
-    let (live, requested_flags) = (deploy.live.clone(), deploy.requested_flags);
-    let old = StackDeploy { requested_flags, live, ..old.without_nodes() }.with_unknown_variables();
-    let inputs = old.read_from(&Workspace::disk().with_files(revision.texts())).ok()?;
-    let prepared = prepare(&mut inputs.sources.clone(), inputs.context());
-    Some(drift::matching(&prepared.diff()?))
-}
-
-/// Returns the ids and days of the revisions to search, and the origin of a service that matches none.
-fn candidates(deploy: &StackDeploy, root: &Path) -> (Vec<(String, String)>, Origin) {
-    let named = deploy.files.iter().chain(deploy.all_env_files());
-    let mut files: Vec<PathBuf> = named.filter_map(|it| std::path::absolute(it).ok()).collect();
-    let mut revisions = recent(root, &files, REVISIONS).unwrap_or_default();
-    if revisions.is_empty() {
-        return (revisions, Origin::Unknown);
-    }
-    files.extend(deploy.script().map(|it| root.join(it)));
-    if let Ok(mut inputs) = deploy.without_nodes().read() {
-        let stack = inputs.load();
-        files.extend(
-            inputs.object_files(&stack).into_iter().chain(inputs.service_env_files(&stack)),
-        );
-    }
-    files.retain(|it| it.starts_with(root));
-    let of_inputs = recent(root, &files, REVISIONS).unwrap_or_default();
-    let of_repository = recent(root, &[], REVISIONS).unwrap_or_default();
-    // A script can take its variables from any file.
-    let has_all = of_repository.len() < REVISIONS
-        || (1..REVISIONS).contains(&of_inputs.len()) && deploy.method.variables.is_empty();
-    for revision in of_inputs.into_iter().chain(of_repository) {
-        if !revisions.contains(&revision) {
-            revisions.push(revision);
-        }
-    }
-    (revisions, if has_all { Origin::ByHand } else { Origin::NotIn(REVISIONS) })
-}
-
-/// Returns, for each differing service, a revision whose deploy matches the running service.
-fn origins(
-    deploy: &StackDeploy,
-    now: &Differences,
-    revisions: &mut Revisions,
-    args: &Arguments,
-    global: &Global,
-) -> BTreeMap<String, Origin> {
-    let mut found = BTreeMap::new();
-    let Ok(folder) = deploy.directory() else { return found };
-    let root = project::root_of(&folder, &Disk);
-    let (candidates, rest) = candidates(deploy, &root);
-    let settings = global.settings.as_ref().and_then(|it| std::path::absolute(it).ok());
-    for (id, day) in &candidates {
-        if found.len() == now.len() {
-            break;
-        }
-        let revision = revisions
-            .entry((root.clone(), id.clone()))
-            .or_insert_with(|| EarlierProject::open(&root, id, settings.clone(), None).ok());
-        let Some(same) = revision.as_mut().and_then(|it| matching(deploy, it, args)) else {
-            continue;
-        };
-        for name in now.keys().filter(|it| same.contains(*it)) {
-            let origin = || Origin::Revision { id: id.clone(), day: day.clone() };
-            found.entry(name.clone()).or_insert_with(origin);
-        }
-    }
-    for name in now.keys() {
-        found.entry(name.clone()).or_insert_with(|| rest.clone());
-    }
-    found
 }

@@ -159,7 +159,8 @@ fn show_drift(
 ) -> Result<Outcome, Error> {
     let is_same =
         drift.stacks.iter().all(|it| it.state == Drifted::No) && extras.troubles.is_empty();
-    let clean = extras.sign < DeploySign::Fails && (is_same || !args.exit_code);
+    let clean =
+        extras.sign < DeploySign::Fails && !extras.adds_too_much && (is_same || !args.exit_code);
     if !(global.quiet && clean) {
         drift.write_with(extras, terminal.room(), terminal.text())?;
     }

@@ -44,6 +44,8 @@ mod subnet;
 #[cfg(test)]
 mod tests;
 mod timeline_index;
+#[doc(hidden)]
+pub mod undo;
 mod update;
 mod update_fixes;
 mod update_simulation;

@@ -217,7 +217,9 @@ impl Reader {
                     self.end_loop(at);
                 }
                 Command::Case { arms, .. } => {
-                    arms.iter().for_each(|(_, body)| self.block(body, at))
+                    for (_, body) in arms {
+                        self.block(body, at);
+                    }
                 }
                 Command::For { body, .. } | Command::Group { body, .. } => self.block(body, at),
                 Command::Function { body, .. } => self.block(body, at),

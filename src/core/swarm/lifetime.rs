@@ -4,6 +4,7 @@
 
 use crate::image::{self, Kind, Known};
 use crate::shell::{CommandLine, Invocation, program_name};
+use crate::source::Named;
 use crate::stack::Service;
 use crate::stack::field::known_items;
 use crate::swarm::spec::ServiceSpec;
@@ -21,6 +22,8 @@ pub enum Lifetime {
 
 /// What a stack file or a spec says about a program.
 struct Signs<'a> {
+    /// The name of the service, with or without that of its stack.
+    name: &'a str,
     is_job: bool,
     image: &'a str,
     entrypoint: Vec<&'a str>,
@@ -31,7 +34,7 @@ struct Signs<'a> {
 
 impl Lifetime {
     /// Judges a service of a stack file. `is_called` tells whether another service connects to it.
-    pub fn of_service(service: &Service, is_called: impl FnOnce() -> bool) -> Self {
+    pub fn of_service(service: &Named<Service>, is_called: impl FnOnce() -> bool) -> Self {
         Signs::of_service(service).lifetime(is_called)
     }
 
@@ -39,6 +42,7 @@ impl Lifetime {
     pub fn of_spec<'a>(spec: &ServiceSpec, all: impl IntoIterator<Item = &'a ServiceSpec>) -> Self {
         let container = &spec.task_template.container_spec;
         let signs = Signs {
+            name: &spec.name,
             is_job: spec.mode.is_job(),
             image: &container.image,
             entrypoint: container.command.iter().map(String::as_str).collect(),
@@ -53,10 +57,11 @@ impl Lifetime {
 }
 
 impl<'a> Signs<'a> {
-    fn of_service(service: &'a Service) -> Self {
+    fn of_service(service: &'a Named<Service>) -> Self {
         let labels = service.deploy.iter().flat_map(|it| &it.labels);
         let check = service.healthcheck.as_ref().and_then(|it| it.test.first());
         Self {
+            name: &service.name.value,
             is_job: service.mode().is(|it| it.ends_with("-job")),
             image: known_items(&service.image).next().map_or("", |it| it.value.as_str()),
             entrypoint: service.entrypoint.iter().flatten().map(|it| it.value.as_str()).collect(),
@@ -77,9 +82,21 @@ impl<'a> Signs<'a> {
             || is_called()
         {
             Lifetime::Server
+        } else if self.migrates() {
+            Lifetime::OneShot
         } else {
             Lifetime::Unknown
         }
+    }
+
+    /// Whether its name or its last command is that of a migration.
+    fn migrates(&self) -> bool {
+        let line = CommandLine::of(&self.words());
+        let words = last_command(&line).into_iter().flat_map(|it| &it.words);
+        // A server can have an option such as `--migrate`.
+        let mut words = words.map(|it| it.text.as_str()).filter(|it| !it.starts_with('-'));
+
+        names_migration(self.name) || words.any(|it| names_migration(program_name(it)))
     }
 
     fn words(&self) -> Vec<&'a str> {
@@ -110,12 +127,35 @@ impl<'a> Signs<'a> {
     }
 }
 
+/// Whether a service changes the schema of a database, and then ends. The users of that database have to wait for it.
+pub fn is_migration(service: &Named<Service>) -> bool {
+    let signs = Signs::of_service(service);
+    let words = signs.words();
+    // Of a one-shot, any command may be the one that migrates.
+    let mentions = |part: &&str| words.iter().chain([&signs.name]).any(|it| it.contains(part));
+
+    ["migrat", "upgrade", "db:prepare"].iter().any(mentions)
+        && signs.lifetime(|| false) == Lifetime::OneShot
+}
+
+/// Whether a name is like `migrate`, `db-migration`, `migrate.sh` or `migration:run`, and unlike `migration-worker`
+/// or `migrate-and-serve.sh`.
+fn names_migration(name: &str) -> bool {
+    const ENDINGS: [&str; 14] = [
+        "database", "db", "deploy", "job", "js", "latest", "php", "py", "rb", "run", "schema",
+        "sh", "ts", "up",
+    ];
+
+    let last = name.rsplit(['-', '_', '.', ':']).find(|it| !ENDINGS.contains(it));
+    matches!(last, Some("migrate" | "migration" | "migrations" | "migrator"))
+}
+
 /// The programs and subcommands that start the server of an image, unless they are named after it.
 const SERVER_COMMANDS: [&str; 8] =
     ["agent", "apache2-foreground", "mariadbd", "mysqld", "serve", "server", "start", "start-dev"];
 
 /// Whether a service runs a server that is known to exit with 0 when Docker stops it.
-pub fn stops_cleanly(service: &Service) -> bool {
+pub fn stops_cleanly(service: &Named<Service>) -> bool {
     let signs = Signs::of_service(service);
     // A shell or another signal changes the exit code.
     let is_direct = signs.entrypoint.is_empty()
@@ -166,7 +206,7 @@ fn has_route<'a>(labels: impl Iterator<Item = (&'a str, &'a str)>) -> bool {
 }
 
 /// Whether a variable or an argument of `caller` has the address of `server`, on a network that they share.
-fn calls(caller: &ServiceSpec, server: &ServiceSpec) -> bool {
+pub fn calls(caller: &ServiceSpec, server: &ServiceSpec) -> bool {
     let is_shared = |id: &str| caller.task_template.networks.iter().any(|it| it.target == id);
     let shared = server.task_template.networks.iter().filter(|it| is_shared(&it.target));
     let mut names = shared.flat_map(|it| it.aliases.iter().chain([&server.name]));
@@ -212,16 +252,20 @@ const ONE_SHOT_COMMANDS: &[(&str, &[&str])] = &[
 pub fn one_shot_word(words: &[&str]) -> Option<usize> {
     let line = CommandLine::of(words);
 
-    // These do not keep the container running.
+    let last = last_command(&line)?;
+
+    let item = last.words.last()?.item;
+    is_one_shot(last).then_some(item)
+}
+
+/// Returns the last command that can keep a container running.
+fn last_command(line: &CommandLine) -> Option<&Invocation> {
     let is_closing = |it: &Invocation| {
         it.is_fallback
             || it.is_substitution
             || matches!(it.program(), "echo" | "exit" | "true" | "tee")
     };
-    let last = line.commands.iter().rfind(|it| !is_closing(it))?;
-
-    let item = last.words.last()?.item;
-    is_one_shot(last).then_some(item)
+    line.commands.iter().rfind(|it| !is_closing(it))
 }
 
 /// Returns whether a command is one of the known one-shot commands.
@@ -255,6 +299,9 @@ mod tests {
             ("redis:7", "redis-server --save 60", Lifetime::Server),
             ("redis:7", "redis-cli flushall", Lifetime::Unknown),
             ("example/shop:1", "python manage.py migrate", Lifetime::OneShot),
+            ("example/shop:1", "npm run db:migrate", Lifetime::OneShot),
+            ("example/shop:1", "shop serve --migrate", Lifetime::Unknown),
+            ("example/shop:1", "./migrate-and-serve.sh", Lifetime::Unknown),
             ("example/shop:1", "", Lifetime::Unknown),
         ] {
             let mut spec = ServiceSpec::default();

@@ -9,7 +9,6 @@ mod health;
 mod judge;
 mod log;
 mod rollback;
-mod undo;
 
 pub use answer::{Kind, Restart, Service, Task};
 #[doc(hidden)]
@@ -20,8 +19,6 @@ pub use health::HealthFailure;
 pub use log::{Log, LogSecrets, unreadable_driver};
 #[doc(hidden)]
 pub use rollback::Rollback;
-#[doc(hidden)]
-pub use undo::RollbackObstacle;
 
 use crate::swarm::spec::ServiceSpec;
 use std::collections::{BTreeMap, BTreeSet};

@@ -1,17 +1,21 @@
 //! The findings of a change that belong to none of today's stacks: about a command, a template or a removed stack.
 
+use std::cell::LazyCell;
 use std::path::{Path, PathBuf};
 
 use swarm_plan_core::source::{Files, Sources, Span, decode};
+use swarm_plan_core::swarm::spec::Specs;
 
 use crate::analysis::not_checked::Kind;
 use crate::analysis::partial::finding_in_file;
+use crate::analysis::{Context, Depth, prepare};
 use crate::deploy::change::lost::BrokenCommand;
 use crate::deploy::change::{Change, Request};
-use crate::deploy::report::StackReport;
+use crate::deploy::report::{StackReport, Stacks};
 use crate::deploy::{StackDeploy, full_path, relative};
 use crate::repository::project::{Inventories, Project};
 use crate::rules;
+use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 
 /// One such finding, in the form of the report of a stack.
@@ -37,6 +41,7 @@ impl Change {
     pub(super) fn loose_findings(
         &self,
         request: &Request,
+        today: &Stacks,
         project: &mut Project,
     ) -> Vec<LooseFinding> {
         let mut drafts = Vec::new();
@@ -52,6 +57,9 @@ impl Change {
                 line: *line,
             });
         }
+        let remaining = LazyCell::new(|| {
+            today.chosen.iter().map(|it| (it, specs(it, today))).collect::<Vec<_>>()
+        });
         for (old, may_keep_name) in self.removed() {
             let is_still_deployed = self
                 .broken
@@ -59,7 +67,11 @@ impl Change {
                 .any(|it| old.files.iter().any(|file| file == Path::new(&it.file)));
             let Some(file) = old.files.last().filter(|_| !is_still_deployed) else { continue };
             let swarm = (!may_keep_name).then(|| old.swarm().cloned().unwrap_or_default());
-            let diagnostic = rules::orphaned_stack(&old.stack_name(), swarm.as_deref());
+            let action = Action::RemoveOrphanedStack {
+                specs: &specs(old, &self.bases[0].stacks),
+                others: &neighbors(old, &remaining),
+            };
+            let diagnostic = rules::orphaned_stack(&old.stack_name(), swarm.as_deref(), &action);
             drafts.push(Draft {
                 diagnostic,
                 stack: Some(old.label()),
@@ -77,6 +89,24 @@ impl Change {
             drafts.push(Draft { diagnostic, stack: None, file: PathBuf::from(&gap.name), line: 1 });
         }
         drafts.into_iter().filter_map(|it| it.decide(request, project)).collect()
+    }
+}
+
+/// Returns the specs of one of the `stacks`, or none if its files cannot be read.
+fn specs(deploy: &StackDeploy, stacks: &Stacks) -> Specs {
+    let Ok(inputs) = deploy.without_nodes().read_from(&stacks.workspace) else {
+        return Specs::default();
+    };
+    prepare(&mut inputs.sources.clone(), Context { depth: Depth::Specs, ..inputs.context() }).specs
+}
+
+/// Returns the services that are deployed to the same swarm as a removed stack, by their full names.
+fn neighbors(removed: &StackDeploy, remaining: &[(&StackDeploy, Specs)]) -> Specs {
+    let stacks = remaining.iter().filter(|(deploy, _)| deploy.swarm() == removed.swarm());
+    let services = stacks.flat_map(|(_, specs)| specs.services.values());
+    Specs {
+        services: services.map(|it| (it.name.clone(), it.clone())).collect(),
+        ..Specs::default()
     }
 }
 

@@ -111,7 +111,7 @@ impl Change {
             .remove_files(|file| today.chosen.iter().flat_map(|it| &it.files).any(|it| it == file));
         change.gaps.add_commands(&change.broken);
         if request.directory.is_some() {
-            change.loose = change.loose_findings(request, project);
+            change.loose = change.loose_findings(request, today, project);
         } else {
             change.broken.clear();
         }

@@ -154,7 +154,7 @@ impl Content {
                 .plan
                 .and_then(lost_managers)
                 .map(|it| format!("Note that {it}.")),
-            left: left::groups(diff),
+            left: left::groups(diff, &review.swarm),
             ..Self::summary(reviewed, mask)
         };
         if review.concerns.iter().any(|it| it.is_of_removal) {

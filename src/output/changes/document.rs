@@ -243,6 +243,7 @@ struct Volume<'a> {
 
 impl<'a> Document<'a> {
     pub(super) fn of(it: &Reviewed<'a>, mask: &Mask) -> Self {
+        let swarm = &it.review.swarm;
         let diff = it.diff;
         let builder = StepBuilder { comparison: it, mask };
         let steps = diff.steps.iter().enumerate().map(|(at, step)| builder.step(at, step));
@@ -269,7 +270,7 @@ impl<'a> Document<'a> {
                     object: it.object.word(),
                     name: &it.name,
                     outcome: "left",
-                    note: left::note(diff, it),
+                    note: left::note(diff, it, swarm),
                 })
                 .collect(),
             volumes: (diff.volumes.iter())

@@ -2,8 +2,8 @@
 
 use swarm_plan_core::plan::diff::{Diff, KeptVolume, Left, Object};
 use swarm_plan_core::plural::plural;
-use swarm_plan_core::value::shell;
 
+use crate::deployers::command::{Command, SwarmSelection};
 use crate::output::text::few;
 
 /// Objects of a kind that are used by the same services.
@@ -15,13 +15,15 @@ pub(super) struct Group {
     users: Option<Vec<String>>,
     /// The services whose rollback needs the objects.
     former_users: Vec<String>,
+    /// The command that lists what can be removed from their swarm.
+    unused: String,
 }
 
 /// The order in which the kinds are listed.
 const KINDS: [Object; 4] = [Object::Service, Object::Network, Object::Secret, Object::Config];
 
 /// Groups the objects that stay in the swarm, sorted by kind.
-pub(super) fn groups(diff: &Diff) -> Vec<Group> {
+pub(super) fn groups(diff: &Diff, swarm: &SwarmSelection) -> Vec<Group> {
     let mut groups: Vec<Group> = Vec::new();
     for leftover in &diff.left {
         let (users, former_users) = (diff.users(leftover), diff.former_users(leftover));
@@ -41,6 +43,7 @@ pub(super) fn groups(diff: &Diff) -> Vec<Group> {
                 names: vec![leftover.name.clone()],
                 users,
                 former_users,
+                unused: unused(swarm),
             });
         }
     }
@@ -52,6 +55,7 @@ pub(super) fn groups(diff: &Diff) -> Vec<Group> {
             names: names.collect(),
             users: None,
             former_users: Vec::new(),
+            unused: String::new(),
         });
     }
     groups
@@ -65,14 +69,26 @@ pub(super) fn sentence(group: &Group, all: bool) -> String {
         let keeps = if group.names.len() == 1 { "keeps its" } else { "keep their" };
         return format!("{noun} {names} {keeps} data on the nodes");
     };
-    let fate = fate(object, &group.names, group.users.as_deref(), &group.former_users);
+    let fate =
+        fate(object, &group.names, group.users.as_deref(), &group.former_users, &group.unused);
     format!("{noun} {names} {fate}")
 }
 
-/// Explains why one object stays and how to remove it. The result follows the object's name.
-pub(super) fn note(diff: &Diff, object: &Left) -> String {
+/// Explains why one object stays. The result follows the object's name.
+pub(super) fn note(diff: &Diff, object: &Left, swarm: &SwarmSelection) -> String {
     let names = std::slice::from_ref(&object.name);
-    fate(object.object, names, diff.users(object).as_deref(), &diff.former_users(object))
+    fate(
+        object.object,
+        names,
+        diff.users(object).as_deref(),
+        &diff.former_users(object),
+        &unused(swarm),
+    )
+}
+
+/// Returns the command that knows what a rollback, a task or another stack file still needs.
+fn unused(swarm: &SwarmSelection) -> String {
+    Command::reading_swarm(&SwarmSelection { is_read: true, ..swarm.clone() }, "unused").into()
 }
 
 fn fate(
@@ -80,20 +96,19 @@ fn fate(
     names: &[String],
     users: Option<&[String]>,
     former_users: &[String],
+    unused: &str,
 ) -> String {
     let verb = |one: &'static str, more: &'static str| if names.len() == 1 { one } else { more };
     let (stays, it) = (verb("stays", "stay"), verb("it", "them"));
     if object == Object::Service {
         return format!("{} running", verb("keeps", "keep"));
     }
-    let arguments: Vec<String> = names.iter().map(|it| shell::argument(it)).collect();
-    let remove = format!("`docker {} rm {}` removes {it}", object.word(), arguments.join(" "));
+
     match users {
         None | Some([]) if !former_users.is_empty() => {
             format!("{stays}, and a rollback of {} needs {it}", few(former_users))
         }
-        None => format!("{stays}; if no service uses {it}, {remove}"),
-        Some([]) => format!("{stays}, but no service uses {it}; {remove}"),
+        None | Some([]) => format!("{stays}; `{unused}` shows whether anything still needs {it}"),
         Some([one]) => format!("{stays}, because {one} uses {it}"),
         Some(more) => format!("{stays}, because {} use {it}", few(more)),
     }

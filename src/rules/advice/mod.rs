@@ -27,6 +27,7 @@ use swarm_plan_core::source::{Named, Place};
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::model::{Mount, Port};
 use swarm_plan_core::stack::{Object, Service, Stack};
+use swarm_plan_core::swarm::lifetime;
 use swarm_plan_core::swarm::spec::{ServiceSpec, Specs};
 use swarm_plan_core::unused::{Unused, Users};
 use swarm_plan_core::watch::{Details, Earlier, Progress};
@@ -56,6 +57,8 @@ pub(crate) enum Action<'a> {
     RemoveObject(&'a Unused, &'a Users<'a>),
     /// Remove a stack.
     RemoveStack,
+    /// Like `RemoveStack`, for one whose services are known, as are the `others` of its swarm.
+    RemoveOrphanedStack { specs: &'a Specs, others: &'a Specs },
 
     /// Replace the tasks of a service, of which some do not run.
     Restart(Workload),
@@ -134,7 +137,7 @@ impl Action<'_> {
         let mut losses = Vec::new();
         match self {
             Self::Remove(spec, others) => {
-                losses.extend(routes::of_removed(spec, others));
+                losses.extend(routes::of_removed([*spec], others));
                 losses.extend(Workload::of_spec(spec).data_in_task());
             }
             Self::RemoveOrphan { spec, others, diff, found } => {
@@ -204,6 +207,7 @@ impl Action<'_> {
             }
             Self::RequireLogin => losses.push(Loss::AnonymousClients),
             Self::RemoveStack => losses.push(Loss::Stack),
+            Self::RemoveOrphanedStack { specs, others } => losses = of_stack(specs, others),
             Self::FreePort => losses.push(Loss::PortUntilDeploy),
             Self::AddVolume(service, stack) => {
                 losses.push(Loss::FilesOfTask);
@@ -277,6 +281,28 @@ fn callers_of_orphan(spec: &ServiceSpec, diff: &Diff, found: &Findings) -> Optio
         );
     }
     (!callers.is_empty()).then(|| Loss::CallersOfName(callers.into_iter().collect()))
+}
+
+/// Returns the cost of removing a stack, next to the `others` of its swarm.
+fn of_stack(specs: &Specs, others: &Specs) -> Vec<Loss> {
+    let mut callers = BTreeSet::new();
+    for (key, removed) in &specs.services {
+        // The service may have moved to another stack.
+        let suffix = format!("_{key}");
+        let heirs: Vec<_> =
+            others.services.values().filter(|it| it.name.ends_with(&suffix)).collect();
+        let is_cut_off = |caller: &&ServiceSpec| {
+            lifetime::calls(caller, removed) && !heirs.iter().any(|it| lifetime::calls(caller, it))
+        };
+        callers.extend(others.services.values().filter(is_cut_off).map(|it| it.name.clone()));
+    }
+
+    let mut losses = vec![Loss::Stack];
+    if !callers.is_empty() {
+        losses.push(Loss::CallersOfName(callers.into_iter().collect()));
+    }
+    losses.extend(routes::of_removed(specs.services.values(), others));
+    losses
 }
 
 /// Returns the services that call a published port at a node.

@@ -15,16 +15,19 @@ pub(super) fn of_service(spec: &ServiceSpec) -> Option<Loss> {
     loss(route::of_spec(spec).iter().map(public_name))
 }
 
-/// Returns the routes of a service that none of the `others` has. They are named by their routers, because reports mask
+/// Returns the routes of some services that none of the `others` has. They are named by their routers, because reports mask
 /// only the secrets of today's files.
-pub(super) fn of_removed(spec: &ServiceSpec, others: &Specs) -> Option<Loss> {
+pub(super) fn of_removed<'a>(
+    specs: impl IntoIterator<Item = &'a ServiceSpec>,
+    others: &Specs,
+) -> Option<Loss> {
     let is_lost = |lost: &Route| {
         let host = lost.requests.host.as_ref().unwrap_or(&lost.rule);
         let heirs =
             others.services.values().filter(|it| it.labels.values().any(|it| it.contains(host)));
         !heirs.flat_map(route::of_spec).any(|it| it.address == lost.address)
     };
-    loss(route::of_spec(spec).into_iter().filter(is_lost).map(|it| it.router))
+    loss(specs.into_iter().flat_map(route::of_spec).filter(is_lost).map(|it| it.router))
 }
 
 /// Returns the routes that a proxy in `stack` serves on this port alone.

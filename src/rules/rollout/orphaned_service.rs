@@ -90,12 +90,12 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
 
 /// Returns the finding for a stack that no file deploys any more. `swarm` is where it runs, or `None` if another
 /// deploy may have its name, so that it must not be removed.
-pub(crate) fn of_stack(name: &str, swarm: Option<&SwarmSelection>) -> Diagnostic {
+pub(crate) fn of_stack(name: &str, swarm: Option<&SwarmSelection>, action: &Action) -> Diagnostic {
     let doubt = if swarm.is_some() { "" } else { " if it was deployed" };
     let message = format!("no file deploys {} any more, but it keeps running{doubt}", code(name));
     let mut finding = Diagnostic::new(RULE.id, RULE.severity, Span::default(), message);
     finding.help(match swarm.map(|it| Command::docker(it, "stack rm").argument(name)) {
-        Some(removal) => Action::RemoveStack.advise(format!("run `{removal}`")),
+        Some(removal) => action.advise(format!("run `{removal}`")),
         None => "check under which name it runs".to_owned(),
     });
     finding

@@ -5,6 +5,9 @@
 //! Each deploy sets the number of replicas to the value in the file, or to 1 if the file has none.
 //! This overwrites the number that was set with `docker service scale`.
 //!
+//! A number counts as set by hand if none of the last 30 revisions deploys the service with it. Without that history, as
+//! in a shallow clone, the rule reports only a file without `replicas`.
+//!
 //! ## Example
 //!
 //! ```json nodes.yml
@@ -75,7 +78,7 @@ fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
                     "The file does not set `replicas`, and the default is 1."
                 }
                 Some(FieldNote::ScaledByHand) => {
-                    "The number was changed with `docker service scale`, but not in the file."
+                    "No recent revision deploys it with this number, so it was set with `docker service scale`."
                 }
                 _ => continue,
             };

@@ -1,5 +1,5 @@
 """A release of three services: one is done, one is paused, and Swarm has rolled one back. The verdict says what each runs.
-Only the first two are to be rolled back, and the services that the deploy left alone are not listed."""
+Only the paused one is to be rolled back, and the services that the deploy left alone are not listed."""
 import copy
 import json
 
@@ -35,8 +35,8 @@ result.stdout = result.stdout[result.stdout.index("✗"):]
 result.says("shop_api rolled back.*runs example/api:1 shop_worker the update is paused.*runs example/worker:1")
 result.says("shop_web done: 1/1 tasks run; runs example/web:2").lacks("shop_db|shop_cron")
 result.says("deploy again: docker stack deploy -c stack.yml shop")
-result.says("rollback --detach shop_web # to example/web:1").says("rollback --detach shop_worker").lacks("detach shop_api")
+result.says("rollback --detach shop_worker # to example/worker:1").lacks("detach shop_(api|web)")
 
 end = json.loads(run(f"watch shop --format json -H {engine.host}").exits(1).stdout.splitlines()[-1])
 undo = {it["service"]: it["undo"] for it in end["states"]}
-result.expect(undo["shop_api"] is None and engine.host in undo["shop_web"], f"has the wrong commands in JSON: {undo}")
+result.expect(undo["shop_api"] is None and undo["shop_web"] is None and engine.host in undo["shop_worker"], f"has the wrong commands in JSON: {undo}")

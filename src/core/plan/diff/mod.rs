@@ -322,7 +322,7 @@ pub enum Remark {
 /// The reason for a field's outcome, if it is not obvious.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FieldNote {
-    /// The service was scaled manually, and the file restores the earlier number of replicas.
+    /// The service was scaled manually. Only the history of the files shows that, so [`diff`] does not set it.
     ScaledByHand,
     /// The file omits `replicas`, which means one replica.
     ReplicasUnsaid,

@@ -165,13 +165,7 @@ impl Pair<'_> {
 
     fn scaling(&self) -> Option<FieldNote> {
         let deploy = self.written.and_then(|it| it.deploy.as_ref());
-        if deploy.is_none_or(|it| it.replicas.is_none()) {
-            return Some(FieldNote::ReplicasUnsaid);
-        }
-        let previous = self.old.previous.as_ref()?;
-        let is_by_hand = replicas(&previous.mode) == replicas(&self.new.mode)
-            && previous.task_template == self.old.spec.task_template;
-        is_by_hand.then_some(FieldNote::ScaledByHand)
+        deploy.is_none_or(|it| it.replicas.is_none()).then_some(FieldNote::ReplicasUnsaid)
     }
 
     /// Returns the effect of a change to the placement. Only constraints move tasks, and only off
@@ -215,13 +209,6 @@ fn restart_note(it: &Difference) -> Option<FieldNote> {
     }
     let is_label = field.starts_with("TaskTemplate.ContainerSpec.Labels");
     is_label.then_some(FieldNote::ContainerLabel)
-}
-
-fn replicas(mode: &Mode) -> Option<u64> {
-    match mode {
-        Mode::Replicated(it) => Some(it.replicas.unwrap_or(1)),
-        _ => None,
-    }
 }
 
 /// Returns the name of a mode in a stack file.

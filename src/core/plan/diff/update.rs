@@ -253,7 +253,7 @@ fn with_tasks(pair: &Pair, mut change: Change) -> Change {
             change.outcome = Outcome::Unknown;
             change.remarks.push(Remark::MayResume);
         }
-        replaced if is_paused => {
+        replaced if is_paused && change.outcome >= Outcome::Unknown => {
             change.remarks.push(Remark::WasPaused);
             let left = change.tasks.zip(replaced).map_or(0, |it| it.0.saturating_sub(it.1));
             let is_scaled = tasks::wanted(&old.spec) != tasks::wanted(pair.new);

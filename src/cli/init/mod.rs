@@ -32,9 +32,9 @@ pub(super) struct Arguments {
     pub folder: PathBuf,
 }
 
-const SETTINGS: &str = include_str!("init/swarm-plan.toml");
+const SETTINGS: &str = include_str!("swarm-plan.toml");
 
-const NODES: &str = include_str!("init/nodes.yml");
+const NODES: &str = include_str!("nodes.yml");
 
 /// The most swarms that the output names.
 const MAX_SWARMS: usize = 8;
