@@ -109,7 +109,7 @@ impl NotChecked {
         for input in inputs {
             match input {
                 LostInput::File(path) | LostInput::RequiredFile(path) => {
-                    self.add(Kind::LostInputs, [path])
+                    self.add(Kind::LostInputs, [path]);
                 }
                 LostInput::Untracked(path) => self.add(Kind::UntrackedFiles, [path]),
                 LostInput::Variable(name) => self.add(Kind::LostInputs, [format!("${name}")]),

@@ -66,13 +66,13 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let writes = |it: &&Invocation| {
         !it.takes_text() && it.words.iter().any(|word| writes_settings(&image.value, &word.text))
     };
-    let Some(writer) = line.commands.iter().find(writes) else {
+    let Some(command) = line.commands.iter().find(writes) else {
         return;
     };
     let configs = service.configs.iter().map(|it| (it, config_path(it)));
     let secrets = service.secrets.iter().map(|it| (it, secret_path(it)));
     for (reference, target) in configs.chain(secrets) {
-        if writer.words.iter().any(|it| it.text == target) {
+        if command.words.iter().any(|it| it.text == target) {
             found
                 .draft()
                 .assuming(unchanged_copy(service))

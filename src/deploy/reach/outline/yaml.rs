@@ -84,7 +84,7 @@ impl Outline {
         }
         match &node.value {
             Value::Text(text) if matches!(key, "run" | "script" | "shell" | "cmds") => {
-                self.run(&with_uniform_expressions(text), scope)
+                self.run(&with_uniform_expressions(text), scope);
             }
             Value::Text(text) => self.script(&with_uniform_expressions(text), scope),
             Value::List(items) => items.iter().for_each(|it| self.node(it, key, scope, depth + 1)),
