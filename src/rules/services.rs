@@ -1,6 +1,7 @@
 //! Queries about a service that several rules share.
 
-pub(super) use crate::rules::calls::networks::{DEFAULT_NETWORK, networks};
+pub(super) pub(super) use crate::rules::calls::command_line;
+use crate::rules::calls::networks::{DEFAULT_NETWORK, networks};
 pub(super) use crate::rules::execution::has_unknown_option;
 
 use std::collections::BTreeMap;
@@ -188,10 +189,7 @@ pub(super) fn has_unknown_variable(service: &Service) -> bool {
         || !(0..service.env_file.len()).all(is_read)
 }
 
-/// The items of the entrypoint and of the command, as they are written. To find an option, use `execution::words`.
-pub(super) fn command_line(service: &Service) -> impl Iterator<Item = &Text> + Clone {
-    service.entrypoint.iter().chain(&service.command).flatten()
-}
+
 
 /// The last part of the image's repository, such as `sonarr` of `lscr.io/linuxserver/sonarr:4`.
 pub(super) fn program(service: &Service) -> Option<&str> {

@@ -18,12 +18,8 @@ fn a_baseline_accepts_only_existing_findings() {
     let output = run(path, &check);
     let expected =
         "✓ no problems found in 2 stacks; 2 already in the baseline; images not checked\n";
-    assert_eq!(
-        (code(&output), crate::support::answer(out(&output))),
-        (0, expected),
-        "{}",
-        err(&output)
-    );
+    let (verdict, _) = out(&output).split_once("Guessed: ").unwrap();
+    assert_eq!((code(&output), verdict), (0, expected), "{}", err(&output));
 
     let more = format!("# moved\n{latest}    imaeeg: y\n");
     fs::write(path.join("stack.yml"), more).unwrap();

@@ -131,7 +131,9 @@ fn a_change_to_an_unknown_value_is_not_predicted() {
     let folder = changed(&web(""), &web("").replace("1.4", "${TAG}"));
     let output = folder.run("diff --git main");
     assert!(
-        output.out.starts_with("! work: what changes in `work_web` depends on `TAG`"),
+        output
+            .out
+            .starts_with("? work: web might restart; what changes in `work_web` depends on `TAG`"),
         "{output:?}"
     );
 }

@@ -85,6 +85,7 @@ const VERBS: &[&str] = &[
     "put",
     "quote",
     "reduce",
+    "reload",
     "remove",
     "rename",
     "repeat",

@@ -15,6 +15,7 @@ use crate::output::views::order::Listing;
 use crate::output::views::step_hazards::share_storage;
 use crate::repository::disk::is_handed_over;
 use crate::repository::project::Origin;
+use crate::rules::advice::Action;
 use crate::rules::order::Dependencies;
 
 /// Stands for a guessed name, under which a deploy could create a second stack. A shell stops if it is unset.
@@ -53,7 +54,23 @@ pub(super) fn describe(
         Some(reason) => in_words(&steps, &inputs.deploy, &reason),
         None => as_commands(&steps, diff, stack, &inputs.deploy),
     };
-    [listing].into_iter().chain(caveat(diff, dependencies).map(Listing::from)).collect()
+    let caveats = costs_of_removal(diff).into_iter().chain(caveat(diff, dependencies));
+    [listing].into_iter().chain(caveats.map(Listing::from)).collect()
+}
+
+/// Returns a sentence for each pruned service whose removal costs a route or data.
+fn costs_of_removal(diff: &Diff) -> Vec<String> {
+    let pruned = diff.changes().filter(|it| it.outcome == Outcome::Delete);
+
+    let mut sentences = Vec::new();
+    for service in pruned.filter_map(|it| diff.running.services.get(&it.name)) {
+        let action = Action::Remove(&service.spec, diff.specs);
+        if !action.losses().is_empty() {
+            sentences
+                .push(action.advise(format!("The first step removes {}", service.spec.name)) + ".");
+        }
+    }
+    sentences
 }
 
 /// Returns the step that does the work of `--prune`, which Docker does before anything else.

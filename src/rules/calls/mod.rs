@@ -22,6 +22,7 @@ pub(crate) use call::{
     Answer, Balancing, Call, NameKind, Resolution, Role, ServiceId, Source, TASKS, Target,
 };
 pub(crate) use config::Program;
+pub(crate) use settings::command_line;
 
 use std::ops::Range;
 

@@ -13,7 +13,6 @@ use crate::rules::calls::call::{Call, Role, Source};
 use crate::rules::calls::dns::Member;
 use crate::rules::calls::locate;
 use crate::rules::calls::script::Script;
-use crate::rules::services::command_line;
 
 /// Suffixes of the names of settings whose value can be a host without a port.
 const HOST_ENDINGS: &[&str] = &["ADDR", "ADDRESS", "BIND", "HOST", "HOSTNAME", "HOSTS", "SERVER"];
@@ -81,6 +80,11 @@ pub(super) fn read_image(caller: Member, stack: &Stack, calls: &mut Vec<Call>) {
     let place = known_items(&service.image).next().unwrap_or(&service.name).place;
     let words: Vec<_> = check.test.into_iter().skip(1).map(|it| Text::new(it, place)).collect();
     Reader { caller, sources: None, calls }.script(&words, Source::ImageHealthCheck);
+}
+
+/// The items of the entrypoint and of the command, as they are written. To find an option, use `execution::words`.
+pub(crate) fn command_line(service: &Service) -> impl Iterator<Item = &Text> + Clone {
+    service.entrypoint.iter().chain(&service.command).flatten()
 }
 
 /// Returns the paths of the env files that several services read.

@@ -6,8 +6,6 @@
 //! format, MongoDB and Elasticsearch also the previous one; Nextcloud cannot skip a major version, and MySQL
 //! cannot skip 5.7, 8.0, 8.4 or 9.7. The new task does not start, and Swarm has already stopped the old one.
 //!
-//! What counts is the volume or directory that holds the data, also under another target or in a renamed service.
-//!
 //! ## Example
 //!
 //! ```yaml old.yml
@@ -42,6 +40,8 @@
 //! ```
 //!
 //! This rule compares two states, so it needs `diff`, or `check` with `--live` or a snapshot.
+//!
+//! What counts is the volume or directory that holds the data, also under another target or in a renamed service.
 //!
 //! ## Source
 //!

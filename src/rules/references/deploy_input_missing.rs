@@ -5,8 +5,6 @@
 //! A script that names a deleted or renamed file fails, and so does a clone that lacks a file which was never added to Git.
 //! A variable that is no longer set gets its default, or becomes empty. Files that Git ignores are not reported.
 //!
-//! It is an error if the change removes a file that a command certainly reads, and that no step may create.
-//!
 //! ## Example
 //!
 //! This rule needs Git: `check --new`, the hook, or `diff` with a revision. `HEAD/` marks the files of the last commit.
@@ -38,6 +36,8 @@
 //! ```sh deploy.sh good
 //! docker stack deploy -c stack.yml shop
 //! ```
+//!
+//! It is an error if the change removes a file that a command certainly reads, and that no step can create.
 //!
 //! ## Source
 //!

@@ -38,6 +38,7 @@
 
 use swarm_plan_core::stack::Stack;
 
+use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 
@@ -54,9 +55,13 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(stack: &Stack, found: &mut Findings) {
+    let help = "keep one version, and remove the lines with `<<<<<<<`, `=======` and `>>>>>>>`";
+    let help =
+        if stack.configs.is_empty() { help.to_owned() } else { Action::EditConfig.advise(help) };
+
     for marker in &stack.surroundings.conflicts {
         found
             .report_known_part(*marker, "the file has a conflict of an unfinished merge")
-            .help("keep one version, and remove the lines with `<<<<<<<`, `=======` and `>>>>>>>`");
+            .help(help.clone());
     }
 }

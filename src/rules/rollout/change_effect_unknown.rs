@@ -4,7 +4,6 @@
 //!
 //! swarm-plan compares what Docker gets. It cannot do that if a program that it does not know makes a value or a stack file, or
 //! if a container reads the changed file through a mount. A variable of your shell also hides an edit of its value.
-//! The report then has the sign `?`, which fails nothing unless you raise the level of this rule.
 //!
 //! ## Example
 //!
@@ -42,6 +41,8 @@
 //! export TAG=5.0
 //! docker stack deploy -c stack.yml shop
 //! ```
+//!
+//! The report has the sign `?`, which fails nothing unless you raise the level of this rule.
 //!
 //! ## Source
 //!

@@ -4,7 +4,7 @@
 //!
 //! Swarm pauses an update whose tasks fail, and the old tasks go on serving. Any deploy of the stack resumes that update,
 //! also a rerun of the job or the release of another service. Each time, it stops more of the old tasks, even with
-//! `start-first`. It also overwrites the spec that a rollback would restore.
+//! `start-first`, and overwrites the spec that a rollback would restore.
 //!
 //! ## Example
 //!
@@ -52,7 +52,7 @@
 //! ```
 //!
 //! If the cause was elsewhere, such as a database that was down, wait until a new task stays up. The finding is a warning
-//! while one may be about to, and if a tag that was not looked up may point to a new image.
+//! while one might be about to, and if a tag that was not looked up might point to a new image.
 //!
 //! ## Source
 //!

@@ -5,9 +5,6 @@
 //! Each deploy sets the number of replicas to the value in the file, or to 1 if the file has none.
 //! This overwrites the number that was set with `docker service scale`.
 //!
-//! A number counts as set by hand if none of the last 30 revisions deploys the service with it. Without that history, as
-//! in a shallow clone, the rule reports only a file without `replicas`.
-//!
 //! ## Example
 //!
 //! ```json nodes.yml
@@ -44,6 +41,9 @@
 //!     image: nginx:1.27
 //!     deploy: {replicas: 5}
 //! ```
+//!
+//! A number counts as set by hand if none of the last 30 revisions deploys the service with it. Without that history, as
+//! in a shallow clone, the rule reports only a file without `replicas`.
 //!
 //! ## Source
 //!

@@ -5,8 +5,6 @@
 //! The site keeps working, so it is easy to miss that it is now open. The cause can be in another stack, such as the one that
 //! defines the middleware. If a middleware is defined out of sight, its name decides whether it counts as a login.
 //!
-//! A service also loses its login if all its routes had one, and a new route for a whole host has none.
-//!
 //! ## Example
 //!
 //! ```yaml old.yml
@@ -49,6 +47,8 @@
 //!         traefik.http.routers.shop.middlewares: team
 //!         traefik.http.middlewares.team.forwardauth.address: https://id.example.org/check
 //! ```
+//!
+//! A service also loses its login if all its routes had one, and a new route for a whole host has none.
 //!
 //! ## Source
 //!

@@ -6,8 +6,6 @@
 //! volumes stay on the nodes and fill their disks. The same happens for each `VOLUME` of the image
 //! at which the service mounts nothing.
 //!
-//! A temporary directory is not reported. With `read_only`, only a directory that is known to hold data is.
-//!
 //! ## Example
 //!
 //! ```yaml bad
@@ -30,6 +28,8 @@
 //! volumes:
 //!   data: {}
 //! ```
+//!
+//! A temporary directory is not reported. With `read_only`, only a directory that is known to hold data is.
 //!
 //! ## Source
 //!

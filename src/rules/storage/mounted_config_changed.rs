@@ -88,7 +88,7 @@ fn check(_: &Diff, deployment: &Deployment, found: &mut Findings) {
             _ => (format!("{} have", together(files.iter().map(String::as_str))), "files"),
         };
         let message = format!(
-            "{subject} changed, but {} does not restart, and may keep the old {noun}",
+            "{subject} changed, but {} does not restart, and might keep the old {noun}",
             named(service)
         );
 
