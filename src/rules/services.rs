@@ -1,7 +1,7 @@
 //! Queries about a service that several rules share.
 
-pub(super) pub(super) use crate::rules::calls::command_line;
-use crate::rules::calls::networks::{DEFAULT_NETWORK, networks};
+pub(super) use crate::rules::calls::command_line;
+pub(super) use crate::rules::calls::networks::{DEFAULT_NETWORK, networks};
 pub(super) use crate::rules::execution::has_unknown_option;
 
 use std::collections::BTreeMap;
@@ -188,8 +188,6 @@ pub(super) fn has_unknown_variable(service: &Service) -> bool {
     has_unknown(service.environment.iter().map(|it| &it.name))
         || !(0..service.env_file.len()).all(is_read)
 }
-
-
 
 /// The last part of the image's repository, such as `sonarr` of `lscr.io/linuxserver/sonarr:4`.
 pub(super) fn program(service: &Service) -> Option<&str> {

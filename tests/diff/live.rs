@@ -59,7 +59,7 @@ fn recorded_swarms_match_their_expected_output() {
     for case in cases() {
         let server = Server::start(engine(swarm(&case)));
         let live = diff_output(&case, &["--live", "-H", &server.socket()]);
-        expect_file(&format!("fixtures/live/{case}/diff.txt"), &live);
+
         let plan = run(&case, "plan", &["--live", "-H", &server.socket()]);
         expect_file(&format!("fixtures/live/{case}/plan.txt"), &text(&plan));
         // A snapshot of the swarm must give the same output.
@@ -71,7 +71,13 @@ fn recorded_swarms_match_their_expected_output() {
             .output()
             .unwrap();
         fs::write(&saved, &snapshot.stdout).unwrap();
-        assert_eq!(diff_output(&case, &["--snapshot", &saved]), live, "{case}");
+        let offline = diff_output(&case, &["--snapshot", &saved]);
+        expect_file(&format!("fixtures/live/{case}/diff.txt"), &offline);
+
+        // Only the commands for a live swarm name its host.
+        let words = |text: &str| text.split_whitespace().collect::<Vec<_>>().join(" ");
+        let host = format!(" --host {}", server.socket());
+        assert_eq!(words(&offline), words(&live).replace(&host, ""), "{case}");
     }
 }
 

@@ -172,10 +172,14 @@ impl Reader {
         }
     }
 
-    /// Replaces `"$@"` in the last command of a script. `words` are the script, its `$0` and its arguments.
+    /// Replaces `"$0"` and `"$@"` in the last command of a script. `words` are the script, its `$0` and its arguments.
     fn pass_arguments(&mut self, words: &[Word]) {
-        let [_, _, arguments @ ..] = words else { return };
+        let [_, name, arguments @ ..] = words else { return };
         let Some(last) = self.line.commands.last_mut() else { return };
+
+        for word in last.words.iter_mut().filter(|it| it.text == "$0") {
+            word.clone_from(name);
+        }
         if let Some(at) = last.words.iter().position(|it| it.text == "$@") {
             last.words.splice(at..=at, arguments.iter().cloned());
         }

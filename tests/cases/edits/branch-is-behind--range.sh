@@ -8,7 +8,7 @@ volumes: {data: {}}
 END
 commit
 git branch topic
-sed -i s/:16/:17/ stack.yml; commit
+sed -i 's/:16/:17/; /  db:/i\  # swarm-plan: ignore[image-major-jump: 17] dumped and loaded' stack.yml; commit
 run diff topic; lacks behind
 git checkout -q topic
 sed -i s/web:1/web:2/ stack.yml; commit
@@ -20,4 +20,4 @@ for range in main...HEAD main... main...topic '--git main...HEAD'; do
     run diff $range; exits 0; says 'web:1 → 2'; lacks 'behind|postgres'
 done
 run check --new=main...HEAD; exits 0
-run diff topic...main; exits 2; says 'check out .main. first'
+run diff topic...main; exits 0; says '16 → 17'; lacks 'web:1 → 2'

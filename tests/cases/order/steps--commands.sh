@@ -1,4 +1,4 @@
-# Each changed service is in one step, and no step prunes. If a script supplies values, there are no commands.
+# Each changed service is in one step, after the removal of what the deploy would prune. If a script supplies values, there are no commands.
 . "$LIB/lib.sh"
 put stack.yml <<'END'
 services:
@@ -14,8 +14,8 @@ run diff main; lacks 'only db|safe order'
 run diff main --show updates; says 'at the same time.* shop_db [^ ]+ shop_web'; says 'db → web'
 run diff main --format json; says '"safe_order": \[ \[ "shop_db" \], \[ "shop_web" \] \]'
 for format in markdown html; do run diff main --show steps --format $format; says 'only db shop'; done
-run diff main --show steps; lacks 'deploy --prune|only api'; says 'No step removes shop_old'
+run diff main --show steps; lacks 'deploy --prune|only api'; says 'docker --context live service rm shop_old && .*only db'
 says 'only db shop \| swarm-plan watch -- docker --context live stack deploy --with-registry-auth -c - shop && .*only web shop'
 sed -i 's/web:1.1/web:${TAG}/' stack.yml
 sed -i '1i export TAG=1.1' deploy.sh
-run diff main --show steps; says 'deploy.sh supplies its values.* 1. db 2. web'; lacks 'config -c'
+run diff main --show steps; says 'deploy.sh supplies its values.* 1. the removal of shop_old 2. db 3. web'; lacks 'config -c'

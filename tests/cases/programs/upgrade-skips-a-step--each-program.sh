@@ -4,7 +4,8 @@ stack() {
     printf 'services:\n  db:\n    image: %s\n    volumes: ["data:%s"]\nvolumes: {data: {}}\n' "$1" "$2" > stack.yml
 }
 while read -r old new path expected; do
-    stack "$old" "$path"; echo "$new" > next; commit
+    rm -rf .git  # A row must not look like the revert of the one before.
+    stack "$old" "$path"; commit
     stack "$new" "$path"
     run diff --git HEAD --show all
     if [ "$expected" = fine ]; then lacks 'start with the data'; else says "start with the data.*$expected"; fi

@@ -16,7 +16,7 @@ END
 app='image: example/app:1.0' db='image: postgres:17.2'
 
 check "$app, volumes: [/data]"; says 'app-data-2:/data'; lacks 'files of the image'
-check "$app, volumes: [/opt], read_only: true"; says 'no files of the image'
+check "$app, volumes: [/data], read_only: true"; says 'no files of the image'
 check "$app, volumes: [/srv/app/config:/config]"; says 'node.labels.app =='
 check "$app, volumes: [/srv/credentials.json:/c.json:ro]"; says 'use .secrets'
 check "$app, volumes: [/srv/acme.json:/acme.json:ro]"; lacks 'config-as-bind'
