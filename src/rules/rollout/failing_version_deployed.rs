@@ -1,4 +1,4 @@
-//! Deploy replaces tasks that serve with a version that keeps failing.
+//! Deploy replaces serving tasks with a failing version.
 //!
 //! ## Why
 //!
@@ -67,7 +67,7 @@ use crate::rules::words::{advice, code};
 
 pub(crate) const RULE: Rule = Rule {
     id: "failing-version-deployed",
-    summary: "deploy replaces tasks that serve with a version that keeps failing",
+    summary: "deploy replaces serving tasks with a failing version",
     group: Group::Rollout,
     severity: Severity::Error,
     preset: Preset::Default,
