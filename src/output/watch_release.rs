@@ -81,9 +81,13 @@ impl Evidence {
             let Some(service) = self.state.running.services.get(name) else { continue };
 
             let versions = service.versions();
+            // Swarm marks a task as given up only a moment after it has failed.
+            let has_no_attempt = progress.state == State::Failed
+                && !service.spec.mode.is_job()
+                && versions.has_failed_slot();
             if versions.current() == VersionState::Failed && versions.serving().next().is_some() {
                 sentences.push(format!("While {name} fails, each deploy of this version stops an old task that still serves."));
-            } else if service.shortfall(None).is_some_and(|it| it.is_given_up) {
+            } else if has_no_attempt || service.shortfall(None).is_some_and(|it| it.is_given_up) {
                 let advice = try_again(&self.swarm, &service.spec);
                 sentences.push(format!(
                     "A deploy of the same version does not run {name} again: {advice}."

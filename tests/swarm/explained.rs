@@ -10,7 +10,7 @@ const STACKS: [(&str, &str, &[&str]); 5] = [
         "crash",
         r#"environment: {DB_PASSWORD: winter sunshine}
     command: [sh, -c, 'echo "login with $$DB_PASSWORD"; sleep 1; echo "no table users" >&2; exit 3']"#,
-        &["| login with *** | no table users To finish", "exit code 3"],
+        &["| login with *** | no table users", "To finish", "exit code 3"],
     ),
     (
         "slow",

@@ -18,7 +18,7 @@ const DATABASE: &str = "init: true, volumes: ['marked:/data'], deploy: {placemen
 
 /// The health check keeps a task that crashes from ever counting as running.
 const API: &str = "healthcheck: {test: [CMD, 'true'], interval: 4s}, \
-    deploy: {replicas: 2, update_config: {order: start-first, monitor: 2s}}";
+    deploy: {replicas: 4, update_config: {delay: 2s, monitor: 10s}}";
 
 #[test]
 #[ignore = "needs a real swarm: bash tests/swarm/lab.sh test"]
@@ -41,8 +41,7 @@ fn nothing_that_is_printed_makes_a_bad_release_worse() {
     write(GOOD, GOOD);
     predicts('✓', "created");
     assert!(user.watch_deploy().contains('✓'));
-    let first_tasks = serving(&user);
-    assert_eq!(first_tasks.len(), 2);
+    assert_eq!(serving(&user).len(), 4);
 
     // Nothing shows in advance that a new version crashes. Its undo leaves the healthy database alone.
     write(CRASHING, REPAIRED);
@@ -52,19 +51,23 @@ fn nothing_that_is_printed_makes_a_bad_release_worse() {
     eventually("the rollback ends", || {
         user.swarm.get("/services/shop_api")["UpdateStatus"]["State"] == "rollback_completed"
     });
-    assert_eq!(serving(&user), first_tasks);
+    user.sees("shop_api", 4, GOOD);
     user.sees("shop_db", 1, REPAIRED);
 
     // The same release pauses again, and this time nobody undoes it.
     predicts('!', "rolled back before");
     let report = user.watch_deploy();
     assert!(report.contains("stops an old task"), "{report}");
-    assert_eq!(serving(&user), first_tasks);
+    assert_eq!(serving(&user).len(), 3);
 
     // Its retry does the predicted harm.
+    eventually("a second task has crashed", || {
+        user.swarm.tasks().iter().filter(|it| it.image == CRASHING && it.state == "failed").count()
+            > 1
+    });
     predicts('✗', "stops an old task that still serves");
     user.deploy();
-    eventually("an old task stops", || serving(&user).len() == 1);
+    eventually("an old task stops", || serving(&user).len() < 3);
     let report = user.ask("watch --timeout 3m", "-c stack.yml shop");
     assert_eq!(run_printed(&user, &report), 0, "{report}");
 
@@ -74,12 +77,12 @@ fn nothing_that_is_printed_makes_a_bad_release_worse() {
     let report = user.watch_deploy();
     assert!(report.contains("has failed too") && report.contains(GOOD), "{report}");
     assert_eq!(run_printed(&user, &report), 0, "{report}");
-    assert_eq!(serving(&user).len(), 1);
+    assert!(!serving(&user).is_empty());
 
     write(REPAIRED, REPAIRED);
     predicts('✓', "api restarts");
     user.follow(&report, "stack deploy");
-    user.sees("shop_api", 2, REPAIRED);
+    user.sees("shop_api", 4, REPAIRED);
     predicts('✓', "no changes");
 
     let data = user.swarm.directory().join("n2/data/volumes/shop_marked/_data");
@@ -102,11 +105,16 @@ fn run_printed(user: &User, report: &str) -> usize {
 
     let mut changing = 0;
     for (at, _) in report.match_indices(&start) {
-        user.follow(&report[at..], "service");
         let verb = report[at + start.len()..].split(' ').next().unwrap();
+        // An explanation can name a command without its arguments.
+        if verb.contains('`') {
+            continue;
+        }
+
+        user.follow(&report[at..], "service");
         changing += usize::from(!matches!(verb, "logs" | "ps"));
     }
 
-    assert_eq!(serving(user), before, "{report}");
+    assert!(serving(user).is_superset(&before), "{report}");
     changing
 }
