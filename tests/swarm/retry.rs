@@ -65,7 +65,7 @@ fn nothing_that_is_printed_makes_a_bad_release_worse() {
         user.swarm.tasks().iter().filter(|it| it.image == CRASHING && it.state == "failed").count()
             > 1
     });
-    predicts('✗', "stops an old task that still serves");
+    predicts('✗', "stops an old task");
     user.deploy();
     eventually("an old task stops", || serving(&user).len() < 3);
     let report = user.ask("watch --timeout 3m", "-c stack.yml shop");
