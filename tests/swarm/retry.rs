@@ -1,7 +1,8 @@
 //! Goes through bad releases and their repair. `diff` predicts each deploy, and each printed command is run.
 
 use std::collections::BTreeSet;
-use std::fs;
+use std::time::Duration;
+use std::{fs, thread};
 
 use crate::swarm::docker::Swarm;
 use crate::swarm::user::{User, eventually};
@@ -66,8 +67,12 @@ fn nothing_that_is_printed_makes_a_bad_release_worse() {
             > 1
     });
     predicts('✗', "stops an old task");
-    user.deploy();
-    eventually("an old task stops", || serving(&user).len() < 3);
+    eventually("an old task stops", || {
+        // A deploy right after the pause can be without effect. The next one then does the harm.
+        user.deploy();
+        thread::sleep(Duration::from_secs(5));
+        serving(&user).len() < 3
+    });
     let report = user.ask("watch --timeout 3m", "-c stack.yml shop");
     assert_eq!(run_printed(&user, &report), 0, "{report}");
 

@@ -80,6 +80,10 @@ pub(crate) const TRAITS: Traits = Traits { can_be_planned: true, ..Traits::EXPOS
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     let change = found.change();
     for routes in unexplained(&change.routes, |it| it != RouteEvent::Goes) {
+        if routes.iter().all(|it| it.rests_on_unknown(diff.name, deployment.stack)) {
+            continue;
+        }
+
         let first = routes[0];
         let Some(span) = first.span(diff, deployment.stack) else { continue };
         let names: IndexSet<&str> = routes.iter().map(|it| it.name.as_str()).collect();

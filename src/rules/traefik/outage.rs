@@ -163,6 +163,19 @@ impl RouteChange {
         self.old_services.is_empty()
     }
 
+    /// Whether it only seems to happen because the middlewares of its router now have an unknown value.
+    pub(in crate::rules) fn rests_on_unknown(&self, name: &str, stack: &Stack) -> bool {
+        let Some(service) = self.key_in(name).and_then(|it| stack.service(it)) else {
+            return false;
+        };
+
+        let end = format!(".routers.{}.middlewares", self.route.router);
+        self.change != RouteEvent::LosesTls
+            && written(service).iter().any(|it| {
+                it.name.ends_with(&end) && it.value.place.is_unset() && !it.value.contains(',')
+            })
+    }
+
     /// Returns the edited line. If that is gone, it is the key above it.
     pub(in crate::rules) fn span(&self, diff: &Diff, stack: &Stack) -> Option<Span> {
         let Some(service) = self.key_in(diff.name).and_then(|it| stack.service(it)) else {
