@@ -16,6 +16,10 @@ pub mod sentence;
 #[doc(hidden)]
 pub mod plural;
 
+/// Amounts of CPUs, memory and time in sentences and files.
+#[doc(hidden)]
+pub mod amount;
+
 /// Parsers for scalar values, such as images, ports, durations and constraints.
 pub mod value;
 

@@ -2,6 +2,7 @@
 
 use std::fmt::Write;
 
+use swarm_plan_core::amount::time;
 use swarm_plan_core::cluster::inventory;
 use swarm_plan_core::plan::{Plan, Update};
 use swarm_plan_core::scheduler::Fate;
@@ -104,17 +105,11 @@ fn describe_update(it: &Update, lost: Option<String>) -> String {
     let Some(done) = it.course.done_at.filter(|_| !it.never_ends()) else {
         return "update cannot finish".to_owned();
     };
-    let seconds = done.div_ceil(1_000);
-    let time = match seconds {
-        0..=119 => format!("{seconds}s"),
-        120..=7_199 => format!("{}m", seconds.div_ceil(60)),
-        _ => format!("{}h", seconds.div_ceil(3_600)),
-    };
     let effect = lost.unwrap_or_else(|| match it.course.min_running {
         0 => "with downtime".to_owned(),
         least => format!("at least {least} running"),
     });
-    format!("update takes ~{time}, {effect}")
+    format!("update takes ~{}, {effect}", time(done))
 }
 
 impl Placement {

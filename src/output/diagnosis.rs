@@ -5,11 +5,12 @@ use std::io;
 use std::sync::Arc;
 
 use serde::Serialize;
+use swarm_plan_core::amount::time;
 use swarm_plan_core::watch::{Cause, Details, EndedServer, HealthFailure, Progress};
 
 use crate::deployers::command::{Command, SwarmSelection};
 use crate::output::explain::matches;
-use crate::output::plan::{NodeRefusal, Page, time};
+use crate::output::plan::{NodeRefusal, Page};
 use crate::output::text::{column, listed};
 use crate::output::watch::without_secrets;
 use crate::output::watch_release::Release;

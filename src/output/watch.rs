@@ -6,13 +6,14 @@ use std::io;
 
 use serde::Serialize;
 use serde_json::json;
+use swarm_plan_core::amount::time;
 use swarm_plan_core::cluster::hide;
 use termcolor::WriteColor;
 
 use crate::deployers::command::{Command, SwarmSelection};
 use crate::output::diagnosis::{self, Diagnosis, Evidence, TaskLog, has_log, long_error};
 use crate::output::escaped;
-use crate::output::plan::{NodeRefusal, Page, time};
+use crate::output::plan::{NodeRefusal, Page};
 #[cfg(test)]
 use crate::output::schema;
 use swarm_plan_core::plural::count;

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use swarm_plan_core::amount::time;
 use swarm_plan_core::plan::moved::MovedTask;
 
-use crate::output::plan::time;
 use crate::output::signs::Sign;
 use crate::output::text::few;
 

@@ -1,6 +1,7 @@
 //! Compares an inventory with the running swarm. Tasks are not compared, and neither are properties
 //! that the inventory omits.
 
+use crate::amount;
 use crate::cluster::{Amount, Cluster, Generic, Kind, Network, Node, Problem};
 use crate::source::{Named, SourceId, Span, Spanned};
 use crate::value::constraint::Role;
@@ -257,8 +258,9 @@ impl std::fmt::Display for Drift {
                 write!(f, "node `{node}` is in the swarm, but not in this file")
             }
             Self::Node { node, what, file, live } => {
-                let (key, file, live) = (what.key(), shown(*what, file), shown(*what, live));
-                write!(f, "`{key}` of `{node}` is `{live}` in the swarm, not `{file}`")
+                let actual = shown(*what, live, file);
+                let listed = shown(*what, file, live);
+                write!(f, "`{}` of `{node}` is `{actual}` in the swarm, not `{listed}`", what.key())
             }
             Self::Label { node, label, engine, file, live } => {
                 let whose = if *engine { "engine label" } else { "label" };
@@ -289,12 +291,12 @@ impl std::fmt::Display for Drift {
     }
 }
 
-/// Formats a value in the units that an inventory uses.
-fn shown(what: Property, text: &str) -> String {
-    let number = text.parse::<i64>().unwrap_or_default() as f64;
+/// Formats a value that differs from an `other`, in the units that an inventory uses.
+fn shown(what: Property, text: &str, other: &str) -> String {
+    let number = |text: &str| text.parse().unwrap_or_default();
     match what {
-        Property::Cpus => format!("{}", number / 1e9),
-        Property::Memory => format!("{:.1} GiB", number / f64::from(1 << 30)),
+        Property::Cpus => amount::cpus(number(text)),
+        Property::Memory => amount::memory_next_to(number(text), number(other)),
         _ => text.to_owned(),
     }
 }
@@ -338,7 +340,7 @@ mod tests {
             (
                 "nodes: {a: {memory: 2GiB}}",
                 "nodes: {a: {memory: 4GiB}}",
-                "2GiB: `memory` of `a` is `4.0 GiB` in the swarm, not `2.0 GiB`",
+                "2GiB: `memory` of `a` is `4 GiB` in the swarm, not `2 GiB`",
             ),
             (
                 "nodes: {a: {labels: {d: x}}}",

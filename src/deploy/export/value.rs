@@ -2,7 +2,7 @@
 
 use std::fmt::Write;
 
-use swarm_plan_core::value::duration;
+use swarm_plan_core::amount;
 use swarm_plan_core::yaml::emit::{self, Item};
 
 use crate::secrecy::mask::stream;
@@ -146,30 +146,17 @@ fn flow(item: &Item) -> String {
 
 /// `90s` as `1m30s`, and `120s` as `2m`.
 pub(super) fn duration(nanoseconds: i64) -> Item {
-    let mut text = duration::format(nanoseconds);
-    for zero in ["m0s", "h0m"] {
-        if text.ends_with(zero) {
-            text.truncate(text.len() - 2);
-        }
-    }
-    Item::Text(text)
+    Item::Text(amount::time_written(nanoseconds))
 }
 
 /// A number of bytes in the largest unit that is exact: `512M`.
 pub(super) fn size(bytes: i64) -> Item {
-    let units = [(30, "G"), (20, "M"), (10, "K")];
-    let exact = units.into_iter().find(|(shift, _)| bytes % (1 << shift) == 0);
-    Item::Text(
-        exact
-            .map_or_else(|| bytes.to_string(), |(shift, unit)| format!("{}{unit}", bytes >> shift)),
-    )
+    Item::Text(amount::memory_written(bytes))
 }
 
 /// Billionths of a CPU as a decimal string: `0.5`.
 pub(super) fn cpus(nano_cpus: i64) -> Item {
-    let (sign, size) = (if nano_cpus < 0 { "-" } else { "" }, nano_cpus.unsigned_abs());
-    let text = format!("{sign}{}.{:09}", size / 1_000_000_000, size % 1_000_000_000);
-    Item::text(text.trim_end_matches('0').trim_end_matches('.'))
+    Item::Text(amount::cpus(nano_cpus))
 }
 
 pub(super) fn number(value: impl Into<i128>) -> Item {

@@ -1,5 +1,6 @@
 //! The wording of what a deploy does to the tasks of one service.
 
+use swarm_plan_core::amount::time;
 use swarm_plan_core::image::has_role;
 use swarm_plan_core::image::program::Role;
 use swarm_plan_core::plan::diff::{self, Object, Outcome, Reach, Stage};
@@ -9,7 +10,6 @@ use swarm_plan_core::swarm::spec::{Mode, ServiceSpec, UpdateConfig};
 
 use crate::analysis::requests::{Entrances, Way};
 use crate::output::changes::headline::Downtime;
-use crate::output::changes::value::duration;
 use crate::output::changes::{Reviewed, words};
 use crate::rules::framework::rule::Stops;
 
@@ -187,10 +187,4 @@ fn at_once(parallelism: u64, tasks: Option<u64>) -> String {
         it if tasks.is_some_and(|tasks| it >= tasks) => ALL.to_owned(),
         it => format!(", {it} at a time"),
     }
-}
-
-/// Formats milliseconds as a duration such as `1m30s`, rounded to seconds.
-fn time(millis: u64) -> String {
-    let seconds = i64::try_from(millis.saturating_add(500) / 1000).unwrap_or(i64::MAX);
-    duration(seconds.saturating_mul(1_000_000_000))
 }

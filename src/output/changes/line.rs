@@ -4,6 +4,7 @@
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
 
+use swarm_plan_core::amount::time;
 use swarm_plan_core::plan::Plan;
 use swarm_plan_core::plan::diff::{
     Change, Diff, Field, Object, Outcome, Reach, Remark, ServiceNote, Stage,
@@ -12,7 +13,7 @@ use swarm_plan_core::plural::count;
 
 use crate::output::changes::problem::Problem;
 use crate::output::changes::{Comparison, Reviewed, words};
-use crate::output::plan::{nowhere, time};
+use crate::output::plan::nowhere;
 use crate::output::text::few;
 use crate::secrecy::mask::Mask;
 

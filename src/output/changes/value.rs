@@ -1,6 +1,7 @@
 //! Formats field values in stack file syntax.
 
 use serde_json::Value;
+use swarm_plan_core::amount;
 use swarm_plan_core::plan::effect::Unit;
 use swarm_plan_core::value::sha256;
 
@@ -58,35 +59,13 @@ fn plain(value: &Value, depth: usize) -> String {
     }
 }
 
-/// Formats nanoseconds in stack file syntax, such as `1m30s`.
-pub(super) fn duration(nanos: i64) -> String {
-    const UNITS: [(i64, &str); 6] = [
-        (3_600_000_000_000, "h"),
-        (60_000_000_000, "m"),
-        (1_000_000_000, "s"),
-        (1_000_000, "ms"),
-        (1_000, "us"),
-        (1, "ns"),
-    ];
-    let mut rest = nanos;
-    let mut text = String::new();
-    for (unit, name) in UNITS {
-        if rest / unit != 0 {
-            text += &(rest / unit).to_string();
-            text += name;
-            rest %= unit;
-        }
-    }
-    if text.is_empty() { "0s".to_owned() } else { text }
-}
-
 /// Formats a value in stack file syntax.
 pub(super) fn written(value: &Value, unit: Unit) -> String {
     let number = value.as_i64();
     match (unit, number) {
-        (Unit::Duration, Some(it)) => duration(it),
-        (Unit::Bytes, Some(it)) => crate::output::plan::memory_written(it),
-        (Unit::Cpus, Some(it)) => crate::output::plan::cpus(it),
+        (Unit::Duration, Some(it)) => amount::time_written(it),
+        (Unit::Bytes, Some(it)) => amount::memory_written(it),
+        (Unit::Cpus, Some(it)) => amount::cpus(it),
         (Unit::Mode, Some(it)) => format!("0{it:o}"),
         _ => plain(value, 0),
     }
@@ -96,13 +75,13 @@ pub(super) fn written(value: &Value, unit: Unit) -> String {
 mod tests {
     use swarm_plan_core::plan::effect::Unit;
 
-    use super::{duration, written};
+    use super::written;
     use crate::secrecy::mask::Mask;
     use serde_json::json;
 
     #[test]
     fn values_use_stack_file_syntax() {
-        assert_eq!(duration(90_000_000_000), "1m30s");
+        assert_eq!(written(&json!(90_000_000_000_i64), Unit::Duration), "1m30s");
         assert_eq!(written(&json!(536_870_912), Unit::Bytes), "512M");
         assert_eq!(written(&json!(500_000_000), Unit::Cpus), "0.5");
         assert_eq!(written(&json!(256), Unit::Mode), "0400");

@@ -2,6 +2,7 @@
 
 use std::io;
 
+use swarm_plan_core::amount::{cpus, memory};
 use swarm_plan_core::cluster::{Cluster, Node, NodeStatus};
 use swarm_plan_core::plan::Quorum;
 use swarm_plan_core::plural::count;
@@ -9,7 +10,6 @@ use swarm_plan_core::secret::{self, Context, Text};
 use swarm_plan_core::value::constraint::Role;
 use termcolor::WriteColor;
 
-use crate::output::plan::amount::{cpus, memory};
 use crate::output::plan::page::{Cell, Page, Table};
 use crate::output::plan::words;
 use crate::output::signs::Sign;

@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 use std::io::{self, Write};
 
+use swarm_plan_core::amount::{cpus, memory_next_to};
 use swarm_plan_core::plan::{Plan, is_running};
 
 use crate::output::escaped;
-use crate::output::plan::amount::{cpus, memory};
 use crate::output::plan::words;
 
 /// The maximum number of nodes or tasks in a diagram. More would be unreadable.
@@ -36,7 +36,9 @@ pub(super) fn nodes(plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
                 label.extend(["<br/>", &share, " CPUs"]);
             }
             if let Some(total) = load.memory.total {
-                let share = [memory(load.memory.reserved), memory(total)].join(" of ");
+                let reserved = load.memory.reserved;
+                let share =
+                    [memory_next_to(reserved, total), memory_next_to(total, reserved)].join(" of ");
                 label.extend(["<br/>", &share]);
             }
             writeln!(out, "    N{index}[\"{label}\"]")?;

@@ -1,6 +1,5 @@
 //! The output of `plan`. Each format has its own file or directory.
 
-mod amount;
 mod html;
 mod human;
 mod inventory;
@@ -13,7 +12,6 @@ mod refusal;
 mod view;
 mod words;
 
-pub(in crate::output) use amount::{cpus, memory_written, time};
 pub(in crate::output) use html::{STYLE, SwarmPage, escaped as escaped_html, write_pages};
 pub(in crate::output) use human::{placement, problems, time_axis};
 pub use inventory::write_nodes;

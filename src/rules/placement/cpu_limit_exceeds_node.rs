@@ -38,12 +38,13 @@
 //!
 //! Docker Engine, `daemon/daemon_unix.go`: the limit is checked when the container is created.
 
+use swarm_plan_core::amount::cpus_named;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::field::Field;
 
 use crate::rules::advice::{Action, Workload};
-use crate::rules::amounts::{cpus, nodes_named};
+use crate::rules::amounts::nodes_named;
 use crate::rules::constraints::has_unknown_constraint;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
@@ -87,14 +88,14 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
     }
     let names = nodes_named(small.iter().map(|it| it.name.value.as_str()));
     let have = if small.len() == 1 { "has" } else { "have" };
-    let most = cpus(most);
+    let most = cpus_named(most);
     let has_larger_node = small.len() < nodes.len();
     let finding = found.draft().assuming_if(has_larger_node, Assumption::Likely).report(
         written,
         format!(
             "{names} {have} only {most}, but the limit of {} is {}",
             code(&service.name.value),
-            cpus(limit)
+            cpus_named(limit)
         ),
     );
     finding

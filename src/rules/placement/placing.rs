@@ -4,6 +4,7 @@
 //! also leaves no room for any replica. The placement rules therefore share [`first_obstacle`],
 //! and a rule that asks for one obstacle is silent if an earlier one applies.
 
+use swarm_plan_core::amount::{cpus_named, memory_next_to};
 use swarm_plan_core::cluster::{Amount, Cluster, Node};
 use swarm_plan_core::scheduler::{Fate, Scheduled};
 use swarm_plan_core::source::{Named, Place};
@@ -13,7 +14,6 @@ use swarm_plan_core::stack::model::{GenericResource, Resource};
 use swarm_plan_core::swarm::spec::Mode;
 use swarm_plan_core::value::constraint::{Key, Operator};
 
-use crate::rules::amounts::{bytes, cpus};
 use crate::rules::constraints::{ParsedConstraint, parsed_constraints};
 use crate::rules::framework::rule::Deployment;
 use crate::rules::image::image_platform_unsupported::excludes_all_nodes;
@@ -245,8 +245,8 @@ pub(super) fn oversized_reservation<'a>(
     if let Some((capacity, node)) = largest_if_too_small(nodes, reserved.nano_cpus, cpu_capacity) {
         return Some(OversizedReservation {
             place: declared.and_then(|it| it.cpus.as_ref()).map(|it| it.place),
-            reserved: cpus(reserved.nano_cpus),
-            capacity: cpus(capacity),
+            reserved: cpus_named(reserved.nano_cpus),
+            capacity: cpus_named(capacity),
             node,
         });
     }
@@ -255,8 +255,8 @@ pub(super) fn oversized_reservation<'a>(
     {
         return Some(OversizedReservation {
             place: declared.and_then(|it| it.memory.as_ref()).map(|it| it.place),
-            reserved: bytes(reserved.memory_bytes),
-            capacity: bytes(capacity),
+            reserved: memory_next_to(reserved.memory_bytes, capacity),
+            capacity: memory_next_to(capacity, reserved.memory_bytes),
             node,
         });
     }

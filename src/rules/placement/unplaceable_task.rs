@@ -41,13 +41,14 @@
 //!
 //! SwarmKit, `manager/scheduler/filter.go`.
 
+use swarm_plan_core::amount::{cpus_named, memory_next_to};
 use swarm_plan_core::plan::{Cause, Reason, grouped};
 use swarm_plan_core::scheduler::{Fate, Lack, Refusal, Schedule, Scheduled};
 use swarm_plan_core::source::{Named, Place};
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::field::known_items;
 
-use crate::rules::amounts::{bytes, count, cpus, nodes_named};
+use crate::rules::amounts::{count, nodes_named};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::Simulated;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
@@ -216,9 +217,9 @@ fn shared(verdicts: &[Reason]) -> Option<String> {
     let node = if able.len() == verdicts.len() { "no node" } else { "no suitable node" };
     let reason =
         |it: &&Reason| match it.refusals.iter().flat_map(|it| &it.lacks).collect::<Vec<_>>()[..] {
-            [Lack::Cpus { wanted, .. }] => Some(format!("{node} has {} free", cpus(*wanted))),
-            [Lack::Memory { wanted, .. }] => {
-                Some(format!("{node} has {} of free memory", bytes(*wanted)))
+            [Lack::Cpus { wanted, .. }] => Some(format!("{node} has {} free", cpus_named(*wanted))),
+            [Lack::Memory { wanted, free }] => {
+                Some(format!("{node} has {} of free memory", memory_next_to(*wanted, *free)))
             }
             [Lack::HostPort(it)] => Some(format!("port {} is in use on every node", it.port)),
             _ => None,
@@ -233,9 +234,15 @@ fn why(lack: &Lack) -> String {
         Lack::Ready { state } => (*state).to_owned(),
         Lack::Active { availability: "drain" } => "drained".to_owned(),
         Lack::Active { .. } => "paused".to_owned(),
-        Lack::Cpus { wanted, free } => format!("{} free, {} needed", cpus(*free), cpus(*wanted)),
+        Lack::Cpus { wanted, free } => {
+            format!("{} free, {} needed", cpus_named(*free), cpus_named(*wanted))
+        }
         Lack::Memory { wanted, free } => {
-            format!("{} free, {} needed", bytes(*free), bytes(*wanted))
+            format!(
+                "{} free, {} needed",
+                memory_next_to(*free, *wanted),
+                memory_next_to(*wanted, *free)
+            )
         }
         Lack::Generic { kind, wanted: Some(wanted), free } => {
             format!("{free} {} free, {wanted} needed", code(kind))

@@ -37,13 +37,13 @@
 //! The manuals of the options: `java -Xmx`, `node --max-old-space-size`, `GOMEMLIMIT`, `maxmemory`,
 //! `innodb-buffer-pool-size`, `shared_buffers`.
 
+use swarm_plan_core::amount::{memory, memory_next_to};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::source::Spanned;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::amounts::bytes;
 use crate::rules::execution;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -97,19 +97,19 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
 fn report(at: &Text, size: Option<i64>, limit: &Spanned<i64>, found: &mut Findings) {
     let Some(size) = size.filter(|it| *it >= limit.value) else { return };
     let message = if size == limit.value {
-        format!("the heap or cache can use the whole memory limit of {}", bytes(size))
+        format!("the heap or cache can use the whole memory limit of {}", memory(size))
     } else {
         format!(
             "the heap or cache can use {}, but the memory limit is {}",
-            bytes(size),
-            bytes(limit.value)
+            memory_next_to(size, limit.value),
+            memory_next_to(limit.value, size)
         )
     };
     found
         .report(at, message)
         .note("When the container reaches the limit, the kernel kills the program.")
         .related(limit.span(), "the limit")
-        .help(format!("increase the memory limit to about {}, or reduce the heap or cache and its initial size", bytes(size.saturating_add(size / 2))));
+        .help(format!("increase the memory limit to about {}, or reduce the heap or cache and its initial size", memory(size.saturating_add(size / 2))));
 }
 
 fn starts(word: &str) -> bool {

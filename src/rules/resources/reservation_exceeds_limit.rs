@@ -36,13 +36,13 @@
 //! The Engine sends only the limits to the container
 //! (`daemon/cluster/executor/container/container.go`).
 
+use swarm_plan_core::amount::{cpus_named, memory, memory_next_to};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::cpus;
 
-use crate::rules::amounts::{self, bytes};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::words::code;
@@ -68,11 +68,12 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         && it.value > limit.value
         && limit.value > 0
     {
-        let (much, most) = (bytes(it.value), bytes(limit.value));
+        let much = memory_next_to(it.value, limit.value);
+        let most = memory_next_to(limit.value, it.value);
         found
             .report(it, format!("{name} reserves {much} of memory, but its limit is {most}"))
             .related(limit.span(), "the limit")
-            .note(lost(bytes(it.value - limit.value)))
+            .note(lost(memory(it.value - limit.value)))
             .help(format!("reserve {most} or less"));
     }
     let nano = |it: &Text| cpus::read(&it.value).ok();
@@ -87,12 +88,12 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
                 it,
                 format!(
                     "{name} reserves {}, but its limit is {}",
-                    amounts::cpus(much),
-                    amounts::cpus(most)
+                    cpus_named(much),
+                    cpus_named(most)
                 ),
             )
             .related(limit.span(), "the limit")
-            .note(lost(amounts::cpus(much - most)))
-            .help(format!("reserve {} or less", amounts::cpus(most)));
+            .note(lost(cpus_named(much - most)))
+            .help(format!("reserve {} or less", cpus_named(most)));
     }
 }

@@ -36,10 +36,10 @@
 //!
 //! Docker Engine, `monitor` in `daemon/health.go`. Reported in moby/moby#33410 and moby/moby#35126.
 
+use swarm_plan_core::amount::time_written;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
-use swarm_plan_core::value::duration;
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -80,7 +80,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if wait <= MAX_WAIT {
         return;
     }
-    let wait = duration::format(wait).replace("m0s", "m").replace("h0m", "h");
+    let wait = time_written(wait);
     let message = format!(
         "a new task of {} gets no traffic until its first health check, after {wait}",
         named(service)

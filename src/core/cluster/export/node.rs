@@ -4,6 +4,7 @@ use rustc_hash::FxHashMap;
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
+use crate::amount;
 use crate::cluster::export::scalar::{cpus, list, map, memory, scalar};
 use crate::cluster::{Amount, Availability, Cluster, Node, NodeStatus};
 use crate::value::constraint::Role;
@@ -76,9 +77,9 @@ fn lines(node: &Node, name: &str, address: &str) -> Vec<String> {
     text("arch", &platform.arch, "x86_64");
     lines.extend(node.nano_cpus.as_ref().map(|it| cpus(it.value)));
     lines.extend(node.memory_bytes.as_ref().map(|bytes| {
-        let gib = bytes.value as f64 / f64::from(1 << 30);
+        let rounded = amount::memory(bytes.value);
         let line = memory(bytes.value);
-        if line.starts_with("memory_bytes") { format!("{line}  # {gib:.1} GiB") } else { line }
+        if line.starts_with("memory_bytes") { format!("{line}  # {rounded}") } else { line }
     }));
     for (key, labels) in [("labels", &node.labels), ("engine_labels", &node.engine_labels)] {
         if !labels.is_empty() {

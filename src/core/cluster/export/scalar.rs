@@ -2,6 +2,7 @@
 
 use std::fmt::Write;
 
+use crate::amount;
 use crate::yaml::emit::reads_as_other;
 
 /// Formats a string, with quotes if it needs them.
@@ -52,26 +53,20 @@ pub(super) fn comment(text: &str) -> String {
 
 /// Formats a CPU amount as `cpus` if two decimals are enough, and otherwise as `nano_cpus`.
 pub(super) fn cpus(nano: i64) -> String {
-    const ONE: i64 = 1_000_000_000;
     let nano = nano.max(0);
-    match (nano / ONE, nano % ONE) {
-        (whole, 0) => format!("cpus: {whole}"),
-        (whole, part) if part % 10_000_000 == 0 => {
-            let digits = format!("{:02}", part / 10_000_000);
-            format!("cpus: {whole}.{}", digits.trim_end_matches('0'))
-        }
-        _ => format!("nano_cpus: {nano}"),
+    if nano % 10_000_000 == 0 {
+        format!("cpus: {}", amount::cpus(nano))
+    } else {
+        format!("nano_cpus: {nano}")
     }
 }
 
 /// Formats a memory amount in GiB or MiB if that is exact, and otherwise in bytes.
 pub(super) fn memory(bytes: i64) -> String {
     let bytes = bytes.max(0);
-    let is_whole = |unit: i64| bytes >= unit && bytes % unit == 0;
     match bytes {
         0 => "memory: 0".to_owned(),
-        _ if is_whole(1 << 30) => format!("memory: {}GiB", bytes >> 30),
-        _ if is_whole(1 << 20) => format!("memory: {}MiB", bytes >> 20),
+        _ if bytes % (1 << 20) == 0 => format!("memory: {}iB", amount::memory_written(bytes)),
         _ => format!("memory_bytes: {bytes}"),
     }
 }

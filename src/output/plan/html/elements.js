@@ -50,15 +50,19 @@ function reveal(element) {
 
 const plural = (count, what) => `${count} ${what}${count === 1 ? "" : "s"}`;
 const few = (names, most = 8) => names.slice(0, most).join(", ") + (names.length > most ? ` and ${names.length - most} more` : "");
-function memory(bytes) {
+// The amounts are formatted as in `src/core/amount.rs`.
+function memory(bytes, other = bytes) {
   for (const [unit, size] of [["TiB", 2 ** 40], ["GiB", 2 ** 30], ["MiB", 2 ** 20], ["KiB", 2 ** 10]]) {
-    if (Math.abs(bytes) >= size) return `${Math.round((bytes / size) * 10) / 10} ${unit}`;
+    const shown = (amount) => Math.sign(amount) * Math.floor((Math.abs(amount) * 10 + 9) / size) / 10;
+    const looksEqual = bytes !== other && shown(bytes) === shown(other);
+    if (Math.abs(bytes) >= size && !looksEqual) return `${shown(bytes)} ${unit}`;
   }
-  return `${bytes} B`;
+  return plural(bytes, "byte");
 }
-const cpus = (nano) => String(Math.round(nano / 1e6) / 1e3);
+const cpus = (nano) => String(nano / 1e9);
 function time(ms) {
   const seconds = Math.round(ms / 1000);
+  if (seconds < 10) return `${Math.floor(ms / 100) / 10}s`;
   if (seconds < 60) return `${seconds}s`;
   if (seconds < 3600) return `${Math.floor(seconds / 60)}m${seconds % 60 ? `${seconds % 60}s` : ""}`;
   return `${Math.floor(seconds / 3600)}h${Math.floor((seconds % 3600) / 60) ? `${Math.floor((seconds % 3600) / 60)}m` : ""}`;

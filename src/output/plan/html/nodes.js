@@ -21,7 +21,7 @@ function buildNodes(view, choose) {
     const sum = reserved + more;
     if (total === null && sum === 0) return null;
     const part = (value) => Math.max(0, Math.min(100, (value / total) * 100));
-    return [make("span", { class: "amount" }, make("span", null, `${label} reserved`), make("span", null, words(sum), total === null ? "" : ` of ${words(total)}`)),
+    return [make("span", { class: "amount" }, make("span", null, `${label} reserved`), make("span", null, words(sum, total ?? sum), total === null ? "" : ` of ${words(total, sum)}`)),
       total > 0 && sum > 0 ? make("span", { class: "meter" }, make("i", { class: reserved >= total && "full", style: `width:${part(reserved)}%` }),
         make("i", { class: "more", style: `width:${part(sum) - part(reserved)}%` })) : null];
   }

@@ -2,11 +2,11 @@
 
 use std::io;
 
+use swarm_plan_core::amount::time;
 use swarm_plan_core::plan::{Happens, Plan, Update};
 use swarm_plan_core::plural::count;
 
 use crate::output::escaped;
-use crate::output::plan::amount::time;
 use crate::output::plan::page::Page;
 use crate::output::plan::words;
 use crate::output::text::padded;

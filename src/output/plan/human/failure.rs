@@ -5,11 +5,11 @@ use std::io;
 use std::mem::discriminant;
 use std::slice;
 
+use swarm_plan_core::amount::time;
 use swarm_plan_core::plan::{Failure, Lost, Move, Outcome, Plan};
 use swarm_plan_core::plural::count;
 
 use crate::deployers::command::{Command, SwarmSelection};
-use crate::output::plan::amount::time;
 use crate::output::plan::page::{Cell, Page, Table};
 use crate::output::plan::words::{self, Line};
 use crate::output::signs::Sign;

@@ -3,12 +3,12 @@
 
 use std::io;
 
+use swarm_plan_core::amount::{cpus, memory_next_to};
 use swarm_plan_core::cluster::{Availability, Node, NodeStatus};
 use swarm_plan_core::plan::{Load, Plan, Share};
 use swarm_plan_core::plural::count;
 use swarm_plan_core::value::constraint::Role;
 
-use crate::output::plan::amount::{cpus, memory};
 use crate::output::plan::page::{Cell, Page, Table};
 use crate::output::plan::words;
 use crate::output::signs::Sign;
@@ -53,9 +53,9 @@ pub(in crate::output::plan) fn nodes(plan: &Plan) -> (Table, usize) {
 }
 
 fn cells(node: &Node, load: &Load) -> [String; 5] {
-    let share = |it: Share, unit: fn(i64) -> String| match it.total {
-        Some(total) => part_of(&unit(it.reserved), &unit(total)),
-        None => unit(it.reserved),
+    let share = |it: Share, unit: fn(i64, i64) -> String| match it.total {
+        Some(total) => part_of(&unit(it.reserved, total), &unit(total, it.reserved)),
+        None => unit(it.reserved, it.reserved),
     };
     let role = if node.role.value == Role::Manager { "manager" } else { "worker" };
     let state = match (node.state.value, node.availability.value) {
@@ -68,8 +68,8 @@ fn cells(node: &Node, load: &Load) -> [String; 5] {
         role.to_owned(),
         state.to_owned(),
         load.tasks.to_string(),
-        share(load.cpus, cpus),
-        share(load.memory, memory),
+        share(load.cpus, |it, _| cpus(it)),
+        share(load.memory, memory_next_to),
     ]
 }
 
@@ -85,11 +85,14 @@ fn part_of(part: &str, total: &str) -> String {
 /// Warns about nodes whose tasks' limits exceed their resources, and about managers that run tasks.
 fn write_limits(plan: &Plan, page: &mut Page) -> io::Result<()> {
     for (node, load) in plan.cluster.nodes.iter().zip(&plan.loads).take(SHOWN) {
-        let over = |what: &str, it: Share, words: fn(i64) -> String| {
+        let over = |what: &str, it: Share, words: fn(i64, i64) -> String| {
             let total = it.total.filter(|total| *total > 0 && it.limit > *total)?;
-            Some(format!("{}{what}, but it has {}", words(it.limit), words(total)))
+            Some(format!("{}{what}, but it has {}", words(it.limit, total), words(total, it.limit)))
         };
-        let parts = [over(" CPUs", load.cpus, cpus), over(" of memory", load.memory, memory)];
+        let parts = [
+            over(" CPUs", load.cpus, |it, _| cpus(it)),
+            over(" of memory", load.memory, memory_next_to),
+        ];
         for excess in parts.into_iter().flatten() {
             let name = &node.name.value;
             page.marked(

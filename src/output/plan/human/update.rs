@@ -2,12 +2,12 @@
 
 use std::io;
 
+use swarm_plan_core::amount::time;
 use swarm_plan_core::plan::{Plan, Track, Update};
 use swarm_plan_core::rollout::Place;
 
 use crate::output::escaped;
 use crate::output::plan::PlanExtras;
-use crate::output::plan::amount::time;
 use crate::output::plan::page::Page;
 use crate::output::plan::words;
 use crate::output::signs::Sign;

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Serialize;
+use swarm_plan_core::amount::time;
 use swarm_plan_core::cluster::Availability;
 use swarm_plan_core::plan::maintenance::{self, Placement};
 use swarm_plan_core::plan::{Hit, Move, Outcome, Plan};
@@ -10,7 +11,6 @@ use swarm_plan_core::plural::count;
 
 use crate::analysis::outcome::DeploySign;
 use crate::deployers::command::{Command, SwarmSelection};
-use crate::output::plan::amount::time;
 use crate::output::plan::maintenance::Managers;
 use crate::output::plan::words;
 use crate::output::text::{few, listed};

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use swarm_plan_core::amount::time;
 use swarm_plan_core::plan::{Breach, Failure, Hit, Limit, Lost, Plan};
 use swarm_plan_core::plural::count;
 
-use crate::output::plan::amount::time;
 use crate::output::plan::words::changed;
 use crate::output::plan::words::loss::{reason, starts_with_empty_volume};
 use crate::output::text::{either, few, listed};

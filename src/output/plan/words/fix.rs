@@ -1,10 +1,10 @@
 //! The wording of the fixes that a plan suggests.
 
+use swarm_plan_core::amount::{cpus, cpus_named, memory, memory_written};
 use swarm_plan_core::plan::{Fix, Plan, Remedy, Service};
 use swarm_plan_core::plural::count;
 
 use crate::deployers::command::{Command, SwarmSelection};
-use crate::output::plan::amount::{cpus, cpus_named, memory, memory_written};
 use crate::output::plan::words::known_as;
 use crate::rules::advice::{Action, NodeChange, Workload, label_command, misspelled_label};
 

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use swarm_plan_core::amount::{cpus_named, memory};
 use swarm_plan_core::plan::{Plan, Reason, Service, is_running};
 use swarm_plan_core::scheduler::{HostPort, Lack};
 use swarm_plan_core::swarm::spec::{PortConfig, Reservations};
 
-use crate::output::plan::amount::{cpus_named, memory};
 use crate::output::text::shortened;
 
 /// Returns a suffix such as ` (3 GiB each)` if a service's tasks hold a resource, otherwise `None`.

@@ -1,11 +1,11 @@
 //! The wording of the reasons why nodes cannot run a task.
 
+use swarm_plan_core::amount::{cpus_named, memory, memory_next_to};
 use swarm_plan_core::plan::{Plan, Reason};
 use swarm_plan_core::plural::count;
 use swarm_plan_core::scheduler::{HostPort, Lack};
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
-use crate::output::plan::amount::{cpus_named, memory};
 use crate::output::plan::words::holder::port_users;
 use crate::output::text::{listed, shortened};
 
@@ -27,8 +27,8 @@ fn words(lack: &Lack, is_one: bool, users: &[String]) -> String {
             format!("{has} {} free ({} needed)", few(*free, cpus_named), cpus_named(*wanted))
         }
         Lack::Memory { wanted, free } => {
-            let free = few(*free, |it| format!("{} of memory", memory(it)));
-            format!("{has} {free} free ({} needed)", memory(*wanted))
+            let left = few(*free, |it| format!("{} of memory", memory_next_to(it, *wanted)));
+            format!("{has} {left} free ({} needed)", memory_next_to(*wanted, *free))
         }
         Lack::Generic { kind, wanted: Some(wanted), free } => {
             format!("{has} {} free ({wanted} needed)", few(*free, |it| format!("{it} {kind}")))

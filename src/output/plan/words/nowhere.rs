@@ -1,11 +1,11 @@
 //! Short reasons for pending tasks, such as `no node has disk=ssd`.
 
+use swarm_plan_core::amount::{cpus_named, memory_next_to};
 use swarm_plan_core::plan::{Pending, Plan, Reason};
 use swarm_plan_core::scheduler::Lack;
 use swarm_plan_core::swarm::spec::Mode;
 use swarm_plan_core::value::constraint::{Key, Operator, read};
 
-use crate::output::plan::amount::{cpus_named, memory};
 use crate::output::plan::words::{constraint, lacks, nodes};
 
 /// Returns the reason that all nodes have in common. For a global service, describes its first
@@ -50,7 +50,9 @@ fn none_has(lack: &Lack) -> String {
             }
         }
         Lack::Cpus { wanted, .. } => format!("no node has {} free", cpus_named(*wanted)),
-        Lack::Memory { wanted, .. } => format!("no node has {} of memory free", memory(*wanted)),
+        Lack::Memory { wanted, free } => {
+            format!("no node has {} of memory free", memory_next_to(*wanted, *free))
+        }
         Lack::Generic { kind, wanted: Some(wanted), .. } => {
             format!("no node has {wanted} {kind} free")
         }

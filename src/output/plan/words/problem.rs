@@ -1,5 +1,6 @@
 //! The wording of a plan's problems, with their reasons and fixes.
 
+use swarm_plan_core::amount::{cpus_named, memory_next_to};
 use swarm_plan_core::plan::{
     Addresses, Cause, Fix, Pending, Plan, Problem, Reason, Service, Update, is_pending,
 };
@@ -8,7 +9,6 @@ use swarm_plan_core::rollout::DeadEndKind;
 use swarm_plan_core::scheduler::Lack;
 
 use crate::deployers::command::{Command, SwarmSelection};
-use crate::output::plan::amount::{cpus_named, memory};
 use crate::output::plan::words::{Advice, advice, breaches, example, lacks, near, nodes, order};
 use crate::output::text::{few, listed};
 use crate::rules::advice::Action;
@@ -292,10 +292,13 @@ fn missing(reasons: &[Reason]) -> Option<String> {
         Lack::Cpus { wanted, .. } => Some(cpus_named(*wanted)),
         _ => None,
     });
-    let memory = lacks().find_map(|it| match it {
-        Lack::Memory { wanted, .. } => Some(format!("{} of memory", memory(*wanted))),
+    let amounts = lacks().filter_map(|it| match it {
+        Lack::Memory { wanted, free } => Some((*free, *wanted)),
         _ => None,
     });
+    let memory =
+        amounts.max().map(|(free, wanted)| format!("{} of memory", memory_next_to(wanted, free)));
+
     let parts: Vec<String> = cpus.into_iter().chain(memory).collect();
     (!parts.is_empty()).then(|| listed(&parts))
 }
@@ -306,7 +309,9 @@ fn free(plan: &Plan, reason: &Reason) -> String {
     let lacks = reason.refusals.iter().flat_map(|it| &it.lacks);
     let part = |it: &Lack| match it {
         Lack::Cpus { free, .. } => Some(format!("{} free", cpus_named(*free))),
-        Lack::Memory { free, .. } => Some(format!("{} of memory free", memory(*free))),
+        Lack::Memory { free, wanted } => {
+            Some(format!("{} of memory free", memory_next_to(*free, *wanted)))
+        }
         _ => None,
     };
     let parts: Option<Vec<String>> = lacks.map(part).collect();

@@ -1,10 +1,10 @@
 //! The wording of what requests see during an update, for `plan`, `diff` and the editor.
 
+use swarm_plan_core::amount::time;
 use swarm_plan_core::plan::{Plan, Update};
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::analysis::requests::{Edit, Entrances, Outage, Remedy, Way};
-use crate::output::plan::amount::time;
 use crate::output::plan::words::replaces;
 use crate::output::text::{few, listed};
 

@@ -3,11 +3,11 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
+use swarm_plan_core::amount::time;
 use swarm_plan_core::plan::{Failure, Hit, Lost, Move, Outcome, Plan, Service, is_running};
 
 use crate::output::concern::Broken;
 use crate::output::plan::PlanExtras;
-use crate::output::plan::amount::time;
 use crate::output::plan::page::Cell;
 use crate::output::plan::words::address::moved_ports;
 use crate::output::plan::words::loss::reason;

@@ -1,5 +1,6 @@
 //! The wording of rolling updates and jobs.
 
+use swarm_plan_core::amount::time;
 use swarm_plan_core::plan::{Assumptions, Happens, Job, Plan, Service, Update, usual};
 use swarm_plan_core::plural::count;
 use swarm_plan_core::rollout::{DeadEnd, DeadEndKind, PATIENCE, Place, UpdateState};
@@ -7,7 +8,6 @@ use swarm_plan_core::swarm::spec::ServiceSpec;
 use swarm_plan_core::value::image;
 
 use crate::output::plan::PlanExtras;
-use crate::output::plan::amount::time;
 use crate::output::text::listed;
 
 /// Names a task, such as `shop_api.2` or `shop_agent on w1`.
