@@ -10,7 +10,7 @@ use crate::secret::path::is_path;
 use crate::secret::reference::is_variable_name;
 use crate::secret::text::{Context, Text};
 use crate::secret::written::Written;
-use crate::secret::{find_shapes, in_deployed};
+use crate::secret::{find_shapes, in_deployed, login};
 
 /// The minimum length of a masked value, in bytes. Shorter values are rarely credentials.
 const SHORTEST: usize = 4;
@@ -63,7 +63,9 @@ pub fn shapes(text: &str) -> Vec<Range<usize>> {
     let mut found = LeakCollector::default();
     let text = Text { name: None, value: text, context: Context::EnvFile };
     find_shapes(&text, &Written::verbatim(text.value), &mut found);
-    joined(found.leaks().into_iter().map(|it| it.range).chain(in_matchers(text.value)).collect())
+
+    let leaks = found.leaks().into_iter().map(|it| it.range);
+    joined(leaks.chain(in_matchers(text.value)).chain(login::in_text(text.value)).collect())
 }
 
 /// Sorts ranges, and joins those that overlap.

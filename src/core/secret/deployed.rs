@@ -3,13 +3,17 @@
 use std::ops::Range;
 
 use crate::secret::text::Text;
-use crate::secret::{find, find_in_words};
+use crate::secret::{find, find_in_words, login};
 
 /// Returns the byte ranges of the credentials in a value that Docker has already interpolated.
 #[doc(hidden)]
 pub fn in_deployed(text: &Text) -> Vec<Range<usize>> {
     let value = &text.value.replace('$', "$$");
-    find(&Text { value, ..*text }).iter().map(|it| unescaped(text.value, &it.range)).collect()
+    let leaks = find(&Text { value, ..*text });
+    if leaks.is_empty() {
+        return text.name.and_then(|name| login::in_header(name, text.value)).into_iter().collect();
+    }
+    leaks.iter().map(|it| unescaped(text.value, &it.range)).collect()
 }
 
 /// Like [`in_deployed`], for each argument of a command.

@@ -16,6 +16,7 @@ mod header;
 mod json;
 mod leak;
 mod lines;
+mod login;
 mod name;
 mod named;
 mod pairs;

@@ -1,0 +1,65 @@
+//! Logins that no output shows, although they are too uncertain or too harmless for a finding.
+
+use std::ops::Range;
+
+use memchr::memmem;
+
+/// The schemes of an `Authorization` header that are followed by one credential.
+const SCHEMES: [&str; 4] = ["basic", "bearer", "token", "apikey"];
+
+/// The minimum length in bytes of the credential in a header.
+const MIN_CREDENTIAL: usize = 4;
+
+/// The minimum length in bytes of a key that takes the place of the user in a URL.
+const MIN_KEY: usize = 12;
+
+/// The most bytes of a credential that are examined.
+const MAX_CREDENTIAL: usize = 4096;
+
+/// Returns the byte ranges of the keys in URLs and of the credentials in `Authorization` headers.
+pub(super) fn in_text(text: &str) -> Vec<Range<usize>> {
+    let bytes = text.as_bytes();
+    let mut found: Vec<_> =
+        memchr::memchr_iter(b'@', bytes).filter_map(|at| key_before(text, at)).collect();
+
+    for name in ["uthorization", "UTHORIZATION"] {
+        for at in memmem::find_iter(bytes, name) {
+            let value = text[at + name.len()..].trim_start_matches([' ', ':', '=', '"', '\'']);
+            found.extend(credential(text, text.len() - value.len()));
+        }
+    }
+    found
+}
+
+/// Returns the byte range of the credential in a value, if its `name` is that of an `Authorization` header.
+pub(super) fn in_header(name: &str, value: &str) -> Option<Range<usize>> {
+    let range = credential(value, 0)?;
+    name.to_ascii_lowercase().ends_with("authorization").then_some(range)
+}
+
+/// Returns the credential after the scheme that starts at byte `at`.
+fn credential(text: &str, at: usize) -> Option<Range<usize>> {
+    let scheme = SCHEMES.iter().find(|scheme| {
+        text.get(at..at + scheme.len()).is_some_and(|it| it.eq_ignore_ascii_case(scheme))
+    })?;
+    let rest = text[at + scheme.len()..].strip_prefix(' ')?.trim_start_matches(' ');
+
+    let is_part = |byte: &u8| byte.is_ascii_alphanumeric() || b"-._~+/=:".contains(byte);
+    let length = rest.bytes().take(MAX_CREDENTIAL).take_while(is_part).count();
+    // As in "authorization token expired".
+    let is_prose = text[..at].ends_with("n ")
+        && rest[..length].trim_end_matches(['.', ':']).bytes().all(|it| it.is_ascii_lowercase());
+
+    let start = text.len() - rest.len();
+    (length >= MIN_CREDENTIAL && !is_prose).then_some(start..start + length)
+}
+
+/// Returns the key in an address such as Sentry's `https://KEY@host/1`, whose `@` is at byte `at`.
+fn key_before(text: &str, at: usize) -> Option<Range<usize>> {
+    let scheme = text[..at].trim_end_matches(|it: char| it.is_ascii_alphanumeric() || it == '-');
+    let key = &text[scheme.len()..at];
+
+    let is_http = scheme.ends_with("http://") || scheme.ends_with("https://");
+    let is_key = key.len() >= MIN_KEY && key.contains(|it: char| it.is_ascii_digit());
+    (is_http && is_key).then_some(scheme.len()..at)
+}
