@@ -109,6 +109,7 @@ pub(crate) fn load(sources: &mut Sources, request: &Request, interpolate: bool) 
     if let Some(pattern) = request.levels.object_names() {
         crate::deployers::names::give(&mut stack, pattern, request.stack_name, working_dir, disk);
     }
+    crate::secrecy::mask::stream::add_names(request.stack_name, &stack, environment);
     stack
 }
 

@@ -3,6 +3,7 @@
 
 use swarm_plan_core::cluster::drift::drift;
 use swarm_plan_core::cluster::{Cluster, export};
+use swarm_plan_core::hidden::{self, Hidden};
 use swarm_plan_core::source::{SourceId, Sources};
 
 use crate::cli::args::{FindingsFormat, Global, Level, Preset};
@@ -21,6 +22,7 @@ use crate::repository::project::SkippedInventory;
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::rule::Group;
+use crate::secrecy::mask::stream;
 use clap::{Args, Subcommand};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -140,6 +142,7 @@ struct CheckedInventory {
     sources: Sources,
     cluster: Option<Arc<Cluster>>,
     found: Vec<Diagnostic>,
+    hidden: Hidden,
 }
 
 fn check(args: &NodesCheck, global: &Global, terminal: &mut Terminal) -> Result<Outcome, Error> {
@@ -172,7 +175,12 @@ fn check(args: &NodesCheck, global: &Global, terminal: &mut Terminal) -> Result<
         if global.quiet {
             found.retain(|it| it.severity >= fail_on);
         }
-        all.push(CheckedInventory { sources, cluster: ready.cluster, found });
+        let hidden = if stream::shows_secrets() {
+            Hidden::default()
+        } else {
+            hidden::in_inventory(source, &sources)
+        };
+        all.push(CheckedInventory { sources, cluster: ready.cluster, found, hidden });
     }
     let fails = all.iter().flat_map(|it| &it.found).any(|it| it.severity >= fail_on);
     let format = CheckFormat::from(args.format);
@@ -184,7 +192,10 @@ fn check(args: &NodesCheck, global: &Global, terminal: &mut Terminal) -> Result<
             write_text(it, &folder, global, terminal)?;
         }
     } else if !global.quiet || fails || format.is_document() {
-        let stacks: Vec<_> = all.iter().map(|it| Checked::new(&it.sources, &it.found)).collect();
+        let stacks: Vec<_> = all
+            .iter()
+            .map(|it| Checked { hidden: &it.hidden, ..Checked::new(&it.sources, &it.found) })
+            .collect();
         let report =
             CheckView { folder: &folder, width: terminal.width(), ..CheckView::of(&stacks) };
         format.write(report, terminal.out())?;
@@ -194,7 +205,7 @@ fn check(args: &NodesCheck, global: &Global, terminal: &mut Terminal) -> Result<
 
 /// Writes the findings of an inventory, or the table of its nodes if it has none.
 fn write_text(
-    CheckedInventory { sources, cluster, found }: &CheckedInventory,
+    CheckedInventory { sources, cluster, found, hidden }: &CheckedInventory,
     folder: &Path,
     global: &Global,
     terminal: &mut Terminal,
@@ -204,7 +215,7 @@ fn write_text(
         return Ok(output::write_nodes(&name, cluster, terminal.room(), terminal.text())?);
     }
     let about = &[&About { files: vec![name], ..About::default() }];
-    let stacks = [Checked::new(sources, found)];
+    let stacks = [Checked { hidden, ..Checked::new(sources, found) }];
     let report = CheckView { about, folder, width: terminal.width(), ..CheckView::of(&stacks) };
     let out = terminal.text();
     CheckFormat::Human.write(report, out)?;

@@ -12,6 +12,7 @@ use crate::source::{SourceId, Sources, Span};
 use crate::stack::environment::Environment;
 use crate::stack::exposure::{self, Section};
 use crate::stack::model::Text;
+use crate::stack::public_names::NamingVariables;
 use crate::stack::{Fact, Stack};
 use crate::yaml::{Document, Node, Value};
 
@@ -42,6 +43,41 @@ pub fn hidden(sources: &Sources, stack: &Stack, environment: &Environment) -> Hi
     Clues::of(stack, environment).hidden(sources)
 }
 
+/// Finds what to mask in an inventory. It needs no secrets, but one that is copied from another tool can have some.
+#[doc(hidden)]
+pub fn in_inventory(source: SourceId, sources: &Sources) -> Hidden {
+    static FOUND: Memo<Vec<Range<usize>>> = Memo::new();
+
+    let text = &sources.get(source).text;
+    // The answers of an Engine are large, and a snapshot has lost its secrets already.
+    if text.trim_start().starts_with(['{', '[']) && text.contains("\"Spec\"") {
+        return Hidden::default();
+    }
+
+    let is_setting = |value: &Range<usize>| {
+        matches!(&text[value.clone()], "true" | "false")
+            || text[..value.start].trim_end().ends_with("secrets:")
+    };
+    let ranges = FOUND.of(text.as_bytes(), || {
+        let suspects = secret::suspects(text).into_iter().filter(|it| !is_setting(it));
+        suspects.map(|it| whole_scalar(text, it)).chain(secret::shapes(text)).collect()
+    });
+
+    let spans = ranges.iter().map(|it| Span::new(source, it.start, it.end));
+    Hidden { spans: merge_spans(spans.collect()), values: Vec::new() }
+}
+
+/// Extends the first word of a value in YAML to all its words, as those of a passphrase.
+fn whole_scalar(text: &str, word: Range<usize>) -> Range<usize> {
+    let ends: &[char] = match text[..word.start].chars().next_back() {
+        Some('"') => &['"', '\n'],
+        Some('\'') => &['\'', '\n'],
+        _ => &[',', '}', ']', '#', ':', '=', '"', '\'', '\n'],
+    };
+    let rest = text[word.end..].split(ends).next().unwrap_or_default();
+    word.start..word.end + rest.trim_end().len()
+}
+
 /// The information from a stack that masking needs, so that the stack itself can be dropped.
 #[doc(hidden)]
 #[derive(Clone, Debug, Default)]
@@ -52,6 +88,7 @@ pub struct Clues {
     env_files: Vec<SourceId>,
     values: Vec<String>,
     resolved: Vec<Resolved>,
+    naming: NamingVariables,
 }
 
 /// A value of a service into which variables were inserted. Its place can show that one of them is a secret.
@@ -148,8 +185,23 @@ impl Clues {
                 shown: around_only_error(&file.document),
             });
         }
-        let (env_files, values) = (stack.env_files.clone(), environment.credentials().to_vec());
-        Self { spans, files, env_files, values, resolved: Resolved::all(stack, environment) }
+
+        let naming = NamingVariables::of(stack, environment);
+        let values = environment.credentials().iter().filter(|it| !naming.values.contains(*it));
+        Self {
+            spans,
+            files,
+            env_files: stack.env_files.clone(),
+            values: values.cloned().collect(),
+            resolved: Resolved::all(stack, environment),
+            naming,
+        }
+    }
+
+    /// Returns the source that is the inventory, if the deploy has one. It is read right after the stack files.
+    fn possible_inventory(&self, sources: &Sources) -> Option<SourceId> {
+        let (id, _) = sources.all().find(|(id, _)| self.files.iter().all(|it| it.source != *id))?;
+        (!self.files.is_empty() && !self.env_files.contains(&id)).then_some(id)
     }
 
     /// Finds everything to mask in the stack's files.
@@ -189,6 +241,11 @@ impl Clues {
                 add(id, assignments(&source.text, &resolved));
             }
         }
+        if let Some(inventory) = self.possible_inventory(sources) {
+            spans.extend(in_inventory(inventory, sources).spans);
+        }
+        spans.retain(|it| !self.naming.has_span(*it, &sources.get(it.source).text));
+
         let mut values = self.values.clone();
         values.extend(resolved.into_iter().map(str::to_owned));
         spans.extend(other_occurrences(sources, &spans, &values));

@@ -64,8 +64,6 @@ pub enum Matching {
     Longest,
     /// All matches, also those that overlap.
     All,
-    /// Like `All`, in any case of ASCII letters.
-    AllInAnyCase,
 }
 
 /// Returns a searcher for some texts. Stacks that load one env file all search for its passwords, and share one.
@@ -73,7 +71,7 @@ pub fn searcher(
     texts: impl IntoIterator<Item = impl AsRef<str> + AsRef<[u8]>> + Clone,
     matching: Matching,
 ) -> Option<AhoCorasick> {
-    static BUILT: [Memo<Option<AhoCorasick>>; 3] = [const { Memo::new() }; 3];
+    static BUILT: [Memo<Option<AhoCorasick>>; 2] = [const { Memo::new() }; 2];
 
     BUILT[matching as usize].of_list(texts.clone(), || {
         let mut builder = AhoCorasick::builder();
@@ -82,7 +80,6 @@ pub fn searcher(
         match matching {
             Matching::Longest => builder.match_kind(MatchKind::LeftmostLongest),
             Matching::All => &mut builder,
-            Matching::AllInAnyCase => builder.ascii_case_insensitive(true),
         }
         .build(texts)
         .ok()

@@ -174,7 +174,12 @@ impl StackDeploy {
         let Some(path) = &self.nodes else { return Ok(None) };
         let Some(text) = workspace.text(path, &*workspace.inventories)? else { return Ok(None) };
         let source = sources.add(path.display().to_string(), text);
-        Ok(Some(self.parse_nodes(source, &sources.get(source).text, workspace)))
+        let nodes = self.parse_nodes(source, &sources.get(source).text, workspace);
+        // Each command that needs the nodes quotes their problems.
+        if !nodes.problems.is_empty() {
+            stream::add_located(sources, &swarm_plan_core::hidden::in_inventory(source, sources));
+        }
+        Ok(Some(nodes))
     }
 
     /// Parses the text of the inventory, and keeps its `shared-paths`.

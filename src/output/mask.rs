@@ -13,9 +13,10 @@ use crate::rules::framework::diagnostic::{Diagnostic, Fix};
 use crate::rules::framework::suppression::Silenced;
 use crate::secrecy::mask::Mask;
 
-/// The pages of all rules, which have the words of our own messages.
+/// The words of our own messages: the pages of all rules, and the words of reports that no page has.
 pub(crate) static VOCABULARY: LazyLock<String> = LazyLock::new(|| {
-    rules::ALL.iter().map(|it| it.documentation() + "\n" + it.rule.id + "\n").collect()
+    let pages = rules::ALL.iter().map(|it| it.documentation() + "\n" + it.rule.id + "\n");
+    pages.collect::<String>() + include_str!("report_words.txt")
 });
 
 /// The findings of a stack with its secrets masked.

@@ -36,6 +36,8 @@ pub mod nodes;
 #[doc(hidden)]
 pub mod placeholder;
 pub mod problem;
+#[doc(hidden)]
+pub mod public_names;
 pub mod refused;
 mod search;
 mod show;

@@ -1,11 +1,13 @@
 //! The mask of a stack, which hides its secrets in every output.
 //!
 //! Reports apply it to their values before they cut or format them. The [`stream`] hides the same secrets in
-//! the text that belongs to no single stack, such as the plan of a swarm.
+//! the text that belongs to no single stack, such as the plan of a swarm. Both search with a [`Matcher`], and both leave
+//! readable what is [`Public`].
 
 mod fields;
-mod pieces;
-mod quotes;
+mod forms;
+mod matcher;
+mod public;
 pub(crate) mod stream;
 mod words;
 
@@ -17,8 +19,8 @@ use swarm_plan_core::hidden::Hidden;
 use swarm_plan_core::memo::Memo;
 use swarm_plan_core::source::Sources;
 
-use crate::secrecy::mask::pieces::Pieces;
-use crate::secrecy::mask::quotes::{Forms, Quotes};
+use crate::secrecy::mask::matcher::{Matcher, starred};
+use crate::secrecy::mask::public::{Public, TextKind};
 
 /// The text of the program itself. Stars in place of one of its words would give a secret away.
 type Vocabulary = &'static LazyLock<String>;
@@ -28,8 +30,7 @@ type Vocabulary = &'static LazyLock<String>;
 pub(crate) struct Mask {
     is_on: bool,
     /// One for each version of the stack that has secrets.
-    quotes: Vec<Quotes>,
-    pieces: RefCell<Pieces>,
+    versions: Vec<VersionMask>,
     /// The values of the env files outside the repository, however short or common they are.
     outside: FxHashSet<String>,
 }
@@ -40,31 +41,14 @@ impl Mask {
         versions: impl Iterator<Item = (&'a Sources, &'a Hidden)>,
         vocabulary: Vocabulary,
     ) -> Self {
-        // Stacks that load one env file have the same secrets. Only what is public differs.
-        static FORMS: Memo<Arc<Forms>> = Memo::new();
-        static PIECES: Memo<Pieces> = Memo::new();
-
-        let versions: Vec<_> = versions.collect();
-        let all = distinct(versions.iter().flat_map(|(sources, hidden)| secrets(sources, hidden)));
-        let pieces = PIECES.of_list(&all, || Pieces::of_random_words(&all));
-
-        let mut mask = Self { is_on: true, pieces: pieces.into(), ..Self::default() };
-        let pieces = mask.pieces.get_mut();
+        let mut mask = Self { is_on: true, ..Self::default() };
         for (sources, hidden) in versions {
-            let own = distinct(secrets(sources, hidden));
-            let forms = FORMS.of_list(&own, || Arc::new(Forms::of(&own)));
-            mask.quotes.extend(Quotes::of(forms, sources, hidden, vocabulary));
+            mask.versions.extend(VersionMask::new(sources, hidden, vocabulary));
 
-            for (id, source) in sources.all() {
+            for (_, source) in sources.all() {
                 if stream::is_outside(&source.text) {
                     mask.outside.extend(stream::assigned_values(&source.text).map(str::to_owned));
                 }
-                let mut start = 0;
-                for span in hidden.spans.iter().filter(|it| it.source == id) {
-                    pieces.add_public(source.text.get(start..span.start()).unwrap_or_default());
-                    start = span.end();
-                }
-                pieces.add_public(source.text.get(start..).unwrap_or_default());
             }
         }
         mask
@@ -72,17 +56,59 @@ impl Mask {
 
     /// Masks a text that may be a whole value of the stack.
     pub(crate) fn text(&self, text: &str) -> String {
-        if self.outside.contains(text) {
-            stream::note_hidden();
-            return "*".repeat(text.chars().count());
-        }
-        self.message(text)
+        self.whole(text, TextKind::Message)
     }
 
     /// Masks the secrets that a text quotes, and their pieces.
     pub(crate) fn message(&self, text: &str) -> String {
-        let quoted = self.quotes.iter().fold(text.to_owned(), |text, it| it.apply(&text));
-        self.pieces.borrow_mut().apply(&quoted).into_owned()
+        self.parts(text, TextKind::Message)
+    }
+
+    fn whole(&self, text: &str, kind: TextKind) -> String {
+        if self.outside.contains(text) {
+            stream::note_hidden();
+            return "*".repeat(text.chars().count());
+        }
+        self.parts(text, kind)
+    }
+
+    fn parts(&self, text: &str, kind: TextKind) -> String {
+        let mut ranges = Vec::new();
+        for VersionMask { matcher, public } in &self.versions {
+            ranges.extend(matcher.find(text, kind, &mut public.borrow_mut()));
+        }
+        starred(text, ranges).into_owned()
+    }
+}
+
+/// The secrets of one version of a stack, and the rest of its files.
+struct VersionMask {
+    matcher: Arc<Matcher>,
+    public: RefCell<Public>,
+}
+
+impl VersionMask {
+    /// Returns `None` if the version has no secrets.
+    fn new(sources: &Sources, hidden: &Hidden, vocabulary: Vocabulary) -> Option<Self> {
+        // Stacks that load one env file have the same secrets. Only what is public differs.
+        static MATCHERS: Memo<Arc<Matcher>> = Memo::new();
+
+        let all = distinct(secrets(sources, hidden));
+        if all.is_empty() {
+            return None;
+        }
+        let matcher = MATCHERS.of_list(&all, || Arc::new(Matcher::of_stack(&all)));
+
+        let mut public = Public::new(vocabulary);
+        for (id, source) in sources.all() {
+            let mut start = 0;
+            for span in hidden.spans.iter().filter(|it| it.source == id) {
+                public.add(source.text.get(start..span.start()).unwrap_or_default());
+                start = span.end();
+            }
+            public.add(source.text.get(start..).unwrap_or_default());
+        }
+        Some(Self { matcher, public: public.into() })
     }
 }
 

@@ -15,18 +15,22 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::hidden::{Hidden, is_unmistakable};
 use swarm_plan_core::secret;
 use swarm_plan_core::source::Sources;
+use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::environment::Environment;
+use swarm_plan_core::stack::public_names::{NamingVariables, public_names};
 
 use crate::secrecy::mask::Vocabulary;
-use crate::secrecy::mask::pieces::{self, Pieces};
+use crate::secrecy::mask::matcher::{self, Matcher};
+use crate::secrecy::mask::public::{self, Public, TextKind};
 use crate::secrecy::{commands, confidential};
 
 /// Output is filtered when it is flushed, or at the end of a line after this many bytes.
 const BUFFER: usize = 1 << 18;
 
-#[derive(Debug, Default)]
+#[derive(Debug)]
 struct State {
-    pieces: Pieces,
+    matcher: Matcher,
+    public: Public,
     /// The values of each variable that were already examined.
     variables: FxHashMap<String, FxHashSet<String>>,
     /// The secrets that [`add_located`] has added.
@@ -39,6 +43,24 @@ struct State {
     has_hidden: bool,
 }
 
+impl State {
+    fn new(vocabulary: Vocabulary) -> Self {
+        Self {
+            matcher: Matcher::default(),
+            public: Public::new(vocabulary),
+            variables: FxHashMap::default(),
+            located: FxHashSet::default(),
+            of_process: Vec::new(),
+            commands: FxHashSet::default(),
+            has_hidden: false,
+        }
+    }
+
+    fn masked<'t>(&mut self, text: &'t str) -> Cow<'t, str> {
+        matcher::starred(text, self.matcher.find(text, TextKind::Report, &mut self.public))
+    }
+}
+
 static STATE: OnceLock<Mutex<State>> = OnceLock::new();
 
 /// Returns whether the user passed `--show-secrets`. Called only if there is something to hide.
@@ -48,7 +70,8 @@ fn with_state<T>(work: impl FnOnce(&mut State) -> T) -> Option<T> {
     Some(work(&mut STATE.get()?.lock().unwrap_or_else(PoisonError::into_inner)))
 }
 
-fn shows_secrets() -> bool {
+/// Whether the user passed `--show-secrets`.
+pub(crate) fn shows_secrets() -> bool {
     SHOWS_SECRETS.get().is_some_and(|it| it())
 }
 
@@ -61,14 +84,14 @@ pub(crate) fn enable(
     vocabulary: Vocabulary,
     shows_secrets: fn() -> bool,
 ) {
-    let mut state = State { pieces: Pieces::new(vocabulary), ..State::default() };
+    let mut state = State::new(vocabulary);
     for (name, value) in variables {
-        for secret in secrets(&name, &value).filter(|it| pieces::is_unique(it)) {
-            state.pieces.add_value(secret, true);
+        for secret in secrets(&name, &value).filter(|it| matcher::is_unique(it)) {
+            state.matcher.add_value(secret, true);
             state.of_process.push(secret.to_owned());
         }
     }
-    state.pieces.add_public(arguments);
+    state.public.add(arguments);
     SHOWS_SECRETS.get_or_init(|| shows_secrets);
     STATE.get_or_init(|| Mutex::new(state));
 }
@@ -95,16 +118,31 @@ pub(crate) fn add_stack(name: &str, environment: &Environment, sources: &Sources
                 continue;
             }
             state.variables.entry(variable.clone()).or_default().insert(value.clone());
-            secrets(variable, value).for_each(|it| state.pieces.add_secret(it));
+            secrets(variable, value).for_each(|it| state.matcher.add_secret(it));
         }
-        state.pieces.add_public(name);
+        state.public.add(name);
         for (_, source) in sources.all() {
-            state.pieces.add_public(&source.name);
+            state.public.add(&source.name);
             if !confidential::is_outside(&source.text) {
-                state.pieces.add_public(&source.text);
+                state.public.add(&source.text);
             }
         }
     });
+}
+
+/// Makes the names of a loaded stack and of its objects public.
+pub(crate) fn add_names(name: &str, stack: &Stack, environment: &Environment) {
+    // A name could come from a file outside the repository.
+    if STATE.get().is_none() || !confidential::outside_files().is_empty() {
+        return;
+    }
+
+    let naming = NamingVariables::of(stack, environment);
+    public::add_names(public_names(stack, name, environment, &naming));
+    for value in &naming.values {
+        with_state(|state| state.public.add(value));
+    }
+    public::add_names(naming.values.into_iter().collect());
 }
 
 /// Hides the secrets that only the loaded stack shows to be such.
@@ -113,7 +151,7 @@ pub(crate) fn add_located(sources: &Sources, hidden: &Hidden) {
         for secret in super::secrets(sources, hidden) {
             if !state.located.contains(secret) {
                 state.located.insert(secret.to_owned());
-                state.pieces.add_value(secret, is_unmistakable(secret));
+                state.matcher.add_value(secret, is_unmistakable(secret));
             }
         }
     });
@@ -121,7 +159,7 @@ pub(crate) fn add_located(sources: &Sources, hidden: &Hidden) {
 
 /// Hides a value of an env file that Git ignores.
 pub(crate) fn add_ignored_value(value: &str) {
-    with_state(|state| state.pieces.add_secret(value));
+    with_state(|state| state.matcher.add_secret(value));
 }
 
 /// Hides the content of a file outside the repository.
@@ -130,9 +168,9 @@ pub(crate) fn add_outside_file(path: &Path, text: &str) {
         if text.is_empty() || confidential::is_outside(text) {
             return;
         }
-        state.pieces.add_words(text);
-        assigned_values(text).for_each(|it| state.pieces.add_value(it, false));
-        state.pieces.add_public(&path.to_string_lossy());
+        state.matcher.add_words(text);
+        assigned_values(text).for_each(|it| state.matcher.add_value(it, false));
+        state.public.add(&path.to_string_lossy());
         confidential::add_outside_file(path, text);
     });
 }
@@ -173,7 +211,7 @@ pub(crate) fn has_command(text: &str) -> bool {
 
 /// Returns whether a report would show stars in `text`, without `--show-secrets`.
 pub(crate) fn would_hide(text: &str) -> bool {
-    with_state(|it| it.pieces.apply(text) != text) == Some(true)
+    with_state(|it| it.masked(text) != text) == Some(true)
 }
 
 /// Lets one line through as a workflow command.
@@ -183,7 +221,7 @@ pub(crate) fn allow_command(line: &str) {
 
 /// Returns `text` without secrets and without the content of files outside the repository.
 pub(crate) fn without_secrets(text: &str) -> Cow<'_, str> {
-    match with_state(|it| it.pieces.apply(text)) {
+    match with_state(|it| it.masked(text)) {
         Some(Cow::Owned(hidden)) if !shows_secrets() => {
             note_hidden();
             Cow::Owned(hidden)

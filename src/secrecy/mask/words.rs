@@ -3,7 +3,10 @@
 //! A format escapes punctuation (`\"`, `&amp;`, `%20`), breaks lines and adds colors, and Docker changes the
 //! case of some values. All of that leaves the lowercase words of a value unchanged.
 
+use std::hash::BuildHasher;
 use std::ops::Range;
+
+use rustc_hash::FxBuildHasher;
 
 /// A string reduced to its words: runs of letters and digits, outside of escape sequences.
 #[derive(Debug, Default)]
@@ -38,8 +41,23 @@ impl Words {
     }
 }
 
+/// Calls `visit` with each word of `text` in lowercase.
+pub(super) fn each_word(text: &str, mut visit: impl FnMut(&str)) {
+    let mut word = String::new();
+    for range in ranges(text) {
+        word.clear();
+        push_lowercase(&mut word, &text[range]);
+        visit(&word);
+    }
+}
+
+/// Returns the number that stands for a word, or for a part of one, in a set.
+pub(super) fn hash(bytes: &[u8]) -> u64 {
+    FxBuildHasher.hash_one(bytes)
+}
+
 /// Appends a word in lowercase. Going through uppercase gives `ß` and `SS` the same result.
-pub(super) fn push_lowercase(out: &mut String, word: &str) {
+fn push_lowercase(out: &mut String, word: &str) {
     if word.is_ascii() {
         let start = out.len();
         out.push_str(word);

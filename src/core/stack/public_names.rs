@@ -1,0 +1,125 @@
+//! The names that the objects of a stack have in the swarm. Docker lists them to everyone, so no report masks them.
+
+use std::collections::BTreeSet;
+
+use crate::hidden::is_unmistakable;
+use crate::secret;
+use crate::source::Span;
+use crate::stack::environment::Environment;
+use crate::stack::model::Text;
+use crate::stack::{Stack, VariableUse};
+
+/// The variables that sound like secrets but only name an object, as `DB_SECRET` in `name: ${DB_SECRET}`.
+#[derive(Clone, Debug, Default)]
+pub struct NamingVariables {
+    names: BTreeSet<String>,
+    /// The values of those that are set.
+    pub values: BTreeSet<String>,
+    /// The expressions that use them, which can have a default.
+    expressions: Vec<Span>,
+}
+
+impl NamingVariables {
+    /// Finds these variables in a stack that was loaded with `environment`.
+    pub fn of(stack: &Stack, environment: &Environment) -> Self {
+        let mut names: BTreeSet<String> = (stack.variables.iter())
+            .filter(|it| is_in_name(it) && secret::is_secret_name(&it.name))
+            .map(|it| it.name.clone())
+            .collect();
+        names.retain(|name| only_names_objects(name, stack, environment));
+
+        let values = names.iter().filter_map(|it| environment.get(it)).cloned().collect();
+        let uses = stack.variables.iter().filter(|it| names.contains(&it.name));
+        let expressions = uses.map(|it| it.span).collect();
+        Self { names, values, expressions }
+    }
+
+    /// Whether a span of the file with this `text` is the value or the default of such a variable.
+    pub(crate) fn has_span(&self, span: Span, text: &str) -> bool {
+        if self.names.is_empty() {
+            return false;
+        }
+        let Some(value) = text.get(span.range()) else { return false };
+
+        let before = text[..span.start()].trim_end_matches(['"', '\'', '=']);
+        let is_assigned = self.values.contains(value.trim_matches(['"', '\'']))
+            && self.names.iter().any(|it| before.ends_with(it.as_str()));
+        is_assigned || is_like_name(value) && self.expressions.iter().any(|it| it.contains(span))
+    }
+}
+
+/// Returns the name of the stack and those of its objects, except for names into which a secret has slipped.
+pub fn public_names(
+    stack: &Stack,
+    stack_name: &str,
+    environment: &Environment,
+    naming: &NamingVariables,
+) -> Vec<String> {
+    let services = stack.services.iter().map(|it| (&it.name, None));
+    let networks = stack.networks.iter().map(|it| (&it.name, it.value.name.as_ref()));
+    let volumes = stack.volumes.iter().map(|it| (&it.name, it.value.name.as_ref()));
+    let files = stack.secrets.iter().chain(&stack.configs);
+    let files = files.map(|it| (&it.name, it.value.name.as_ref()));
+
+    let has_secret = |name: &Text| {
+        let mut secrets = environment.credentials().iter();
+        secrets.any(|it| name.value.contains(it.as_str()) && !naming.values.contains(it))
+    };
+
+    let mut names = vec![stack_name.to_owned(), format!("{stack_name}_default")];
+    for (key, own_name) in services.chain(networks).chain(volumes).chain(files) {
+        match own_name {
+            Some(name) if has_secret(name) => {}
+            Some(name) => names.push(name.value.clone()),
+            None => names.push(format!("{stack_name}_{}", key.value)),
+        }
+    }
+    names
+}
+
+/// Whether a text is written like the name of an object, and not like a generated password or a token.
+pub fn is_like_name(text: &str) -> bool {
+    // A name can end with the hash of its content.
+    let is_hash = |part: &str| part.bytes().all(|it| it.is_ascii_hexdigit());
+
+    text.bytes().all(|it| it.is_ascii_alphanumeric() || b"_-.".contains(&it))
+        && !is_unmistakable(text)
+        && text.split(['_', '-', '.']).all(|it| !is_unmistakable(it) || is_hash(it))
+        && secret::shapes(text).is_empty()
+}
+
+/// Whether a variable is used where an object gets its name, or where a service asks for a secret or a config.
+fn is_in_name(variable: &VariableUse) -> bool {
+    match variable.path.as_slice() {
+        [section, _, key, ..] if section == "services" => key == "secrets" || key == "configs",
+        [_, _, key, ..] => key == "name" || key == "external",
+        _ => false,
+    }
+}
+
+/// Whether nothing suggests that a variable in a name is also a password.
+fn only_names_objects(name: &str, stack: &Stack, environment: &Environment) -> bool {
+    let sounds_like_object = name.to_ascii_lowercase().contains("secret");
+    let mut uses = stack.variables.iter().filter(|it| it.name == name);
+    let Some(value) = environment.get(name) else {
+        return sounds_like_object && uses.all(is_in_name);
+    };
+
+    let is_also_password = environment.credentials().iter().filter(|it| *it == value).count() > 1;
+    is_like_name(value)
+        && (sounds_like_object || secret::looks_like_name(value))
+        && !is_also_password
+        && uses.all(|it| is_in_name(it) || is_in_path_of_secret(it, value, stack))
+}
+
+/// Whether a variable with this `value` completes a path such as `/run/secrets/${DB_SECRET}`.
+fn is_in_path_of_secret(variable: &VariableUse, value: &str, stack: &Stack) -> bool {
+    let path = format!("/run/secrets/{value}");
+    stack.services.iter().any(|service| {
+        let values = service.environment.iter().filter_map(|it| it.value.as_ref());
+        let words = service.entrypoint.iter().chain(&service.command).flat_map(|it| it.iter());
+        values
+            .chain(words)
+            .any(|it| variable.place.span.contains(it.span()) && it.value.contains(&path))
+    })
+}

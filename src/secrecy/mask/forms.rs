@@ -1,0 +1,75 @@
+//! The forms in which a message can quote a secret.
+
+use std::collections::BTreeSet;
+
+use rustc_hash::FxHashSet;
+use swarm_plan_core::hidden::is_odd;
+use swarm_plan_core::secret;
+use swarm_plan_core::source::SourceId;
+use swarm_plan_core::value::interpolation;
+use swarm_plan_core::value::quote::quote;
+use swarm_plan_core::yaml::{self, Value};
+
+/// The minimum length in bytes of a masked secret. Shorter strings occur in ordinary sentences.
+const SHORTEST: usize = 4;
+
+/// The length in bytes from which a part of a secret identifies it.
+const BEGINNING: usize = 8;
+
+/// Adds the forms in which a message can quote a secret: unquoted, escaped, by line and by word.
+pub(super) fn add_forms(text: &str, found: &mut BTreeSet<String>) {
+    let mut values = vec![text.to_owned()];
+    if text.starts_with(['"', '\'', '|', '>']) {
+        let read = yaml::parse(SourceId::default(), text);
+        if let Value::Text(value) = read.root.value {
+            values.push(value);
+        }
+    }
+    let interpolated = values.iter().filter(|it| it.contains('$'));
+    values.extend(interpolated.flat_map(|it| interpolated_forms(it)).collect::<Vec<_>>());
+    for value in values {
+        for line in value.lines() {
+            let is_syntax = |c: char| c.is_whitespace() || "\"'*&@%!".contains(c);
+            let line = line.trim_matches(is_syntax);
+            let quoted = quote(line);
+            // A YAML tag or a command-line option can precede the value.
+            let is_odd = |it: &&str| it.len() >= BEGINNING && !it.bytes().all(is_plain);
+            let words = line.split_whitespace().filter(is_odd);
+            for variant in words.chain([line, quoted.trim_matches('"')]) {
+                if variant.len() >= SHORTEST {
+                    found.insert(variant.to_owned());
+                }
+            }
+        }
+    }
+}
+
+/// Returns what Docker makes of a secret with `$`, and the pieces that a message can name, for example as
+/// a variable. A real variable in the secret, and the scheme of a hash, are no pieces.
+fn interpolated_forms(secret: &str) -> Vec<String> {
+    let substitution = interpolation::substitute(secret, &|_| None);
+    let stray: FxHashSet<usize> =
+        secret::stray_variables(secret, 0..secret.len()).map(|it| it.start).collect();
+    let real = substitution.uses.iter().filter(|it| !stray.contains(&it.range.start));
+    let mut public: FxHashSet<&str> =
+        real.map(|it| it.written.as_str()).filter(|it| !is_odd(it)).collect();
+    let is_separator = |c: char| !c.is_alphanumeric() && c != '_';
+    let hashes = secret::HASH_PREFIXES.iter().filter_map(|it| secret.find(it));
+    public.extend(hashes.filter_map(|at| secret[at + 1..].split(is_separator).next()));
+    let is_distinct = |it: &&str| it.len() >= BEGINNING || !it.bytes().all(is_plain);
+    let pieces = secret.split(is_separator).filter(is_distinct).filter(|it| !public.contains(it));
+    let mut forms: Vec<String> = pieces.map(str::to_owned).collect();
+    forms.push(secret.replace("$$", "$"));
+    forms.extend(substitution.result);
+    forms
+}
+
+fn is_plain(byte: u8) -> bool {
+    byte.is_ascii_lowercase()
+}
+
+/// Returns the part of a form that is searched for, because a message can cut off the rest.
+pub(super) fn beginning(form: &str) -> &str {
+    let end = (BEGINNING..form.len()).find(|&at| form.is_char_boundary(at));
+    &form[..end.unwrap_or(form.len())]
+}
