@@ -77,10 +77,15 @@ impl Inputs {
     /// Makes the lookups of the deploy, and adds their results and its flags to the environment.
     pub(crate) fn with_images(mut self) -> Self {
         let (flags, lookups) = (self.deploy.flags(), &self.deploy.lookups);
-        let logins = self.deploy.method.logins.iter().filter_map(|login| {
-            let address = login.registry.as_deref()?.trim_start_matches("https://");
-            let host = address.split('/').next()?.trim_start_matches("index.");
-            Some(ScriptLogin { registry: host.to_owned(), user: login.user.clone() })
+        let logins = self.deploy.method.logins.iter().map(|login| {
+            let address =
+                login.registry.as_deref().unwrap_or_default().trim_start_matches("https://");
+            let host = address.split('/').next().unwrap_or_default().trim_start_matches("index.");
+            ScriptLogin {
+                registry: host.to_owned(),
+                user: login.user.clone(),
+                expiry: login.expiry.clone(),
+            }
         });
         // Without a script, the command line of `--live` stands for that of the deploy.
         let is_flag_absent = lookups.manager.is_some() && self.deploy.script().is_none();

@@ -10,6 +10,7 @@ pub(crate) mod compose;
 mod dokploy;
 pub(crate) mod env_file;
 pub(crate) mod loaded;
+mod login;
 pub(crate) mod names;
 pub(crate) mod shell_file;
 mod source_code;
@@ -25,6 +26,7 @@ use std::sync::Arc;
 pub(crate) use ansible::{InlineMapping, InlineMappings};
 pub(crate) use compose::convert;
 pub(crate) use dokploy::NETWORK as DOKPLOY_NETWORK;
+pub(crate) use login::Login;
 pub(crate) use source_code::SourceCode;
 pub(crate) use table::Tool;
 
@@ -107,15 +109,6 @@ impl ResolveImage {
             _ => None,
         }
     }
-}
-
-/// A `docker login` that precedes a deploy.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Login {
-    /// The registry as written, `docker.io` if the command names none, or `None` if it is not known.
-    pub(crate) registry: Option<String>,
-    /// The user name, if it is known.
-    pub(crate) user: Option<String>,
 }
 
 /// A removal of the whole stack that precedes its deploy in the same run.
@@ -222,6 +215,9 @@ impl Method {
             _ => a.and(b),
         };
         let (own, others) = (self.flags(), other.flags());
+        if own.with_registry_auth != Some(true) && others.with_registry_auth == Some(true) {
+            self.logins = std::mem::take(&mut other.logins);
+        }
         self.flags = Flags {
             prune: either(own.prune, others.prune),
             with_registry_auth: either(own.with_registry_auth, others.with_registry_auth),

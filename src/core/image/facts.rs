@@ -26,10 +26,26 @@ pub struct DeployImages {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(default)]
 pub struct ScriptLogin {
-    /// The host of the registry, or `docker.io`.
+    /// The host of the registry, or `docker.io`. Empty if it is not known.
     pub registry: String,
     /// The user name, if the script shows it.
     pub user: Option<String>,
+    /// Why the password expires, if the script shows that it does.
+    pub expiry: Option<Expiry>,
+}
+
+/// A kind of password for a registry that is valid only for a short time.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Expiry {
+    /// The token of a CI job, with the name of its variable.
+    JobToken(String),
+    /// A password of Amazon ECR.
+    Ecr,
+    /// An access token of Google Cloud.
+    Google,
+    /// An access token of Azure.
+    Azure,
 }
 
 /// The result of looking up one image.

@@ -247,6 +247,10 @@ impl ScriptFacts {
     /// Starts a run. The deploys that follow belong to it.
     pub(super) fn begin_run(&mut self, run: String) {
         (self.run, self.first_of_run, self.conditions) = (run, self.deploys.len(), 0);
+        // The logins of other jobs show that a registry is private, but not which password this run sends.
+        for login in &mut self.logins {
+            login.expiry = None;
+        }
     }
 
     /// Returns the number of another undecided condition of the run.

@@ -12,6 +12,7 @@ pub(super) mod image_not_found;
 pub(super) mod image_platform_unsupported;
 pub(super) mod image_port_not_exposed;
 pub(super) mod image_without_digest;
+pub(super) mod registry_login_expires;
 pub(super) mod registry_login_needed;
 pub(super) mod registry_login_not_forwarded;
 pub(super) mod untrusted_registry;

@@ -103,6 +103,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 /// be the owner of the image.
 fn is_for(login: &ScriptLogin, image: &Image) -> bool {
     let owner = image.path.split('/').next();
-    login.registry == image.domain
+    !login.registry.is_empty()
+        && login.registry == image.domain
         && (image.domain != "docker.io" || login.user.as_deref() == owner)
 }

@@ -2,6 +2,7 @@
 //! that name stack files.
 
 use rustc_hash::FxHashSet;
+use swarm_plan_core::image::facts::Expiry;
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::yaml::{self, Map, Node, Value};
 
@@ -228,6 +229,7 @@ impl<'r, 't> Reader<'r, 't> {
             return;
         }
         let action = map.get("uses").and_then(Node::as_text).unwrap_or_default().to_lowercase();
+        self.record_login(&action, map.get("with"), &scope);
         if let Some(inputs) = map.get("with")
             && self.action(&action, inputs, &scope)
         {
@@ -416,15 +418,35 @@ impl<'r, 't> Reader<'r, 't> {
         }
     }
 
+    /// Records the login to a registry that an action makes.
+    fn record_login(&mut self, action: &str, inputs: Option<&Node>, scope: &Scope) {
+        let input = |name: &str| {
+            let text = expressions(&scalar(inputs?.get(name)?)?);
+            Some(scope.state.resolve(&text, &self.facts.budget))
+        };
+        let known = |text: String| placeholder::is_known(&text).then_some(text);
+
+        let login = if action.starts_with("aws-actions/amazon-ecr-login") {
+            Login::of_cloud(Expiry::Ecr)
+        } else if action.starts_with("docker/login-action") {
+            let registry = input("registry").unwrap_or_else(|| "docker.io".to_owned());
+            if registry.contains(".dkr.ecr.") {
+                // The action exchanges an access key for a password.
+                Login { registry: known(registry), ..Login::of_cloud(Expiry::Ecr) }
+            } else {
+                let password = input("password").unwrap_or_default();
+                Login::new(known(registry), input("username").and_then(known), &password)
+            }
+        } else {
+            return;
+        };
+        self.facts.logins.push(login);
+    }
+
     /// Reads the inputs of an action. Returns whether the action deploys a stack.
     fn action(&mut self, action: &str, inputs: &Node, scope: &Scope) -> bool {
         let node = |names: &[&str]| names.iter().find_map(|it| inputs.get(it));
         let input = |names: &[&str]| node(names).and_then(scalar).map(|it| expressions(&it));
-        if action.starts_with("docker/login-action") {
-            let known = |text: String| placeholder::is_known(&text).then_some(text);
-            let registry = input(&["registry"]).map_or_else(|| Some("docker.io".to_owned()), known);
-            self.facts.logins.push(Login { registry, user: input(&["username"]).and_then(known) });
-        }
         self.record_writes(action, inputs, &scope.state);
         self.record_builds(action, inputs, scope);
         let is_portainer = action.contains("portainer");
@@ -540,9 +562,17 @@ fn deploys_unnamed_file(action: &str, inputs: Option<&Node>) -> bool {
 /// Returns whether a command can log in, set a variable, choose a context, remove a stack, or render or edit a stack file, for
 /// a deploy in a later step.
 fn prepares_deploy(text: &str) -> bool {
-    ["docker login", "context use", "yq -i", "GITHUB_ENV", "network create"]
-        .iter()
-        .any(|it| text.contains(it))
+    [
+        "docker login",
+        "ecr get-login",
+        "acr login",
+        "context use",
+        "yq -i",
+        "GITHUB_ENV",
+        "network create",
+    ]
+    .iter()
+    .any(|it| text.contains(it))
         || mentions_renderer(text)
         || mentions_removal(text)
         || mentions_build(text)

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use swarm_plan_core::image::facts::Expiry;
 use swarm_plan_core::shell::{Variables, is_name, without_wrappers};
 use swarm_plan_core::stack::loader::{Loss, LostVariable};
 
@@ -60,8 +61,15 @@ impl Runner<'_, '_> {
             return Some(vec![state]);
         }
         if let Some(at) = subcommand(words, &["docker"], &["login"]) {
-            self.facts.logins.push(login(&words[at..]));
+            self.facts.logins.push(login(&words[at..], &state.input));
             return Some(vec![state.clone()]);
+        }
+        if subcommand(words, &["ecr"], &["get-login"]).is_some() {
+            self.facts.logins.push(Login::of_cloud(Expiry::Ecr));
+        } else if let Some(at) = subcommand(words, &["acr"], &["login"])
+            && options(&words[at..], &["-p", "--password"]).is_empty()
+        {
+            self.facts.logins.push(Login::of_cloud(Expiry::Azure));
         }
         if let Some(at) = subcommand(words, &["network"], &["create"]) {
             let with_value = [
@@ -369,13 +377,14 @@ pub(in crate::repository::project) fn deploy_flags(words: &[String]) -> Flags {
     }
 }
 
-fn login(words: &[String]) -> Login {
+fn login(words: &[String], input: &Output) -> Login {
     let known = |word: &String| placeholder::settled(word).map(Into::into);
     let registry = positionals(words, &["-u", "--username", "-p", "--password"]).pop();
-    Login {
-        registry: registry.map_or_else(|| Some("docker.io".to_owned()), known),
-        user: options(words, &["-u", "--username"]).last().and_then(known),
-    }
+    let registry = registry.map_or_else(|| Some("docker.io".to_owned()), known);
+    let user = options(words, &["-u", "--username"]).last().and_then(known);
+    let password = options(words, &["-p", "--password"]).pop().or_else(|| input.text.clone());
+
+    Login::new(registry, user, &password.unwrap_or_default())
 }
 
 /// Returns the name of the stack. Other words without an option can be variables that hold flags.

@@ -1,0 +1,142 @@
+//! Deploy gives the nodes a registry login that expires.
+//!
+//! ## Why
+//!
+//! `--with-registry-auth` stores the login in the service, and Swarm never renews it. The deploy works, but
+//! a node that gets a task later, as after a failure, cannot pull a private image and reports "No such image".
+//!
+//! - These logins expire: the token of a job in GitLab or GitHub, the password of Amazon ECR, and the access
+//!   tokens of Google and Azure.
+//! - Nothing is reported if only one node can run the service, or if `--images` finds that the image is public.
+//!
+//! ## Example
+//!
+//! The job logs in with `CI_JOB_TOKEN`:
+//!
+//! ```json registry.json
+//! {"logins": [{"registry": "registry.example.com", "expiry": {"job_token": "CI_JOB_TOKEN"}}], "with_registry_auth": true}
+//! ```
+//!
+//! ```yaml bad
+//! services:
+//!   web:
+//!     image: registry.example.com/shop:4.2
+//! ```
+//!
+//! ## Fix
+//!
+//! Before the deploy, log in with a token that lasts and can only read, such as a deploy token of GitLab. ECR has no
+//! such token, so log in and deploy again on a schedule.
+//!
+//! ```json registry.json good
+//! {"logins": [{"registry": "registry.example.com", "user": "deploy-token"}], "with_registry_auth": true}
+//! ```
+//!
+//! ## Source
+//!
+//! Reported in moby/moby#34351.
+
+use swarm_plan_core::image::facts::{Access, Expiry, ScriptLogin};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::model::Text;
+use swarm_plan_core::stack::nodes::Holds;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::words::code;
+
+pub(crate) const RULE: Rule = Rule {
+    id: "registry-login-expires",
+    summary: "deploy gives the nodes a registry login that expires",
+    group: Group::Image,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Service(check),
+    ..Rule::USUAL
+};
+
+pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
+
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    let deploy = &stack.images.deploy;
+    if deploy.with_registry_auth != Some(true) {
+        return;
+    }
+    let Some(image) = &service.image else { return };
+    // A later login replaces an earlier one.
+    let login = deploy.logins.iter().rfind(|it| is_for(it, image));
+    let Some(expiry) = login.and_then(|it| it.expiry.as_ref()) else { return };
+
+    let moves = stack.surroundings.nodes.let_move(service);
+    let is_public = image.value.starts_with("public.ecr.aws/")
+        || stack.images.facts(service).is_some_and(|it| it.access == Access::Readable);
+    if moves == Holds::No || is_public {
+        return;
+    }
+
+    found
+        .given(moves)
+        .report_known_part(image, format!("the nodes pull this image with {}", password(expiry)))
+        .note(
+            "Swarm never renews the login of `--with-registry-auth`. A node that gets a task later \
+             cannot pull a private image.",
+        )
+        .help(help(expiry));
+}
+
+/// Whether a login is for the registry of an image. Either can have the registry in a variable.
+fn is_for(login: &ScriptLogin, image: &Text) -> bool {
+    let host = image.value.split('/').next().unwrap_or_default();
+    if !login.registry.is_empty() {
+        return login.registry == host;
+    }
+    if Field::of(image).is_unknown() && host.starts_with('$') {
+        return true;
+    }
+
+    match &login.expiry {
+        Some(Expiry::Ecr) => host.contains(".dkr.ecr."),
+        Some(Expiry::Google) => host.ends_with("gcr.io") || host.ends_with(".pkg.dev"),
+        Some(Expiry::Azure) => host.ends_with(".azurecr.io"),
+        Some(Expiry::JobToken(name)) if is_of_gitlab(name) => {
+            let is_registry = host.starts_with("registry.") || host.contains("gitlab.");
+            is_registry && !super::registry_login_needed::PUBLIC.contains(&host)
+        }
+        Some(Expiry::JobToken(_)) => host == "ghcr.io",
+        // It might replace the login that expires.
+        None => true,
+    }
+}
+
+fn is_of_gitlab(token: &str) -> bool {
+    token.starts_with("CI_")
+}
+
+fn password(expiry: &Expiry) -> String {
+    match expiry {
+        Expiry::JobToken(name) => format!("{}, which expires when the job ends", code(name)),
+        Expiry::Ecr => "a password of ECR, which expires after 12h".to_owned(),
+        Expiry::Google => "an access token of Google, which expires after 1h".to_owned(),
+        Expiry::Azure => "an access token of Azure, which expires after 3h".to_owned(),
+    }
+}
+
+fn help(expiry: &Expiry) -> &'static str {
+    match expiry {
+        Expiry::JobToken(name) if is_of_gitlab(name) => {
+            "log in with a deploy token that has the scope `read_registry` before the deploy"
+        }
+        Expiry::JobToken(_) => {
+            "log in with a personal token that has the scope `read:packages` before the deploy"
+        }
+        Expiry::Ecr => {
+            "log in with `aws ecr get-login-password` and deploy again on a schedule, such as every 6h"
+        }
+        Expiry::Google => {
+            "log in as `_json_key`, with the key of a service account that can only read"
+        }
+        Expiry::Azure => "log in as a service principal that has the role `AcrPull`",
+    }
+}
