@@ -57,7 +57,9 @@ pub(super) fn of_deploy(
             environment.assuming_more_than(&merged(&[], deploy, workspace, &mut Vec::new())?);
     }
     let strict = deploy.strict.then(|| Unknown { is_strict: true, ..Unknown::default() });
-    environment = environment.with_unknown(strict.unwrap_or_else(|| deploy.unknown.clone()));
+    let mut unknown = strict.unwrap_or_else(|| deploy.unknown.clone());
+    unknown.is_named = deploy.name.is_some() && !deploy.unknown.name;
+    environment = environment.with_unknown(unknown);
     let environment = environment.with(deploy.given.clone());
     Ok((deploy.method.environment(misread, environment, &deploy.root, name), given_up))
 }

@@ -12,11 +12,20 @@ use crate::rules::services::{has_unknown_network, image, networks, program};
 use crate::rules::traefik::{Labels, is_traefik, table};
 use crate::rules::words::advice;
 
-/// Whether the network with this key can have `name` in the swarm, under any name of the stack.
+/// Returns the name of the stack, unless it is a guess.
+pub(super) fn known_name(stack: &Stack) -> Option<&str> {
+    let name = stack.surroundings.stack_name.as_str();
+    (stack.unknown.is_named && !name.is_empty()).then_some(name)
+}
+
+/// Whether the network with this key can have `name` in the swarm. A stack without a known name can have any prefix.
 pub(super) fn is_called(key: &str, name: &str, stack: &Stack) -> bool {
     match swarm_name(key, stack) {
         SwarmName::Exact(own) => own == name,
-        SwarmName::Prefixed(key) => has_key(name, key),
+        SwarmName::Prefixed(key) => match known_name(stack) {
+            Some(prefix) if !name.contains("${") => name == format!("{prefix}_{key}"),
+            _ => has_key(name, key),
+        },
         SwarmName::Unknown => true,
     }
 }
@@ -25,7 +34,7 @@ pub(super) fn is_called(key: &str, name: &str, stack: &Stack) -> bool {
 pub(super) fn full_name(key: &str, stack: &Stack) -> String {
     match swarm_name(key, stack) {
         SwarmName::Exact(name) => name.to_owned(),
-        SwarmName::Prefixed(key) => format!("STACK_{key}"),
+        SwarmName::Prefixed(key) => format!("{}_{key}", known_name(stack).unwrap_or("STACK")),
         SwarmName::Unknown => "NETWORK".to_owned(),
     }
 }
@@ -123,7 +132,7 @@ impl<'a> Peer<'a> {
                     || keys.iter().any(|it| has_key(name, it))
             }
             (Self::Neighbor(peer), SwarmName::Prefixed(key)) => {
-                peer.names.iter().any(|(network, _)| has_key(network, key))
+                peer.names.iter().any(|(network, _)| is_called(key, network, stack))
             }
         }
     }

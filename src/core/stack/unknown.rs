@@ -23,6 +23,8 @@ pub struct Unknown {
     pub is_strict: bool,
     /// Whether the name of the stack is a guess.
     pub name: bool,
+    /// Whether a deploy, the settings or an option name the stack. A file that is checked alone has no such name.
+    pub is_named: bool,
     /// Whether the stack was found in its repository without a command that deploys it.
     pub is_undeployed: bool,
     /// A file that another command deploys under the same name, so that the stack may have more services.

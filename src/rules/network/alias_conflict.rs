@@ -61,6 +61,7 @@ use crate::rules::calls::{Call, ServiceId, TASKS, Target, incoming};
 use crate::rules::framework::diagnostic::{ALSO_HERE, Severity, Spot};
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::framework::subject::Subject;
+use crate::rules::reach::known_name;
 use crate::rules::services::networks;
 use crate::rules::words::{code, together};
 
@@ -141,15 +142,15 @@ fn at_calls(stack: &Stack, found: &mut Findings) {
                 code(network)
             ));
         }
-        finding.help(for_call(
-            calls[0],
-            stack,
-            if is_in_one_stack {
-                "use a different name for each service"
-            } else {
-                "call the full name, `STACK_SERVICE`, or keep the other service off this network"
-            },
-        ));
+        let help = if is_in_one_stack {
+            "use a different name for each service".to_owned()
+        } else {
+            let own = (target.passed_over.iter().chain(owners.iter().copied()))
+                .find(|it| it.stack == stack.surroundings.stack_name);
+            let name = example_name(own.map(|it| it.service.as_str()), stack);
+            format!("call the full name, {name}, or keep the other service off this network")
+        };
+        finding.help(for_call(calls[0], stack, help));
         let mut spans = BTreeSet::from([finding.span]);
         let others = calls.iter().map(|it| Spot::from(*it).span).filter(|it| spans.insert(*it));
         for span in others.take(MAX_OTHER_CALLS) {
@@ -256,11 +257,20 @@ fn elsewhere(stack: &Stack, found: &mut Findings) {
                     .note("No known service calls this name. A call would reach any of them.")
             };
             finding.service = Some(service.name.value.clone());
+            let example = example_name(Some(&service.name.value), stack);
             finding.help(if call.is_none() && name != service.name.value {
-                "keep this alias in only one stack; callers of the others then need `STACK_SERVICE`"
+                format!("keep this alias in only one stack; callers of the others then need full names, {example}")
             } else {
-                "call these services by their full names, `STACK_SERVICE`"
+                format!("call these services by their full names, {example}")
             });
         }
+    }
+}
+
+/// Shows what a full name is: by a service of this stack if the stack's name is known, or else by a pattern.
+fn example_name(service: Option<&str>, stack: &Stack) -> String {
+    match known_name(stack).zip(service) {
+        Some((prefix, key)) => format!("such as {}", code(&format!("{prefix}_{key}"))),
+        None => code("STACK_SERVICE"),
     }
 }

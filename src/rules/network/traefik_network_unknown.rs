@@ -48,6 +48,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::{is_true, text};
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::rules::calls::networks::has_key;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::reach::{Peer, Proxy, full_name, is_called};
@@ -89,8 +90,9 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             ),
         );
         node.value_at.explain(finding);
-        let help = if keys.contains(&wanted) {
-            format!("use {}, its name in the swarm", code(&full_name(wanted, stack)))
+        let meant = keys.iter().filter(|key| **key == wanted || has_key(wanted, key));
+        let help = if let Some(key) = meant.max_by_key(|key| key.len()) {
+            format!("use {}, its name in the swarm", code(&full_name(key, stack)))
         } else if is_traefik(service) {
             let names: Vec<_> = keys.iter().map(|it| full_name(it, stack)).collect();
             format!(
