@@ -304,7 +304,7 @@ fn prefers_the_most_specific_explanation() {
     let rules: Vec<_> = several.iter().map(|it| it.rule.unwrap()).collect();
     assert_eq!(
         rules,
-        ["reservation-exceeds-node", "constraint-unsatisfiable", "every-node-drained"]
+        ["reservation-exceeds-node", "every-node-drained", "constraint-unsatisfiable"]
     );
 }
 

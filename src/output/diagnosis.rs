@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use serde::Serialize;
 use swarm_plan_core::amount::time;
+use swarm_plan_core::value::shell;
 use swarm_plan_core::watch::{Cause, Details, EndedServer, HealthFailure, Progress};
 
 use crate::deployers::command::{Command, SwarmSelection};
@@ -81,6 +82,14 @@ pub(super) struct Diagnosis<'a> {
 }
 
 impl<'a> Diagnosis<'a> {
+    /// Completes the command that reads a log, if only one service has the error.
+    fn name_service_of_log(&mut self) {
+        if let [service] = self.services[..] {
+            let command = format!("service logs {}", shell::argument(service));
+            self.remedy = self.remedy.replace("service logs SERVICE", &command);
+        }
+    }
+
     /// Adds a service with the same cause. Its texts can name another image or path.
     fn add(&mut self, service: &'a str, means: &str, remedy: &str) {
         if !self.services.contains(&service) {
@@ -136,6 +145,10 @@ pub(super) fn diagnoses<'a>(failed: &[&'a Progress], evidence: &Evidence) -> Vec
                 }
             }
         }
+    }
+
+    for diagnosis in &mut all {
+        diagnosis.name_service_of_log();
     }
     all
 }

@@ -62,6 +62,9 @@ pub struct Entry {
     /// Whether the entry is a fallback that applies only if no earlier entry has matched in the line.
     #[serde(default)]
     alone: bool,
+    /// Whether the other messages of its line are more likely the cause, so that it is explained after them.
+    #[serde(default)]
+    is_secondary: bool,
     /// Whether the explanation only points to the log of the task.
     #[serde(default)]
     points_to_log: bool,
@@ -117,6 +120,39 @@ pub(crate) struct Match {
     pub(crate) points_to_log: bool,
 }
 
+impl Match {
+    /// Gives an unset variable as the cause of an empty value, unless the explanation has that already.
+    fn suspect_variable(&mut self) {
+        let Explanation { means, why, todo, .. } = &mut self.explanation;
+        if why.contains("variable") || !self.causes.is_empty() {
+            return;
+        }
+
+        *means = means.replace("``", "`\"\"`");
+        *why = "The value is empty, probably because a variable is not set. Docker then uses an \
+                empty string, and it does not read `.env`."
+            .into();
+        *todo = "Export the variable in the shell that runs `docker stack deploy`, or give it a \
+                 default, as in `${NAME:-VALUE}`."
+            .into();
+    }
+}
+
+/// Whether a message, or the start of the text `after` it, shows an empty value.
+fn has_empty_value(message: &str, after: &str) -> bool {
+    let mut words = message.split(' ').chain(after.split_whitespace().next());
+    message.contains("invalid empty ")
+        || words.any(|it| matches!(it.trim_end_matches([':', ',', '.']), "''" | "\"\""))
+}
+
+/// A message in the input.
+struct Located {
+    range: Range<usize>,
+    /// The byte of the input by which it is sorted.
+    position: usize,
+    explained: Match,
+}
+
 impl Entry {
     fn explain(&'static self, swarm: &SwarmSelection, text: &str, words: &Captures) -> Match {
         let fill = |text: &String| pattern::fill(text, words);
@@ -146,7 +182,8 @@ impl Entry {
     }
 }
 
-/// Explains every known error message in `text`, in order of appearance.
+/// Explains every known error message in `text`, in order of appearance. Placement constraints come after the
+/// other reasons why no node takes a task.
 pub fn explain(text: &str) -> Vec<Explanation> {
     matches(SwarmSelection::DEFAULT, text).into_iter().map(|it| it.explanation).collect()
 }
@@ -160,19 +197,19 @@ pub(crate) fn matches(swarm: &SwarmSelection, text: &str) -> Vec<Match> {
 fn whole_messages(swarm: &SwarmSelection, text: &str) -> Vec<Match> {
     let input = Input::new(text);
     let text = input.text.as_str();
-    let mut found: Vec<(Range<usize>, Match)> = Vec::new();
+    let mut found: Vec<Located> = Vec::new();
     for entry in ENTRIES.iter() {
         let before = found.len();
         for (range, words) in entry.patterns.iter().flat_map(|it| it.find(text)) {
             let lines = input.lines(&range);
             if !entry.also.is_empty()
-                && found[before..].iter().any(|(it, _)| lines.contains(&it.start))
+                && found[before..].iter().any(|it| lines.contains(&it.range.start))
             {
                 continue;
             }
             // Skip text that a more specific entry has already matched.
-            let claimed = if entry.alone { lines } else { range.clone() };
-            if found.iter().any(|(it, _)| it.start < claimed.end && claimed.start < it.end)
+            let claimed = if entry.alone { lines.clone() } else { range.clone() };
+            if found.iter().any(|it| it.range.start < claimed.end && claimed.start < it.range.end)
                 || !entry.context.fits(&input, &range, &words)
             {
                 continue;
@@ -183,13 +220,19 @@ fn whole_messages(swarm: &SwarmSelection, text: &str) -> Vec<Match> {
                     text[range.clone()].ends_with(char::is_alphabetic)
                         && text[range.end..].starts_with('s'),
                 );
-            let explained = entry.explain(swarm, &text[range.start..end], &words);
-            found.push((range, explained));
+            let mut explained = entry.explain(swarm, &text[range.start..end], &words);
+            if entry.rule.is_some() && has_empty_value(&text[range.start..end], &text[end..]) {
+                explained.suspect_variable();
+            }
+
+            let position = if entry.is_secondary { lines.end - 1 } else { range.start };
+            found.push(Located { range, position, explained });
         }
     }
-    found.sort_by_key(|(range, _)| range.start);
+
+    found.sort_by_key(|it| it.position);
     let mut all = Vec::new();
-    for (_, it) in found {
+    for it in found.into_iter().map(|it| it.explained) {
         if !all.contains(&it) {
             all.push(it);
         }

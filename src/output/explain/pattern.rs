@@ -53,6 +53,8 @@ impl Pattern {
                 (true, true) => "(.+)",
                 (true, false) => "(.*?)",
                 (false, true) => r"(\S+)",
+                // A value in quotes can be empty.
+                (false, false) if before.ends_with(['"', '\'']) => r"(\S*?)",
                 (false, false) => r"(\S+?)",
             });
             names.push(name.to_owned());
