@@ -22,7 +22,9 @@
 //!
 //! ## Fix
 //!
-//! Write the credentials into a file, if the driver supports this:
+//! Docker cannot read the login of a CIFS share from a file. Mount the share on each node instead, with
+//! `credentials=FILE` in `/etc/fstab`, and use that directory. A variable keeps a secret out of the repository,
+//! but Docker still shows its value.
 //!
 //! ```yaml good
 //! services:
@@ -32,9 +34,9 @@
 //! volumes:
 //!   share:
 //!     driver_opts:
-//!       type: cifs
-//!       o: credentials=/root/.nas
-//!       device: //nas/share
+//!       type: none
+//!       o: bind
+//!       device: /mnt/share
 //! ```
 //!
 //! ## Source
@@ -42,8 +44,10 @@
 //! [Manage sensitive data with Docker secrets](https://docs.docker.com/engine/swarm/secrets/).
 //! Reported in docker/cli#2802.
 
+use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::exposure::{Exposure, Section};
+use swarm_plan_core::stack::model::Text;
 
 use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
@@ -66,10 +70,15 @@ fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
     if exposure.section != Section::DriverOption {
         return;
     }
-    if let Some(finding) = report(exposure, stack, found) {
-        finding.help(
-            Action::EditVolume
-                .advise("use a file with the credentials, if the driver supports this"),
-        );
-    }
+    let Some(finding) = report(exposure, stack, found) else { return };
+
+    let has_secret =
+        |options: &[Named<Text>]| options.iter().any(|it| it.value.span().contains(exposure.span));
+    let mut of_volumes = stack.volumes.iter().filter_map(|it| it.driver_opts.as_deref());
+    finding.help(match of_volumes.find(|it| has_secret(it)) {
+        Some(options) if options.iter().any(|it| it.value.value == "cifs") => Action::EditVolume.advise(
+            "mount the share on each node, as `swarm-plan rules secret-in-driver-option` shows",
+        ),
+        _ => "use a variable to keep the secret out of the repository, or configure the driver on each node".to_owned(),
+    });
 }

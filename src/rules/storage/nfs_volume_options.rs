@@ -6,6 +6,8 @@
 //! `o`, no node can mount the volume, and each task is rejected. With `soft`, a write fails if the
 //! server is slow, and many programs ignore that.
 //!
+//! - `credentials=FILE` does not work for CIFS. Only the program `mount.cifs` reads it, and Docker does not run that.
+//!
 //! ## Example
 //!
 //! ```yaml bad
@@ -37,12 +39,12 @@
 //!
 //! ## Source
 //!
-//! The Engine's `local` driver (`volume/local/local_unix.go`); the manual page nfs(5).
+//! The Engine's `local` driver (`volume/local/local_unix.go`); the manual page nfs(5). Reported in docker/cli#2802.
 
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::Volume;
 use swarm_plan_core::stack::field::Field;
-use swarm_plan_core::stack::model::{is_true, text};
+use swarm_plan_core::stack::model::{Text, is_true, text};
 
 use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
@@ -105,6 +107,9 @@ fn check(stack: &Stack, found: &mut Findings) {
                 )
                 .help(Action::EditVolume.advise("add `addr=SERVER` to `o`"));
         }
+        if !is_nfs && is_known {
+            check_credentials_file(&text.value, &name, found);
+        }
         if is_nfs && words.any(|it| it == "soft") {
             let start = text.value.value.find("soft").unwrap_or_default();
             let patch = Patch::part(text.value.place, &(start..start + 4), "hard");
@@ -123,6 +128,28 @@ fn check(stack: &Stack, found: &mut Findings) {
                 .fix(Patch::risky(patch, "use `hard`").filter(|_| is_known));
         }
     }
+}
+
+/// Reports the options of a CIFS volume if their only login is in a file.
+fn check_credentials_file(options: &Text, volume: &str, found: &mut Findings) {
+    let has = |names: &[&str]| {
+        let mut written = options.value.split(',').filter_map(|it| it.split('=').next());
+        written.any(|it| names.contains(&it.trim()))
+    };
+    if !has(&["credentials", "cred"]) || has(&["password", "pass", "guest"]) {
+        return;
+    }
+
+    found
+        .report(
+            options,
+            format!("no node can mount the volume {volume} with a file of credentials"),
+        )
+        .note("Only the program `mount.cifs` reads that file, and Docker does not run it.")
+        .help(Action::EditVolume.advise(
+            "use `username=USER,password=${PASSWORD}`, or mount the share on each node, as \
+             `swarm-plan rules secret-in-driver-option` shows",
+        ));
 }
 
 fn is_local(volume: &Volume) -> bool {
