@@ -193,6 +193,7 @@ pub fn is_default(field: &str, value: &Value) -> bool {
         "RestartPolicy.Delay" => value == 5_000_000_000_i64,
         "ContainerSpec.StopGracePeriod" => value == 10_000_000_000_i64,
         "ContainerSpec.Mounts[].BindOptions.Propagation" => value == "rprivate",
+        "ContainerSpec.Mounts[].VolumeOptions.DriverConfig.Name" => value == "local",
         _ => value.as_object().is_some_and(Map::is_empty),
     }
 }
