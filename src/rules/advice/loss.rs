@@ -152,10 +152,10 @@ impl fmt::Display for Loss {
             Self::FilesOfTask => "it starts empty, so first copy the data out of a running task",
             Self::FilesOfMount => "the new place starts empty, so copy the data first",
             Self::Callers(services) if services.is_empty() => {
-                "without the port, only services on its networks can connect"
+                "without the port, clients outside the swarm are cut off, and only services on its networks can connect"
             }
             Self::Callers(services) => &format!(
-                "closing the port cuts off {}, so change the address there first",
+                "closing the port cuts off {} and all clients outside the swarm, so change their address first",
                 names(services)
             ),
             Self::CallersOfName(services) => &format!("that cuts off {}", names(services)),

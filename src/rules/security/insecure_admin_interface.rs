@@ -50,7 +50,7 @@ use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits
 use crate::rules::security::routed_without_login::has_no_login;
 use crate::rules::services::{has_unknown_option, image, named, published_at};
 use crate::rules::texts;
-use crate::rules::traefik::{Section, arguments, labels_of, options};
+use crate::rules::traefik::{Section, arguments, labels_of, options, proxy_of};
 use crate::rules::words::code;
 
 const ON: &[&str] = &["1", "on", "true", "yes"];
@@ -67,16 +67,6 @@ const VARIABLES: &[(&str, &[&str], &str)] = &[
     ("POSTGRES_HOST_AUTH_METHOD", &["trust"], "lets everyone connect without a password"),
     ("plugins.security.disabled", ON, "turns off the login"),
     ("xpack.security.enabled", &["false"], "turns off the login"),
-];
-
-/// Command-line options that disable authentication, as `(lowercase name, effect, advice)`.
-const OPTIONS: &[(&str, &str, &str)] = &[
-    (
-        "api.insecure",
-        "opens the Traefik dashboard without a password",
-        "replace its port with a router that has `basicauth.usersfile`, whose file is a Docker secret",
-    ),
-    ("no-auth", "turns off the login", "set a password"),
 ];
 
 /// Variables that set the address of an unauthenticated API, each with the API's ports.
@@ -154,8 +144,16 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             continue;
         }
         let setting = code(&format!("--{name}"));
-        let always = OPTIONS.iter().find(|it| it.0 == name);
-        let always = always.map(|it| (it.1, format!("remove {setting}, and {}", it.2)));
+        let always = match name {
+            "api.insecure" => Some((
+                "opens the Traefik dashboard without a password",
+                dashboard_help(service, stack),
+            )),
+            "no-auth" => {
+                Some(("turns off the login", format!("remove {setting}, and set a password")))
+            }
+            _ => None,
+        };
         let opened = || {
             let it = opening(service, name)?;
             Some((
@@ -175,6 +173,26 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             }
         }
     }
+}
+
+/// Returns the steps that put the dashboard of Traefik behind a login.
+fn dashboard_help(service: &Named<Service>, stack: &Stack) -> String {
+    let form = proxy_of(service, stack).map(|it| it.form).unwrap_or_default();
+    let mut help = format!(
+        "replace {} with {}, and its port with a router to `api@internal` that has \
+         `basicauth.usersfile`, whose file is a Docker secret",
+        form.name("api.insecure"),
+        form.option("api.dashboard", "true"),
+    );
+
+    // Traefik drops the labels of a service without a port, even if no router uses it.
+    if labels_of(service, stack).is_none_or(|it| it.balancers().next().is_none()) {
+        help.push_str(
+            "; a router in labels also needs `traefik.enable=true` and \
+             `traefik.http.services.dashboard.loadbalancer.server.port=8080`",
+        );
+    }
+    help
 }
 
 /// Returns the ports of the container that the variables and options of this rule open.

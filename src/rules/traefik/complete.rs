@@ -170,5 +170,20 @@ pub(super) fn check_rule(
     let mut fault = Fault::new(Topic::NoRule, effect, &node.name_at, message);
     let Some(other) = other else { return Some(fault.help("add a `rule`")) };
     fault.related = Some((other.at().place.span, "this router has a rule".to_owned()));
-    Some(fault.help(format!("use the name {} here also, or add a `rule`", code(other.name()))))
+
+    let name = code(other.name());
+    Some(fault.help(if is_separate_router(router, other) {
+        format!("add a `rule`, such as that of {name}")
+    } else {
+        format!("use the name {name} here also, or add a `rule`")
+    }))
+}
+
+/// Whether a router without a rule is more than stray labels of `other`, as a router for HTTP next to one for HTTPS.
+/// Under one name, it would change the requests that `other` takes.
+pub(super) fn is_separate_router(router: Object, other: Object) -> bool {
+    let repeats_key =
+        router.node.children.iter().any(|it| !it.is("tls") && other.node.has(&it.name));
+    let differs_in_tls = router.node.has("tls") != other.node.has("tls");
+    repeats_key || router.node.has("entrypoints") && differs_in_tls
 }

@@ -307,17 +307,27 @@ impl Decoder {
         let refuses =
             format!("Traefik {} does not start with {path}", self.version.major().unwrap_or(3));
         let lacks = format!("this version of Traefik does not have the option {path} yet");
+        // Each of the two versions refuses the option of the other.
+        let if_shared = |major: u32| match node.name_at.file() {
+            Some(_) => format!("; if a Traefik {major} shares this file, edit a copy"),
+            None => String::new(),
+        };
         let (message, help) = match (key.name, next) {
             ("swarmmode", _) => (
                 refuses,
                 format!(
-                    "use {} for all options of `providers.docker`, without `swarmMode`, and `@swarm` for `@docker`",
-                    form.name("providers.swarm")
+                    "use {} for all options of `providers.docker`, without `swarmMode`, and `@swarm` for `@docker`{}",
+                    form.name("providers.swarm"),
+                    if_shared(2)
                 ),
             ),
             ("swarm", _) => (
                 refuses,
-                format!("use {}, or run Traefik 3", form.name("providers.docker.swarmMode")),
+                format!(
+                    "run Traefik 3, or use {}{}",
+                    form.name("providers.docker.swarmMode"),
+                    if_shared(3)
+                ),
             ),
             (_, Some(_)) if key.is_start_vague => {
                 (lacks, "update Traefik, or remove the option".to_owned())

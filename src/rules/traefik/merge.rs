@@ -10,7 +10,7 @@ use crate::rules::calls::config::traefik::tree::{
     Location, Node, boolean, has_unknown_part, nanoseconds,
 };
 use crate::rules::framework::subject::Subject;
-use crate::rules::traefik::complete::service_of;
+use crate::rules::traefik::complete::{is_separate_router, service_of};
 use crate::rules::traefik::fault::{Certainty, Effect, Fault, Topic};
 use crate::rules::traefik::labels::Section;
 use crate::rules::traefik::select::Selection;
@@ -138,7 +138,14 @@ fn conflict(own: Definition, entry: &Entry, other: Definition, stack: &Stack) ->
     let help = match routers.find(|it| it.node.has("rule")) {
         // Under a new name, this stray label would be a router without a rule.
         Some(meant) if object.section == Section::Routers && !object.node.has("rule") => {
-            format!("use the name {} here also", code(meant.name()))
+            let name = code(meant.name());
+            if is_separate_router(object, meant) {
+                format!(
+                    "use a different name for each router, and add a `rule`, such as that of {name}"
+                )
+            } else {
+                format!("use the name {name} here also")
+            }
         }
         _ => format!("use a different name for each {noun}{users}{}", reason.unwrap_or_default()),
     };
