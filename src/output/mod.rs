@@ -9,6 +9,7 @@ mod connections;
 mod convert;
 mod diagnosis;
 mod diff;
+mod downtime;
 mod drift;
 mod excerpt;
 pub mod explain;

@@ -1,17 +1,41 @@
 //! The wording of what a deploy does to the tasks of one service.
 
 use swarm_plan_core::amount::time;
-use swarm_plan_core::image::has_role;
-use swarm_plan_core::image::program::Role;
 use swarm_plan_core::plan::diff::{self, Object, Outcome, Reach, Stage};
 use swarm_plan_core::plan::{Plan, Update};
 use swarm_plan_core::plural::count;
-use swarm_plan_core::swarm::spec::{Mode, ServiceSpec, UpdateConfig};
+use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 
-use crate::analysis::requests::{Entrances, Way};
-use crate::output::changes::headline::Downtime;
+use crate::analysis::requests::Entrances;
 use crate::output::changes::{Reviewed, words};
-use crate::rules::framework::rule::Stops;
+use crate::output::downtime::Downtime;
+
+/// How a service gets through its restart. The first line, the row and the lens all show this.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Restart {
+    Unknown,
+    /// Every request gets an answer.
+    Seamless,
+    /// Some tasks always run, but a new one might get requests before it is ready.
+    Rolling,
+    /// No task runs before the deploy, so none can be missed.
+    AlreadyDown,
+    /// The new tasks do not work.
+    Fails,
+    Loses(Downtime),
+}
+
+impl Restart {
+    /// Returns the words for a row, if callers notice anything.
+    pub(super) fn words(&self) -> Option<String> {
+        match self {
+            Self::Unknown | Self::Seamless | Self::Rolling => None,
+            Self::AlreadyDown => Some("not running now".to_owned()),
+            Self::Fails => Some("and the update fails".to_owned()),
+            Self::Loses(downtime) => Some(downtime.to_string()),
+        }
+    }
+}
 
 impl Reviewed<'_> {
     /// Returns the text next to an object's name, such as `4 tasks, 1 at a time`.
@@ -22,28 +46,29 @@ impl Reviewed<'_> {
             let start = if words::may_restart(change) { "" } else { "no restart; " };
             return format!("{start}whether it changes {dependency}");
         }
+
         let text = words::outcome(self.diff, change);
-        if change.service_notes.contains(&diff::ServiceNote::RemovedFirst) {
-            return format!("{text}, down until the deploy has created the service again");
+        let restart = self.restart(change);
+        let noticed = restart.words().map(|it| format!(", {it}")).unwrap_or_default();
+        if !is_update(change) || matches!(restart, Restart::Fails | Restart::AlreadyDown) {
+            return format!("{text}{noticed}");
         }
-        if change.outcome != Outcome::Restart || change.remarks.contains(&diff::Remark::RunsAgain) {
-            return text;
+
+        match (self.simulation(change), self.spec(change)) {
+            (Some((plan, update)), _) => simulated_update(plan, update, self.entrances()),
+            (None, Some(spec)) if change.replaced() != Some(0) => {
+                format!("{text}{}{noticed}", configured_pace(spec, change.replaced()))
+            }
+            _ => text,
         }
-        // The simulation assumes that the new tasks work.
-        let mut stopping =
-            self.review.concerns.iter().filter(|it| it.breaks && it.stops == Stops::Tasks);
-        if stopping.any(|it| it.service == change.key && !it.is_of_placement) {
-            return format!("{text}, and the update fails");
-        }
-        if let Some((plan, update)) = self.simulation(change) {
-            return simulated_update(plan, update, self.entrances());
-        }
-        let spec = self.spec(change).filter(|_| change.replaced() != Some(0));
-        let pace = spec.map(|it| configured_update(it, change.replaced())).unwrap_or_default();
-        match spec.and_then(|it| self.entrances().lost_without_plan(it)) {
-            Some(lost) if !pace.ends_with(DOWNTIME) => format!("{text}{pace}; {lost}"),
-            Some(_) => format!("{text}{pace}, longer behind Traefik"),
-            None => format!("{text}{pace}"),
+    }
+
+    /// Like [`Self::effect`], for a row of one line.
+    pub(super) fn brief_effect(&self, change: &diff::Change) -> Option<String> {
+        match self.restart(change) {
+            Restart::Seamless => Some("no downtime".to_owned()),
+            Restart::Rolling => Some("rolling update".to_owned()),
+            other => other.words(),
         }
     }
 
@@ -60,11 +85,14 @@ impl Reviewed<'_> {
 
     /// Whether a service needs the [`Self::remedy`].
     fn loses_requests(&self, change: &diff::Change) -> bool {
-        let lost = || match self.simulation(change) {
-            Some((plan, update)) => self.entrances().lost_requests(plan, update),
-            None => self.entrances().lost_without_plan(self.spec(change)?),
-        };
-        change.outcome == Outcome::Restart && change.replaced() != Some(0) && lost().is_some()
+        if change.outcome != Outcome::Restart || change.replaced() == Some(0) {
+            return false;
+        }
+
+        match self.simulation(change) {
+            Some((plan, update)) => self.entrances().lost_requests(plan, update).is_some(),
+            None => self.spec(change).is_some_and(|it| self.entrances().of(it).lag().is_some()),
+        }
     }
 
     pub(super) fn spec(&self, change: &diff::Change) -> Option<&ServiceSpec> {
@@ -74,7 +102,7 @@ impl Reviewed<'_> {
 
     /// Returns the simulation of a service's update. The plan assumes that all tasks run the service's
     /// current spec, so it counts only if it replaces as many tasks as the diff does.
-    fn simulation(&self, change: &diff::Change) -> Option<(&Plan<'_>, &Update)> {
+    pub(super) fn simulation(&self, change: &diff::Change) -> Option<(&Plan<'_>, &Update)> {
         let plan = self.plan?;
         let update = planned_update(plan, &change.name)?;
         let planned = plan.services[update.service].change.as_ref().map(|it| it.replaced as u64);
@@ -82,31 +110,45 @@ impl Reviewed<'_> {
     }
 
     /// Returns what the callers of a service notice while its tasks are replaced.
-    pub(super) fn downtime(&self, change: &diff::Change) -> Downtime {
-        let Some(spec) = self.spec(change) else { return Downtime::Unknown };
-        let (entrance, simulation) = (self.entrances().of(spec), self.simulation(change));
-        let outage =
-            simulation.and_then(|(plan, update)| entrance.outage(update, plan.assumptions));
-        let about = |millis| format!("for about {}", time(millis));
-        if self.is_down(change) {
-            let without_tasks = simulation.and_then(|(_, update)| update.below(1));
-            let lasts = outage.map(|it| it.all).filter(|it| *it > 0).or(without_tasks);
-            let lasts = lasts.map_or_else(|| "meanwhile".to_owned(), about);
-            let is_proxy = has_role(&spec.task_template.container_spec.image, Role::Traefik);
-            return if is_proxy { Downtime::OfProxy(lasts) } else { Downtime::Whole(lasts) };
+    pub(super) fn restart(&self, change: &diff::Change) -> Restart {
+        let Some(spec) = self.spec(change) else { return Restart::Unknown };
+        if change.service_notes.contains(&diff::ServiceNote::RemovedFirst) {
+            let until = "until the deploy has created the service again";
+            return Restart::Loses(Downtime::Whole(until.to_owned()));
         }
-        let is_ready = entrance.has_health_check == Some(true);
-        match outage {
-            Some(outage) if outage.some > 0 => {
-                Downtime::Partial(format!("for up to {}", time(outage.some)))
-            }
-            None if entrance.lag().is_some() || entrance.way == Way::HostPort => {
-                Downtime::Partial("meanwhile".to_owned())
-            }
+        if !is_update(change) {
+            return Restart::Unknown;
+        }
+        // The simulation assumes that the new tasks work.
+        if self.review.failing_services().any(|it| Some(it) == change.key.as_deref()) {
+            return Restart::Fails;
+        }
+        if self.is_already_down(change) {
+            return Restart::AlreadyDown;
+        }
+
+        let entrances = self.entrances();
+        let downtime = match self.simulation(change) {
+            Some((_, update)) if update.never_ends() => return Restart::Unknown,
+            Some((plan, update)) => entrances.downtime(plan, update),
+            None if change.replaced() == Some(0) => return Restart::Unknown,
+            None if stops_all(spec, change.replaced()) => Some(Downtime::Untimed),
+            None => entrances.downtime_without_plan(spec),
+        };
+
+        match downtime {
+            Some(downtime) => Restart::Loses(downtime),
             // Without nodes, a global service may have only one task.
-            _ if change.tasks.is_none_or(|it| it == 0) => Downtime::Unknown,
-            _ if is_ready => Downtime::None,
-            _ => Downtime::Rolling,
+            None if change.tasks.is_none_or(|it| it == 0) => Restart::Unknown,
+            None if entrances.of(spec).has_health_check == Some(true) => Restart::Seamless,
+            None => Restart::Rolling,
+        }
+    }
+
+    fn is_already_down(&self, change: &diff::Change) -> bool {
+        match self.plan.and_then(|it| planned_update(it, &change.name)) {
+            Some(update) => update.course.initial_running == 0 && !update.never_ends(),
+            None => has_no_running_task(change),
         }
     }
 
@@ -114,20 +156,28 @@ impl Reviewed<'_> {
     pub(super) fn is_down(&self, change: &diff::Change) -> bool {
         let Some(spec) = self.spec(change).filter(|it| !it.mode.is_job()) else { return false };
         let is_stopped = matches!(&spec.mode, Mode::Replicated(it) if it.replicas == Some(0));
-        let is_not_running =
-            |it: &diff::Remark| matches!(it, diff::Remark::NotRunning { running: 0, .. });
         match (change.outcome, self.simulation(change)) {
             _ if change.service_notes.contains(&diff::ServiceNote::RemovedFirst) => true,
-            _ if change.remarks.iter().any(is_not_running) => true,
+            _ if has_no_running_task(change) => true,
             (Outcome::Scale | Outcome::Restart, _) if is_stopped => true,
             (Outcome::Restart, Some((plan, update))) => self.entrances().is_down(plan, update),
             (Outcome::Restart, None) => {
-                change.replaced() != Some(0)
-                    && configured_update(spec, change.replaced()).ends_with(DOWNTIME)
+                change.replaced() != Some(0) && stops_all(spec, change.replaced())
             }
             _ => false,
         }
     }
+}
+
+/// Whether Swarm replaces the tasks of a service as its `update_config` says.
+fn is_update(change: &diff::Change) -> bool {
+    change.outcome == Outcome::Restart
+        && !change.remarks.contains(&diff::Remark::RunsAgain)
+        && !change.service_notes.contains(&diff::ServiceNote::RemovedFirst)
+}
+
+fn has_no_running_task(change: &diff::Change) -> bool {
+    change.remarks.iter().any(|it| matches!(it, diff::Remark::NotRunning { running: 0, .. }))
 }
 
 /// Returns the simulated update of a service, if this deploy causes it.
@@ -147,7 +197,8 @@ fn simulated_update(plan: &Plan, update: &Update, entrances: &Entrances) -> Stri
     let Some(done) = update.course.done_at.filter(|_| !update.never_ends()) else {
         return format!("{tasks}, but the update cannot finish");
     };
-    if let Some(lost) = entrances.lost_requests(plan, update) {
+
+    if let Some(lost) = entrances.downtime(plan, update) {
         return format!("{tasks}, {lost}, takes ~{} in total", time(done));
     }
     let least = update.course.min_running;
@@ -155,36 +206,44 @@ fn simulated_update(plan: &Plan, update: &Update, entrances: &Entrances) -> Stri
         return format!("{tasks}, {}, takes ~{}", entrances.no_downtime(service.spec), time(done));
     }
     let lasts = update.below(wanted).map(|it| format!(" for {}", time(it))).unwrap_or_default();
-    let fewer = match least {
-        0 => format!("down{lasts}"),
-        some => format!("{some} of {wanted} run{lasts}"),
-    };
-    format!("{tasks}, {fewer}, takes ~{} in total", time(done))
+    format!("{tasks}, {least} of {wanted} run{lasts}, takes ~{} in total", time(done))
 }
 
 /// Describes an update from its `update_config` alone, for a diff without a plan.
-fn configured_update(spec: &ServiceSpec, tasks: Option<u64>) -> String {
-    let config = spec.update_config.as_ref();
-    let parallelism =
-        config.map_or(UpdateConfig { parallelism: 1, ..Default::default() }, Clone::clone);
-    let text = at_once(parallelism.parallelism, tasks);
-    let is_all_at_once = tasks == Some(1) || text == ALL;
-    match (parallelism.order == "start-first", is_all_at_once) {
-        (true, true) => format!("{text}, the new one starts first"),
-        (true, false) => format!("{text}, new ones start first"),
-        (false, true) => format!("{text}{DOWNTIME}"),
-        (false, false) => text,
+fn configured_pace(spec: &ServiceSpec, tasks: Option<u64>) -> String {
+    let text = at_once(parallelism(spec), tasks);
+    if !starts_first(spec) {
+        text
+    } else if tasks == Some(1) {
+        format!("{text}, the new one starts first")
+    } else {
+        format!("{text}, new ones start first")
     }
 }
 
-const DOWNTIME: &str = ", with downtime";
-const ALL: &str = ", all at the same time";
+/// Whether the `update_config` stops this number of tasks before a new one starts.
+fn stops_all(spec: &ServiceSpec, tasks: Option<u64>) -> bool {
+    !starts_first(spec) && is_one_batch(parallelism(spec), tasks)
+}
+
+fn starts_first(spec: &ServiceSpec) -> bool {
+    spec.update_config.as_ref().is_some_and(|it| it.order == "start-first")
+}
+
+fn parallelism(spec: &ServiceSpec) -> u64 {
+    spec.update_config.as_ref().map_or(1, |it| it.parallelism)
+}
+
+fn is_one_batch(parallelism: u64, tasks: Option<u64>) -> bool {
+    parallelism == 0 || tasks.is_some_and(|it| parallelism >= it)
+}
 
 fn at_once(parallelism: u64, tasks: Option<u64>) -> String {
-    match parallelism {
-        _ if tasks == Some(1) => String::new(),
-        0 => ALL.to_owned(),
-        it if tasks.is_some_and(|tasks| it >= tasks) => ALL.to_owned(),
-        it => format!(", {it} at a time"),
+    if tasks == Some(1) {
+        String::new()
+    } else if is_one_batch(parallelism, tasks) {
+        ", all at the same time".to_owned()
+    } else {
+        format!(", {parallelism} at a time")
     }
 }

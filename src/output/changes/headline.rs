@@ -3,13 +3,17 @@
 use std::collections::BTreeMap;
 
 use indexmap::IndexSet;
+use swarm_plan_core::image::has_role;
+use swarm_plan_core::image::program::Role;
 use swarm_plan_core::plan::diff::{Change, Object, Outcome, Remark};
 use swarm_plan_core::plural::count;
 
 use crate::output::changes::answer::Content;
+use crate::output::changes::effect::Restart;
 use crate::output::changes::problem::ListedProblem;
 use crate::output::changes::{Reviewed, words};
 use crate::output::counted;
+use crate::output::downtime::Downtime;
 use crate::output::signs::Sign;
 use crate::output::text::few;
 use crate::rules::framework::diagnostic::Severity;
@@ -25,7 +29,8 @@ pub(super) struct Effect {
     event: Event,
     /// The numbers of its tasks before and after, if they differ.
     tasks: Option<(u64, u64)>,
-    downtime: Downtime,
+    restart: Restart,
+    is_proxy: bool,
 }
 
 /// The kinds of effects, from the most to the least drastic.
@@ -41,20 +46,6 @@ enum Event {
     Updated,
     /// A network, a secret or a config changes.
     OfObject,
-}
-
-/// What the callers of a service notice of its restart, from least to most.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Downtime {
-    Unknown,
-    None,
-    /// Some tasks always run, but a new one may get requests before it is ready.
-    Rolling,
-    /// Some requests fail. Holds words such as `for up to 8s`.
-    Partial(String),
-    Whole(String),
-    /// Like `Whole`, for a proxy.
-    OfProxy(String),
 }
 
 impl Event {
@@ -103,9 +94,13 @@ impl Reviewed<'_> {
             Outcome::Scale => Event::Scales,
             Outcome::InPlace | Outcome::Unknown => Event::Updated,
         };
-        let downtime =
-            if event == Event::Restarts { self.downtime(change) } else { Downtime::Unknown };
-        Some(Effect { name, event, tasks, downtime })
+
+        let restart =
+            if event == Event::Restarts { self.restart(change) } else { Restart::Unknown };
+        let is_proxy = self
+            .spec(change)
+            .is_some_and(|it| has_role(&it.task_template.container_spec.image, Role::Traefik));
+        Some(Effect { name, event, tasks, restart, is_proxy })
     }
 }
 
@@ -127,30 +122,55 @@ fn clause(event: Event, effects: &[&Effect]) -> String {
         }
         _ => format!("{subject} {verb}"),
     };
-    let Some(worst) = effects.iter().map(|it| &it.downtime).max() else { return text };
-    let is_hit =
-        |it: &&&Effect| std::mem::discriminant(&it.downtime) == std::mem::discriminant(worst);
-    let hit = names(effects.iter().filter(is_hit));
-    let (is, loses) = if hit.len() == 1 { ("is", "loses") } else { ("are", "lose") };
-    let is_same = effects.iter().filter(is_hit).all(|it| it.downtime == *worst);
-    let lasts = |time: &'_ str| if is_same { time.to_owned() } else { "for a while".to_owned() };
-    let end = match worst {
-        Downtime::None if effects.iter().all(|it| is_hit(&it)) => {
-            return text + " without downtime";
-        }
-        Downtime::Rolling if effects.iter().all(|it| it.downtime != Downtime::Unknown) => {
-            return text + " in a rolling update";
-        }
-        Downtime::Unknown | Downtime::None | Downtime::Rolling => return text,
-        Downtime::Partial(time) => format!("{loses} some requests {}", lasts(time)),
-        Downtime::Whole(time) => format!("{is} down {}", lasts(time)),
-        Downtime::OfProxy(time) => format!("{is} down with all routes {}", lasts(time)),
-    };
-    if hit.len() == all.len() {
-        format!("{text}, and {end}")
+
+    let are_all = |kinds: &[Restart]| effects.iter().all(|it| kinds.contains(&it.restart));
+    if are_all(&[Restart::Seamless]) {
+        text + " without downtime"
+    } else if are_all(&[Restart::Seamless, Restart::Rolling]) {
+        text + " in a rolling update"
     } else {
-        format!("{text}; {} {end}", few(&hit))
+        text + &worst_downtime(effects).unwrap_or_default()
     }
+}
+
+impl Effect {
+    fn downtime(&self) -> Option<&Downtime> {
+        match &self.restart {
+            Restart::Loses(downtime) => Some(downtime),
+            _ => None,
+        }
+    }
+
+    /// Orders the services that lose requests: by whether all routes are down, and then by the kind of the downtime.
+    fn loss(&self) -> Option<(bool, Downtime)> {
+        let downtime = self.downtime()?;
+        let kind = if downtime.is_whole() { Downtime::Untimed } else { downtime.for_a_while() };
+        Some((self.is_proxy && downtime.is_whole(), kind))
+    }
+}
+
+/// Returns the end of a clause about restarts, such as `; db is down for 12s`.
+fn worst_downtime(effects: &[&Effect]) -> Option<String> {
+    let worst = effects.iter().filter_map(|it| it.loss()).max()?;
+    let hit: Vec<_> =
+        effects.iter().copied().filter(|it| it.loss().as_ref() == Some(&worst)).collect();
+    let subjects = names(&hit);
+
+    let mut downtime = hit.first()?.downtime()?.clone();
+    if hit.iter().any(|it| it.downtime() != Some(&downtime)) {
+        downtime = downtime.for_a_while();
+    }
+
+    let (stops_all_routes, _) = worst;
+    let routes = if stops_all_routes { ", which affects all routes" } else { "" };
+    let predicate = downtime.predicate(subjects.len() == 1);
+    Some(if subjects.len() < names(effects).len() {
+        format!("; {} {predicate}{routes}", few(&subjects))
+    } else if downtime == Downtime::Untimed {
+        format!(" {downtime}{routes}")
+    } else {
+        format!(", and {predicate}{routes}")
+    })
 }
 
 /// Describes what a deploy does. Returns `None` if it changes nothing.

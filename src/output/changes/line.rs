@@ -11,6 +11,7 @@ use swarm_plan_core::plan::diff::{
 };
 use swarm_plan_core::plural::count;
 
+use crate::output::changes::effect::Restart;
 use crate::output::changes::problem::Problem;
 use crate::output::changes::{Comparison, Reviewed, words};
 use crate::output::plan::nowhere;
@@ -34,19 +35,12 @@ pub fn service_lines(it: &Comparison) -> BTreeMap<String, String> {
 }
 
 impl Reviewed<'_> {
-    /// Returns words such as `down for 13s`, if all requests fail during the update of a service.
-    fn time_down(&self, change: &Change) -> Option<String> {
-        let (plan, entrances) = (self.plan?, &self.review.connections.entrances);
-        let update = plan
-            .update_of(place(plan, change)?)
-            .filter(|it| it.is_deploy && !it.never_ends() && entrances.is_down(plan, it))?;
-        let without_tasks = || {
-            Some(format!(
-                "down for {}",
-                time(update.below(update.course.initial_running.min(change.tasks?))?)
-            ))
-        };
-        entrances.lost_requests(plan, update).or_else(without_tasks)
+    /// Returns the words of a service's row that replace the duration of its update, such as `down for 13s`.
+    fn noticed(&self, change: &Change) -> Option<String> {
+        match self.restart(change) {
+            Restart::Loses(_) if self.simulation(change).is_none() => None,
+            restart => restart.words(),
+        }
     }
 
     /// Returns a few words for each service that the deploy changes or fails at, keyed by its name in the stack file.
@@ -62,6 +56,7 @@ impl Reviewed<'_> {
             let key = change.key.as_ref()?;
             let fails = || {
                 change.outcome == Outcome::Fails
+                    || self.restart(change) == Restart::Fails
                     || plan.and_then(|it| pending(it, change)).is_some()
             };
             let mut harms = self
@@ -78,7 +73,7 @@ impl Reviewed<'_> {
                 Outcome::None => return Some((key.clone(), harm?)),
                 _ if fails() && is_told(key) => return None,
                 Outcome::Fails => shown(&failure(change)),
-                _ => line(change, plan, self.time_down(change), &shown),
+                _ => line(change, plan, self.noticed(change), &shown),
             };
             Some((key.clone(), text + &harm.map(|it| format!("; {it}")).unwrap_or_default()))
         };

@@ -16,6 +16,7 @@ use crate::output::views::concerns;
 use crate::output::views::order::UpdateOrder;
 use crate::output::{Connections, ShownConcern};
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::Stops;
 use crate::rules::traefik::route_change::RouteChange;
 use crate::secrecy::mask::Mask;
 
@@ -62,6 +63,15 @@ pub(crate) struct Review {
 }
 
 impl Review {
+    /// Returns the keys of the services whose new tasks get a node, but do not work.
+    pub(in crate::output) fn failing_services(&self) -> impl Iterator<Item = &str> {
+        let stopping = self
+            .concerns
+            .iter()
+            .filter(|it| it.breaks && it.stops == Stops::Tasks && !it.is_of_placement);
+        stopping.filter_map(|it| it.service.as_deref())
+    }
+
     /// Returns what follows from a comparison alone.
     pub(super) fn of(it: &Comparison) -> Self {
         Self {

@@ -128,9 +128,11 @@ function together(all, order) {
       .filter((it, at, them) => it.color !== them[at - 1]?.color);
     return make("div", { class: "area lane" }, phases.map(({ from, color }) => make("i", { style: `left:${percent(from)};right:0;height:100%;background:var(--${color})` })));
   };
+  // Requests can fail while tasks run, at a time that depends on the proxy.
+  const lost = ({ requests }) => requests?.text ? [make("span"), make("small", { class: "bad" }, requests.text)] : null;
   const key = (color, text) => make("span", null, make("i", { style: `background:var(--${color})` }), text);
   return make("div", { class: "card", id: "together" }, make("h3", null, "Swarm updates all changed services at the same time"),
-    make("div", { class: "course" }, updates.map((it) => [make("span", null, breakable(it.service)), lane(it)]), make("span"),
+    make("div", { class: "course" }, updates.map((it) => [make("span", null, breakable(it.service)), lane(it), lost(it)]), make("span"),
       make("div", { class: "axis", "aria-hidden": "true" }, [...ticks(end), end].map((at) => make("span", { style: `left:${percent(at)}` }, time(at))))),
     make("p", { class: "legend" }, key("old", "updating"), key("bad", "down"), key("new", "updated")), order && make("p", null, withCode(order)));
 }

@@ -5,44 +5,78 @@ use swarm_plan_core::plan::{Plan, Update};
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::analysis::requests::{Edit, Entrances, Outage, Remedy, Way};
+use crate::output::downtime::Downtime;
 use crate::output::plan::words::replaces;
 use crate::output::text::{few, listed};
 
 impl Entrances {
-    /// Says which requests fail, such as `down for up to 13s behind Traefik`. Returns `None` if none is known to.
+    /// Says which requests from the outside fail, such as `down for up to 13s behind Traefik`. Returns `None` if none is
+    /// known to.
     pub(crate) fn lost_requests(&self, plan: &Plan, update: &Update) -> Option<String> {
+        self.downtime_at_entrance(plan, update).map(|it| it.to_string())
+    }
+
+    /// Returns the downtime of a simulated update, also for a service that only other services call.
+    pub(crate) fn downtime(&self, plan: &Plan, update: &Update) -> Option<Downtime> {
+        if let Some(downtime) = self.downtime_at_entrance(plan, update) {
+            return Some(downtime);
+        }
+
+        let stops_all = update.course.initial_running > 0 && update.course.min_running == 0;
+        if !stops_all || plan.services[update.service].wanted() == 0 {
+            return None;
+        }
+        Some(
+            update
+                .below(1)
+                .map_or(Downtime::Untimed, |it| Downtime::Whole(format!("for {}", time(it)))),
+        )
+    }
+
+    fn downtime_at_entrance(&self, plan: &Plan, update: &Update) -> Option<Downtime> {
         let service = &plan.services[update.service];
         if update.never_ends() || update.course.initial_running == 0 || service.wanted() == 0 {
             return None;
         }
+
         let entrance = self.of(service.spec);
         let Some(Outage { all, some }) = entrance.outage(update, plan.assumptions) else {
             return Some(match entrance.way {
-                Way::ResolvedOnce(proxy) => format!("down until {proxy} restarts"),
-                _ => "its port moves to another node".to_owned(),
+                Way::ResolvedOnce(proxy) => Downtime::Whole(format!("until {proxy} restarts")),
+                _ => Downtime::PortMoves,
             });
         };
-        let (what, lasts) =
-            if all > 0 { ("down", time(all)) } else { ("some requests fail", time(some)) };
+        if some == 0 {
+            return None;
+        }
+
+        let lasts = time(if all > 0 { all } else { some });
         let is_only_unready = entrance.has_health_check == Some(false)
             && entrance.lag().is_none()
             && update.course.min_running > 0;
-        (some > 0).then(|| match entrance.way {
-            Way::HostPort if update.course.initial_running > 1 => {
-                format!("down for {lasts} on each node")
+        let how_long = match entrance.way {
+            Way::HostPort if update.course.min_running > 0 => {
+                return Some(Downtime::OnEachNode(format!("for {lasts}")));
             }
-            _ if is_only_unready => format!("{what} until it listens"),
-            Way::Traefik { .. } => format!("{what} for up to {lasts} behind Traefik"),
-            _ => format!("{what} for {lasts}"),
-        })
+            _ if is_only_unready => "until it listens".to_owned(),
+            Way::Traefik { .. } => format!("for up to {lasts} behind Traefik"),
+            _ => format!("for {lasts}"),
+        };
+
+        Some(if all > 0 { Downtime::Whole(how_long) } else { Downtime::Partial(how_long) })
     }
 
-    /// Like [`Self::lost_requests`], for an update that was not simulated.
-    pub(in crate::output) fn lost_without_plan(&self, spec: &ServiceSpec) -> Option<String> {
-        Some(format!(
-            "requests through Traefik fail for up to {} for each task",
-            time(self.of(spec).lag()?)
-        ))
+    /// Like [`Self::downtime`], for an update that was not simulated, and in which some task always runs.
+    pub(in crate::output) fn downtime_without_plan(&self, spec: &ServiceSpec) -> Option<Downtime> {
+        let entrance = self.of(spec);
+        let starts_first = spec.update_config.as_ref().is_some_and(|it| it.order == "start-first");
+        match &entrance.way {
+            Way::ResolvedOnce(proxy) => Some(Downtime::Whole(format!("until {proxy} restarts"))),
+            Way::HostPort if starts_first => Some(Downtime::PortMoves),
+            Way::HostPort => Some(Downtime::OnEachNode("for a while".to_owned())),
+            _ if entrance.lag().is_some() => Some(Downtime::Partial("behind Traefik".to_owned())),
+            _ => None,
+        }
     }
 
     /// Whether the service answers no request for some time.

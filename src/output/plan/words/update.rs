@@ -33,20 +33,18 @@ pub(in crate::output::plan) fn availability(
     update: &Update,
 ) -> String {
     let entrances = PlanExtras::entrances(extras);
-    if let Some(lost) = entrances.lost_requests(plan, update) {
-        return lost;
+    if let Some(downtime) = entrances.downtime(plan, update) {
+        return downtime.to_string();
     }
+
     let (before, least) = (update.course.initial_running, update.course.min_running);
     // Tasks that the deploy removes by scaling down do not count as downtime.
     let wanted = plan.services.get(update.service).filter(|_| update.is_deploy);
     let before = wanted.map_or(before, |it| it.wanted().min(before));
-    match (least, update.below(1)) {
-        _ if least >= before => {
-            entrances.no_downtime(plan.services[update.service].spec).to_owned()
-        }
-        (0, Some(lasts)) => format!("down for {}", time(lasts)),
-        (0, None) => "down".to_owned(),
-        _ => format!("{least} of {before} up"),
+    if least >= before {
+        entrances.no_downtime(plan.services[update.service].spec).to_owned()
+    } else {
+        format!("{least} of {before} up")
     }
 }
 
