@@ -46,6 +46,8 @@ pub(super) struct Content {
     pub rows: Vec<Row>,
     /// How the updates stop losing requests.
     pub remedy: Option<String>,
+    /// The updates on one time axis, for the formats that cannot draw.
+    pub timeline: Option<Listing>,
     /// The sections about the order of the updates.
     pub order: Vec<Listing>,
     /// Where the deploy stops, and what it has changed by then.
@@ -148,6 +150,7 @@ impl Content {
             rows: review.draft_edits.0.clone(),
             remedy: reviewed.remedy(),
             asides: review.asides.iter().map(|it| mask.text(it)).collect(),
+            timeline: review.order.timeline.clone(),
             order: review.order.listings.clone(),
             halt: diff.halt.map(|it| words::halt(diff, it).join(" ")),
             lost_managers: reviewed

@@ -19,8 +19,7 @@ pub(super) struct Body<'a> {
     blocks: Vec<Block<'a>>,
     /// Sentences about how the updates stop losing requests. Each deploy would get them, so they are shown on request.
     pub remedies: IndexSet<&'a String>,
-    /// The sections about the order of the updates.
-    pub order: Vec<&'a Listing>,
+    pub stacks: Vec<&'a Content>,
     /// Sentences about where the deploys stop, the state of the swarm, and harms that leave the sign alone.
     pub halts: Vec<String>,
     /// The worst first. The headline has the text of the first.
@@ -48,7 +47,7 @@ impl<'a> Body<'a> {
         Self {
             blocks: blocks::of(stacks),
             remedies: stacks.iter().flat_map(|it| &it.remedy).collect(),
-            order: stacks.iter().flat_map(|it| &it.order).collect(),
+            stacks: stacks.to_vec(),
             halts: halts(stacks),
             headline: Headline::of(stacks, &problems),
             problems,
@@ -62,6 +61,11 @@ impl<'a> Body<'a> {
             left: stacks.iter().flat_map(|it| &it.left).collect(),
             unchanged,
         }
+    }
+
+    /// Returns the timeline of each stack, and the sections about the order of its updates.
+    pub(super) fn listings(&self) -> impl Iterator<Item = &Listing> {
+        self.stacks.iter().flat_map(|it| it.timeline.iter().chain(&it.order))
     }
 
     /// Returns the blocks that the deploy reaches with this certainty.

@@ -162,7 +162,7 @@ fn fill(body: &Body, remark: &str, has_plan: bool, page: &mut String) -> std::fm
         }
         blocks.iter().try_for_each(|it| block(it, page))?;
     }
-    for listing in &body.order {
+    for listing in body.stacks.iter().flat_map(|it| &it.order) {
         let lines: Vec<String> = listing.lines.iter().map(|it| shown(it)).collect();
         writeln!(page, "<div class=\"card\"><p>{}</p>", prose(&listing.text))?;
         if !lines.is_empty() {

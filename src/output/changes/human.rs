@@ -90,7 +90,7 @@ pub(super) fn body(
         details(problem, view, out)?;
     }
     edits(body, view, out)?;
-    for listing in &body.order {
+    for listing in body.listings() {
         writeln!(out, "\n{}", wrap(&listing.text, 0, 0, view))?;
         listing.lines.iter().try_for_each(|it| writeln!(out, "  {}", escaped(it)))?;
     }

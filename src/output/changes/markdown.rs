@@ -78,7 +78,7 @@ pub(super) fn body(
     for (reached, title) in AFTER_HALT {
         table(Some(title), &body.blocks(reached), comment);
     }
-    for listing in &body.order {
+    for listing in body.listings() {
         let lines = listing.lines.iter().map(|it| format!("    {}\n", escaped(it)));
         comment.add(&format!(
             "\n{}\n\n{}",

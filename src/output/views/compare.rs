@@ -99,8 +99,7 @@ pub(crate) fn compare<T>(
             not_checked: gaps,
         };
         if diff.succeeds() && !inputs.in_editor {
-            let dependencies = &review.connections.dependencies;
-            review.order = UpdateOrder::of(&comparison, dependencies, prepared, inputs, options);
+            review.order = UpdateOrder::of(&comparison, &review, prepared, inputs, options);
         }
         show(&Reviewed { comparison, review: &review })
     })

@@ -12,7 +12,7 @@ use crate::output::plan::{assumed_times, order_sentence, time_axis};
 use crate::output::views::compare::Options;
 use crate::output::views::step_hazards::{hazard, is_down};
 use crate::output::views::steps;
-use crate::output::{Comparison, WIDTH};
+use crate::output::{Comparison, Review, WIDTH};
 use crate::rules::order::Dependencies;
 
 /// The sections that the user asks for.
@@ -42,19 +42,22 @@ impl From<String> for Listing {
 pub(crate) struct UpdateOrder {
     /// The names of the services in each step. Empty if one step is enough.
     pub steps: Vec<Vec<String>>,
-    /// The content of the sections.
+    /// The updates on one time axis, drawn with characters.
+    pub timeline: Option<Listing>,
+    /// The content of the other sections.
     pub listings: Vec<Listing>,
 }
 
 impl UpdateOrder {
     pub(super) fn of(
         comparison: &Comparison,
-        dependencies: &Dependencies,
+        review: &Review,
         prepared: &Prepared,
         inputs: &Inputs,
         options: Options,
     ) -> Self {
         let diff = comparison.diff;
+        let dependencies = &review.connections.dependencies;
         let sections = options.order;
         let updated = updated_services(diff, &prepared.stack, inputs);
         let steps = safe_order(diff, &updated, dependencies.clone());
@@ -74,14 +77,14 @@ impl UpdateOrder {
         let shows_both = sections.if_needed && steps.len() > 1;
         if sections.updates || shows_both {
             let times = options.simulation.unwrap_or_default().assumptions;
-            order.listings.extend(match comparison.plan {
-                Some(plan) => axis(plan, ""),
+            order.timeline = match comparison.plan {
+                Some(plan) => axis(plan, review, ""),
                 None => prepared
                     .with_assumed_plan(comparison.sources, times, |it| {
-                        axis(it, " The nodes are assumed too.")
+                        axis(it, review, " The nodes are assumed too.")
                     })
                     .flatten(),
-            });
+            };
         }
 
         if sections.steps || shows_both {
@@ -139,8 +142,13 @@ fn safe_order<'a>(
 }
 
 /// Draws the updates of the deploy, if it makes any. A `remark` ends the text.
-fn axis(plan: &Plan, remark: &str) -> Option<Listing> {
-    let updates: Vec<_> = plan.updates.iter().filter(|it| it.is_deploy).collect();
+fn axis(plan: &Plan, review: &Review, remark: &str) -> Option<Listing> {
+    // The simulation assumes that the new tasks work.
+    let failing: BTreeSet<_> = review.failing_services().map(Some).collect();
+    let works = |service: usize| !failing.contains(&plan.services[service].key);
+    let updates: Vec<_> =
+        plan.updates.iter().filter(|it| it.is_deploy && works(it.service)).collect();
+
     let together =
         if updates.len() > 1 { "Swarm updates these services at the same time. " } else { "" };
     let text = format!("{together}{}{remark}", assumed_times(plan.assumptions));
