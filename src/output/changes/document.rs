@@ -386,7 +386,7 @@ impl<'a> StepBuilder<'_, 'a> {
             order: it.is_order,
             outcome: it.outcome,
             note,
-            place: self.place_of_variable(it.span).or_else(|| self.place(it.span)),
+            place: self.place_of_variable(it).or_else(|| self.place(it.span)),
             unit: it.unit,
             is_explained: it.note.is_some(),
             old,
@@ -394,10 +394,20 @@ impl<'a> StepBuilder<'_, 'a> {
         }
     }
 
-    /// Returns the line of the env file that has changed a variable in this span.
-    fn place_of_variable(&self, span: Option<Span>) -> Option<Place<'a>> {
-        let (span, review) = (span?, self.comparison.review);
-        let it = review.variables.iter().find(|it| span.contains(it.used_at))?;
+    /// Returns the line of the env file that has changed a variable in the value of a field.
+    fn place_of_variable(&self, field: &diff::Field) -> Option<Place<'a>> {
+        // A removed field has the span of its parent.
+        field.new.as_ref()?;
+
+        let span = field.span?;
+        let text = &self.comparison.sources.get(span.source).text;
+        let it = self.comparison.review.variables.iter().find(|it| {
+            span.contains(it.used_at)
+                && !leads_to_sibling(
+                    text.get(span.start()..it.used_at.start()).unwrap_or_default(),
+                    &field.name,
+                )
+        })?;
         Some(Place { file: &it.file, line: it.line, column: 1 })
     }
 
@@ -407,6 +417,16 @@ impl<'a> StepBuilder<'_, 'a> {
         let (line, column) = place(sources, span, span.start());
         Some(Place { file: &sources.get(span.source).name, line, column })
     }
+}
+
+/// Whether the last key in some YAML is not that of a field such as `healthcheck.interval`, whose span is its whole
+/// mapping.
+fn leads_to_sibling(yaml: &str, field: &str) -> bool {
+    let is_in_mapping = field.contains('.') && !field.contains(' ');
+    let mut words = yaml.rsplit(|it: char| it.is_whitespace() || "{,".contains(it));
+    let last_key = words.find_map(|it| it.strip_suffix(':'));
+
+    is_in_mapping && last_key.is_some_and(|it| !field.ends_with(it.trim_matches(['"', '\''])))
 }
 
 /// Summarizes content: the size and hash for a config, and only the size for a secret.
