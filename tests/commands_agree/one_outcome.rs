@@ -127,7 +127,7 @@ fn filtered_content_is_unknown() {
     ]);
     folder.write("conf/site.conf", "workers = 2\n");
     let done = folder.run("diff --git main stack.yml");
-    assert!(done.code == 0 && done.out.contains("Cannot compare the content"), "{done:?}");
+    assert!(done.code == 0 && done.out.contains("Not checked: the content of"), "{done:?}");
 }
 
 #[test]

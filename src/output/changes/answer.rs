@@ -104,9 +104,11 @@ impl Answer {
         let moves_tasks = reviewed.diff.changes().any(moves_tasks);
         let mut gaps = Gaps::of(reviewed, moves_tasks && !reviewed.review.is_old_refused);
         let mut content = Content::of(reviewed, document, mask);
-        if reviewed.review.old_gaps.is_some() && !has_changed_file(&gaps.all) {
-            gaps.add_unversioned(std::mem::take(&mut content.unread));
-        }
+
+        // A commit cannot edit a file that Git does not have.
+        let may_differ = reviewed.review.old_gaps.is_none() || has_changed_file(&gaps.all);
+        gaps.add_contents(std::mem::take(&mut content.unread), may_differ);
+
         if content.problems.is_empty() && content.effects.is_empty() && content.event.is_none() {
             gaps.leave_values_to_headline();
         }

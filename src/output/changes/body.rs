@@ -26,8 +26,6 @@ pub(super) struct Body<'a> {
     pub problems: Vec<ListedProblem>,
     /// Whether it is about more than one stack.
     pub has_several: bool,
-    /// The sentence about the secrets and configs whose content is not known.
-    pub unread: Option<String>,
     pub left: IndexSet<&'a left::Group>,
     pub unchanged: BTreeMap<Object, Vec<&'a str>>,
 }
@@ -42,7 +40,6 @@ impl<'a> Body<'a> {
         for (object, name) in stacks.iter().flat_map(|it| &it.unchanged) {
             unchanged.entry(*object).or_default().push(name);
         }
-        let unread: IndexSet<_> = stacks.iter().flat_map(|it| &it.unread).collect();
         let problems = problem::list(stacks);
         Self {
             blocks: blocks::of(stacks),
@@ -52,12 +49,6 @@ impl<'a> Body<'a> {
             headline: Headline::of(stacks, &problems),
             problems,
             has_several: stacks.iter().any(|it| it.label != stacks[0].label),
-            unread: (!unread.is_empty()).then(|| {
-                format!(
-                    "Cannot compare the content of {}. Docker needs the same content as before.",
-                    few(&Vec::from_iter(unread))
-                )
-            }),
             left: stacks.iter().flat_map(|it| &it.left).collect(),
             unchanged,
         }

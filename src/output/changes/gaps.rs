@@ -12,7 +12,7 @@ use crate::output::changes::{Reviewed, View};
 use crate::output::markdown::with_code;
 use crate::output::not_checked;
 use crate::output::style::Style;
-use crate::output::text::wrap_to;
+use crate::output::text::{few, wrap_to};
 
 /// The gaps of one or more stacks.
 #[derive(Clone, Default)]
@@ -22,6 +22,8 @@ pub(super) struct Gaps {
     relevant: NotChecked,
     /// The images that the change brings, if they were not looked up.
     images: BTreeSet<String>,
+    /// The secrets and configs whose content the change may have edited.
+    contents: BTreeSet<String>,
 }
 
 /// Returns a few words for the gaps of a kind, unless they bear on every change.
@@ -75,7 +77,7 @@ impl Gaps {
                 Some(reviewed.spec(it)?.task_template.container_spec.image.clone())
             }));
         }
-        Self { all: review.not_checked.clone(), relevant, images }
+        Self { all: review.not_checked.clone(), relevant, images, contents: BTreeSet::new() }
     }
 
     /// Keeps the line from repeating the values that "no changes" has named.
@@ -92,9 +94,13 @@ impl Gaps {
         self.relevant.extend(gaps);
     }
 
-    /// Adds the secrets and configs whose content a revision does not have.
-    pub(super) fn add_unversioned(&mut self, names: Vec<String>) {
-        let reason = "the revision lacks its content; Docker needs the same as before";
+    /// Adds the secrets and configs whose content cannot be compared. The line names them if they `may_differ`.
+    pub(super) fn add_contents(&mut self, names: Vec<String>, may_differ: bool) {
+        if may_differ {
+            self.contents.extend(names.iter().cloned());
+        }
+
+        let reason = "cannot compare the content; Docker needs the same as before";
         self.all.add(
             Kind::UnreadParts,
             names.into_iter().map(|path| GivenUp { path, line: None, reason }),
@@ -104,13 +110,20 @@ impl Gaps {
     /// Returns the line. The gaps that every deploy of the stack has take a word each, if there are others.
     fn line(&self) -> Option<String> {
         let images = (!self.images.is_empty()).then(|| count(self.images.len(), "new image"));
-        let mut topics: Vec<_> =
-            images.into_iter().chain(not_checked::topics(&self.relevant)).collect();
+        let mut topics = Vec::from_iter(images);
+        if !self.contents.is_empty() {
+            topics.push(format!("the content of {}", few(&Vec::from_iter(&self.contents))));
+        }
+        topics.extend(not_checked::topics(&self.relevant));
         if topics.is_empty() {
             return None;
         }
+
         let mut others = self.all.clone();
         others.subtract(&self.relevant);
+        if !self.contents.is_empty() {
+            others.remove(Kind::UnreadParts);
+        }
         if !assumed_values(&self.relevant).is_empty() {
             others.remove(Kind::Variables);
         }
@@ -147,6 +160,7 @@ impl<'a> FromIterator<&'a Self> for Gaps {
         for stack in stacks {
             sum.all.extend(&stack.all);
             sum.images.extend(stack.images.iter().cloned());
+            sum.contents.extend(stack.contents.iter().cloned());
             sum.relevant.extend(&stack.relevant);
         }
         sum

@@ -170,7 +170,7 @@ fn fill(body: &Body, remark: &str, has_plan: bool, page: &mut String) -> std::fm
         }
         writeln!(page, "</div>")?;
     }
-    for text in body.remedies.iter().copied().chain(&body.unread) {
+    for text in &body.remedies {
         writeln!(page, "<p class=\"card change\">{}</p>", prose(text))?;
     }
     if has_plan {

@@ -94,9 +94,6 @@ pub(super) fn body(
         writeln!(out, "\n{}", wrap(&listing.text, 0, 0, view))?;
         listing.lines.iter().try_for_each(|it| writeln!(out, "  {}", escaped(it)))?;
     }
-    if let Some(text) = &body.unread {
-        writeln!(out, "\n{}", wrap(text, 0, 0, view))?;
-    }
     if !body.left.is_empty() {
         writeln!(out, "\nNot removed:")?;
     }

@@ -86,9 +86,6 @@ pub(super) fn body(
             lines.collect::<Vec<_>>().concat()
         ));
     }
-    if let Some(text) = &body.unread {
-        comment.add(&format!("\n{}\n", plain(text)));
-    }
     let left = body.left.iter().map(|it| with_code(&left::sentence(it, view.unchanged)));
     list("Not removed:", left.map(|it| format!("- {it}\n")), comment);
     let unchanged = body.unchanged.iter().filter(|_| view.unchanged);
