@@ -19,6 +19,7 @@ mod gitlab;
 mod human;
 mod json;
 mod junit;
+mod links;
 mod mark;
 mod markdown;
 mod mask;

@@ -9,6 +9,7 @@ use crate::analysis::not_checked::NotChecked;
 use crate::output::CheckExtras;
 use crate::output::Sign;
 use crate::output::human::{causes, findings, names, sentence};
+use crate::output::links::Links;
 use crate::output::mark::ranked;
 use crate::output::markdown::{Comment, block, code, folded, with_code};
 use crate::output::not_checked;
@@ -53,7 +54,7 @@ pub(super) fn write(
         fold("All errors and warnings", &rows(report, reported), &mut comment);
     } else if !reported.is_empty() {
         let has_help = extras.is_some_and(|it| it.novelty.is_some());
-        table(&rows_with(report, reported, has_help), &mut comment);
+        table(&rows_with(report, reported, has_help, Links::default()), &mut comment);
     }
     if !reported.is_empty() {
         let mut page = NoColor::new(Vec::new());
@@ -69,15 +70,21 @@ pub(super) fn write(
 }
 
 /// Adds a table of all findings to the comment about a change. Their secrets must be masked.
-pub(super) fn add_findings(report: CheckView, title: &str, is_folded: bool, comment: &mut Comment) {
+pub(super) fn add_findings(
+    report: CheckView,
+    title: &str,
+    is_folded: bool,
+    links: Links,
+    comment: &mut Comment,
+) {
     let mut found: Vec<_> =
         ranked(report, None).into_iter().map(|it| (it.stack, it.finding)).collect();
     found.sort_by_key(|(_, it)| std::cmp::Reverse(it.severity));
     if is_folded {
-        fold(title, &rows(report, &found), comment);
+        fold(title, &rows_with(report, &found, false, links), comment);
     } else {
         comment.add(&format!("\n{title}\n"));
-        table(&rows_with(report, &found, true), comment);
+        table(&rows_with(report, &found, true, links), comment);
     }
 }
 
@@ -104,18 +111,24 @@ fn fold(title: &str, lines: &[String], comment: &mut Comment) {
 
 /// A row for each finding.
 fn rows(report: CheckView, found: &[StackFinding]) -> Vec<String> {
-    rows_with(report, found, false)
+    rows_with(report, found, false, Links::default())
 }
 
 /// Like [`rows`]. If they `have_help`, it follows the message.
-fn rows_with(report: CheckView, found: &[StackFinding], have_help: bool) -> Vec<String> {
+fn rows_with(
+    report: CheckView,
+    found: &[StackFinding],
+    have_help: bool,
+    links: Links,
+) -> Vec<String> {
     let row = |(stack, it): &StackFinding| {
         let (severity, message) = (it.severity, with_code(it.message()));
         let help = it.advice().filter(|_| have_help).map(|it| format!("<br>{}", with_code(it)));
+        let (number, _) = place(stack.sources, it.span, it.span.start());
         format!(
             "| {severity} | {message}{} | {} |\n",
             help.unwrap_or_default(),
-            code(&line(report, stack, it))
+            links.to(&report.path(stack, it.span), number, code(&line(report, stack, it)))
         )
     };
     found.iter().map(row).collect()

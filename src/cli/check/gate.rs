@@ -9,7 +9,7 @@ use crate::analysis::not_checked::NotChecked;
 use crate::cli::args::Global;
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::checked_stack::CheckedStack;
-use crate::cli::ci_base::WHY_NO_BASE;
+use crate::cli::ci_base::{FILES_URL, WHY_NO_BASE};
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::terminal::{self, Terminal};
@@ -40,6 +40,7 @@ impl<'a> Gate<'a> {
         let directory = args.job.gate.as_deref()?;
         let mut report = GateReport::new(fail_on);
         report.why_no_base = read_text(&directory.join(WHY_NO_BASE)).ok();
+        report.files_url = read_text(&directory.join(FILES_URL)).ok();
         if !args.job.gate_base.is_empty()
             && let Err(error) = compare(args, global, &mut report)
         {

@@ -21,6 +21,8 @@ pub(super) struct Event {
     pub branch: Option<String>,
     pub default_branch: Option<String>,
     pub is_protected: bool,
+    /// The URL that shows a file if a commit and a path follow it.
+    pub blob_url: Option<String>,
 }
 
 fn variable(name: &str) -> Option<String> {
@@ -50,6 +52,9 @@ impl Event {
             before: commit(field("/before")),
             branch: reference.strip_prefix("refs/heads/").map(str::to_owned),
             default_branch: field("/repository/default_branch"),
+            blob_url: variable("GITHUB_SERVER_URL")
+                .zip(variable("GITHUB_REPOSITORY"))
+                .map(|(server, repository)| format!("{server}/{repository}/blob")),
             is_protected: variable("GITHUB_REF_PROTECTED").is_some_and(|it| it == "true"),
         }
     }
@@ -65,6 +70,7 @@ impl Event {
             before: commit(variable("CI_COMMIT_BEFORE_SHA")),
             branch: variable("CI_COMMIT_BRANCH"),
             default_branch: variable("CI_DEFAULT_BRANCH"),
+            blob_url: variable("CI_PROJECT_URL").map(|it| it + "/-/blob"),
             is_protected: variable("CI_COMMIT_REF_PROTECTED").is_some_and(|it| it == "true"),
             ..Self::default()
         }

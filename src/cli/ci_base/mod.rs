@@ -22,11 +22,14 @@ use crate::repository::project::root_of;
 /// The file among the reports of a job that says why there is no base.
 pub(super) const WHY_NO_BASE: &str = "why-no-base.txt";
 
+/// The file among the reports of a job that has the URL of the checked files, for the links of a comment.
+pub(super) const FILES_URL: &str = "files-url.txt";
+
 #[derive(Debug, Args)]
 pub(super) struct Arguments {
     /// The system that runs the job
     system: System,
-    /// The directory of `check --gate`, which gets the reason if there is no base
+    /// The directory of `check --gate`, which gets the URL of the files, and the reason if there is no base
     #[arg(long, value_name = "DIRECTORY")]
     gate: Option<PathBuf>,
 }
@@ -51,6 +54,12 @@ pub(super) fn run(args: &Arguments, terminal: &mut Terminal) -> Result<Outcome, 
              use `on: pull_request`, or check out the head of the pull request",
         ));
     }
+
+    if let (Some(directory), Some(url)) = (&args.gate, &event.blob_url) {
+        fs::create_dir_all(directory)?;
+        write::private(&directory.join(FILES_URL), &format!("{url}/{}", checkout.head))?;
+    }
+
     match checkout.base(&event) {
         (Some(commit), what) => {
             terminal::complain(&format!("comparing with {commit:.8}, {what}"));

@@ -19,8 +19,7 @@ pub(super) struct Block<'a> {
     pub reached: Reached,
     /// At least one, the worst first.
     pub targets: Vec<Target<'a>>,
-    /// Each comes with its place, unless the edit above it has the same.
-    pub edits: Vec<(&'a Edit, Option<String>)>,
+    pub edits: Vec<(&'a Edit, Places<'a>)>,
     pub notes: Vec<String>,
     pub fixes: Vec<&'a Advice>,
 }
@@ -32,7 +31,7 @@ pub(super) struct Target<'a> {
     pub names: Vec<&'a str>,
     /// Empty if an earlier block has it.
     pub effect: String,
-    pub place: Option<String>,
+    pub place: Places<'a>,
 }
 
 /// The rows of a block, by their indexes, and the copies of each of its edits.
@@ -144,7 +143,7 @@ fn targets<'a>(mentions: &[Mention<'a>], reached: Reached) -> Vec<Target<'a>> {
         word,
         names: rows.iter().map(|it| it.name.as_str()).collect(),
         effect,
-        place: rows.iter().flat_map(|it| &it.place).collect::<Places>().after(&Places::default()),
+        place: rows.iter().flat_map(|it| &it.place).collect(),
     };
     let mut targets: Vec<Target> = alike.into_iter().map(target).collect();
     let order = [Sign::Fails, Sign::Restart, Sign::Unknown, Sign::Risk];
@@ -153,17 +152,11 @@ fn targets<'a>(mentions: &[Mention<'a>], reached: Reached) -> Vec<Target<'a>> {
 }
 
 /// Returns the first copy of each edit, with the places of all.
-fn with_places<'a>(edits: &[Vec<&'a Edit>]) -> Vec<(&'a Edit, Option<String>)> {
-    let mut previous = Places::default();
-    let with_place = |copies: &Vec<&'a Edit>| {
-        let places: Places = copies.iter().filter_map(|it| it.place.as_ref()).collect();
-        let text = places.after(&previous);
-        if text.is_some() {
-            previous = places;
-        }
-        (copies[0], text)
-    };
-    edits.iter().map(with_place).collect()
+fn with_places<'a>(edits: &[Vec<&'a Edit>]) -> Vec<(&'a Edit, Places<'a>)> {
+    edits
+        .iter()
+        .map(|copies| (copies[0], copies.iter().filter_map(|it| it.place.as_ref()).collect()))
+        .collect()
 }
 
 /// Returns each sentence of a block once. One that is only about some of its objects starts with their names.

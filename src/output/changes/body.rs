@@ -10,6 +10,7 @@ use crate::output::changes::blocks::{self, Block};
 use crate::output::changes::headline::Headline;
 use crate::output::changes::left;
 use crate::output::changes::problem::{self, ListedProblem};
+use crate::output::links::Links;
 use crate::output::text::few;
 use crate::output::views::order::Listing;
 
@@ -26,6 +27,8 @@ pub(super) struct Body<'a> {
     pub problems: Vec<ListedProblem>,
     /// Whether it is about more than one stack.
     pub has_several: bool,
+    /// Where the places in a comment lead.
+    pub links: Links<'a>,
     pub left: IndexSet<&'a left::Group>,
     pub unchanged: BTreeMap<Object, Vec<&'a str>>,
 }
@@ -49,6 +52,7 @@ impl<'a> Body<'a> {
             headline: Headline::of(stacks, &problems),
             problems,
             has_several: stacks.iter().any(|it| it.label != stacks[0].label),
+            links: Links::default(),
             left: stacks.iter().flat_map(|it| &it.left).collect(),
             unchanged,
         }

@@ -220,7 +220,7 @@ fn block(block: &Block, page: &mut String) -> std::fmt::Result {
     let target = |it: &Target| {
         let (class, sign, word) = (class(it.sign), it.sign.sign(), it.word);
         let (names, effect) = (shown(&it.names.join(", ")), prose(&it.effect));
-        let place = it.place.as_deref().map(shown).unwrap_or_default();
+        let place = it.place.text().as_deref().map(shown).unwrap_or_default();
         format!(
             "<b class=\"{class}\">{sign} {word}</b> <b>{names}</b> {effect} <span class=\"soft\">{place}</span>"
         )
@@ -240,7 +240,7 @@ fn block(block: &Block, page: &mut String) -> std::fmt::Result {
         for (edit, place) in &block.edits {
             let lines: Vec<_> = edit.styled_lines().iter().map(|it| marked(it)).collect();
             let (name, value) = (shown(&edit.name), lines.join("<br>"));
-            let place = place.as_deref().map(shown).unwrap_or_default();
+            let place = place.text().as_deref().map(shown).unwrap_or_default();
             writeln!(page, "<tr><th scope=\"row\">{name}</th><td class=\"mono\">{value}</td>")?;
             writeln!(page, "<td class=\"soft\">{place}</td></tr>")?;
         }

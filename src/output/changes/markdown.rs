@@ -9,8 +9,10 @@ use crate::output::changes::answer::{Answer, Reached};
 use crate::output::changes::blocks::{Block, Target};
 use crate::output::changes::body::{AFTER_HALT, Body};
 use crate::output::changes::headline::Headline;
+use crate::output::changes::place::{Place, Places};
 use crate::output::changes::problem::ListedProblem;
 use crate::output::changes::{View, left};
+use crate::output::links::Links;
 use crate::output::markdown::{Comment, code, folded, plain, with_code};
 use crate::output::plan::{markdown_placement, markdown_problems};
 use crate::output::{PlanFormat, escaped};
@@ -39,10 +41,19 @@ pub(super) fn write(
     write!(out, "{}", comment.into_text())
 }
 
+/// Makes some Markdown a link to a place.
+fn link(markdown: String, place: Option<&Place>, links: Links) -> String {
+    match place {
+        Some(place) => links.to(&place.file, place.line, markdown),
+        None => markdown,
+    }
+}
+
 /// Returns the lines below the sentence of a problem.
-fn details(problem: &ListedProblem) -> Vec<String> {
+fn details(problem: &ListedProblem, links: Links) -> Vec<String> {
     let place = problem.rule.map(|(level, rule)| {
-        format!("{}, {level} {}", code(&problem.places.join(" ")), code(rule))
+        let places = link(code(&problem.places.join(" ")), problem.first_place.as_ref(), links);
+        format!("{places}, {level} {}", code(rule))
     });
     let help = problem.help.iter().map(|it| format!("Help: {}", with_code(it)));
     place.into_iter().chain(help).chain(problem.notes.iter().map(|it| with_code(it))).collect()
@@ -59,24 +70,30 @@ pub(super) fn body(
     let Headline { sign: verdict, label, text } = &body.headline;
     let label = label.as_ref().map(|it| plain(it) + ": ").unwrap_or_default();
     comment.close(&format!("### {} {label}{}\n", verdict.emoji(), with_code(text)));
-    let first = body.problems.iter().take(1).flat_map(details).chain(remark.map(str::to_owned));
+    let first = body
+        .problems
+        .iter()
+        .take(1)
+        .flat_map(|it| details(it, body.links))
+        .chain(remark.map(str::to_owned));
     if let Some(text) = first.reduce(|all, it| format!("{all}<br>{it}")) {
         comment.add(&format!("\n{text}\n"));
     }
     let others = body.problems.iter().skip(1).map(|it| {
-        let lines = [with_code(&it.sentence(body.has_several))].into_iter().chain(details(it));
+        let lines =
+            [with_code(&it.sentence(body.has_several))].into_iter().chain(details(it, body.links));
         format!("- {} {}\n", it.sign.emoji(), lines.collect::<Vec<_>>().join("<br>"))
     });
     list("Also:", others, comment);
     for text in plans.iter().flat_map(|it| &it.problems) {
         comment.add(text);
     }
-    table(None, &body.blocks(Reached::Yes), comment);
+    table(None, &body.blocks(Reached::Yes), body.links, comment);
     for text in body.remedies.iter().copied().take_while(|_| view.placement).chain(&body.halts) {
         comment.add(&format!("\n{}\n", with_code(text)));
     }
     for (reached, title) in AFTER_HALT {
-        table(Some(title), &body.blocks(reached), comment);
+        table(Some(title), &body.blocks(reached), body.links, comment);
     }
     for listing in body.listings() {
         let lines = listing.lines.iter().map(|it| format!("    {}\n", escaped(it)));
@@ -143,19 +160,20 @@ fn text_of(write: impl FnOnce(&mut dyn WriteColor) -> io::Result<()>) -> io::Res
     Ok(String::from_utf8_lossy(text.get_ref()).into_owned())
 }
 
-fn table(title: Option<&str>, blocks: &[&Block], comment: &mut Comment) {
+fn table(title: Option<&str>, blocks: &[&Block], links: Links, comment: &mut Comment) {
     if blocks.is_empty() {
         return;
     }
     let title = title.map(|it| format!("\n{it}\n")).unwrap_or_default();
     comment.add(&format!("{title}\n| Change | Edit |\n|---|---|\n"));
-    let rows: Vec<String> = blocks.iter().flat_map(|it| rows(it)).collect();
+    let rows: Vec<String> = blocks.iter().flat_map(|it| rows(it, links)).collect();
     comment.add_all(&rows, |count| format!("| and {count} more | |\n"));
 }
 
-fn rows(block: &Block) -> Vec<String> {
-    let at = |place: &Option<String>| {
-        place.as_ref().map(|it| format!(" ({})", plain(it))).unwrap_or_default()
+fn rows(block: &Block, links: Links) -> Vec<String> {
+    let at = |places: &Places| match places.text() {
+        Some(text) => format!(" ({})", link(plain(&text), places.first().as_ref(), links)),
+        None => String::new(),
     };
     let target = |(it, names): (&Target, &[&str])| {
         let colon = if it.effect.is_empty() { "" } else { ": " };

@@ -42,6 +42,17 @@ impl<'a> Places<'a> {
         texts
     }
 
+    /// Like [`Self::after`], for a text that is read by itself.
+    pub(super) fn text(&self) -> Option<String> {
+        self.after(&Self::default())
+    }
+
+    /// Returns the first line of the first file.
+    pub(super) fn first(&self) -> Option<Place> {
+        let (file, lines) = self.0.first()?;
+        Some(Place { file: (*file).to_owned(), line: *lines.first()? })
+    }
+
     /// Names the first lines of the first file, and counts the others. What the `previous` places have said is left
     /// out, so the result can be `:17` or nothing.
     pub(super) fn after(&self, previous: &Self) -> Option<String> {

@@ -10,7 +10,7 @@ use swarm_plan_core::plural::count;
 
 use crate::analysis::outcome::{DeploySign, failures};
 use crate::output::changes::answer::Content;
-use crate::output::changes::place::Places;
+use crate::output::changes::place::{Place, Places};
 use crate::output::changes::{Reviewed, words};
 use crate::output::concern::ShownConcern;
 use crate::output::plan::{causes, nowhere};
@@ -137,6 +137,8 @@ pub(super) struct ListedProblem {
     pub labels: Vec<String>,
     pub text: String,
     pub places: Vec<String>,
+    /// The line that a link to the places leads to.
+    pub first_place: Option<Place>,
     /// The level and the rule.
     pub rule: Option<(Severity, &'static str)>,
     pub help: Option<String>,
@@ -238,6 +240,7 @@ fn doubts(stacks: &[&Content]) -> Option<ListedProblem> {
         labels: labels.into_iter().collect(),
         text: join_doubts(messages)?,
         places: Vec::new(),
+        first_place: None,
         rule: None,
         help: None,
         notes: Vec::new(),
@@ -278,6 +281,7 @@ impl Alike<'_> {
             labels: self.labels.into_iter().cloned().collect(),
             text,
             places: self.places.all(),
+            first_place: self.places.first(),
             rule: finding.as_ref().map(|it| (it.severity, it.rule)),
             help: finding.as_ref().and_then(|it| once(it.help.clone()?, said)),
             notes,

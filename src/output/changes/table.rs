@@ -7,6 +7,7 @@ use termcolor::WriteColor;
 
 use crate::output::changes::View;
 use crate::output::changes::blocks::Block;
+use crate::output::changes::place::Places;
 use crate::output::escaped;
 use crate::output::signs::Sign;
 use crate::output::style::Style;
@@ -107,14 +108,25 @@ impl Table {
             self.add_row(target.sign, &head, &target.names.join(", "));
             let effect =
                 (!target.effect.is_empty()).then(|| Line::of(&[(Style::Plain, &target.effect)]));
-            self.add_cell(effect.as_slice(), (effects, NAMES + GAP), target.place.as_deref(), None);
+            self.add_cell(
+                effect.as_slice(),
+                (effects, NAMES + GAP),
+                target.place.text().as_deref(),
+                None,
+            );
         }
         let names = names(block);
         let values = self.column(names.iter().map(|it| it.start + columns(it.text)));
         // The place of the first edit has the name of the file, and so may only fit in the line above.
         let mut above =
             self.lines.len().checked_sub(1).filter(|it| self.lines[*it].place.is_none());
-        for ((edit, place), name) in block.edits.iter().zip(names) {
+        let mut previous = &Places::default();
+        for ((edit, places), name) in block.edits.iter().zip(names) {
+            let place = places.after(previous);
+            if place.is_some() {
+                previous = places;
+            }
+
             if let Some(heading) = name.heading {
                 self.lines.push(Line::default());
                 self.append(&Line::of(&[(Style::Plain, heading)]), EDITS, EDITS + GAP);

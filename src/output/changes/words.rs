@@ -231,10 +231,14 @@ pub(super) fn halt(diff: &Diff, halt: Halt) -> Vec<String> {
     let others = changes(&|stage| stage == halt.stage && !halt.before, &all);
     match done.iter().filter(|it| !it.1.is_empty()).count() {
         0 if is_early && others.is_empty() => {
-            lines.push("Nothing was changed before, and no service is updated.".to_owned());
+            lines.push(
+                "In this stack, nothing was changed before, and no service is updated.".to_owned(),
+            );
             return lines;
         }
-        0 if others.is_empty() => lines.push("Nothing was changed before.".to_owned()),
+        0 if others.is_empty() => {
+            lines.push("In this stack, nothing was changed before.".to_owned())
+        }
         _ => {}
     }
     for (what, names) in done.iter().filter(|it| !it.1.is_empty()) {
@@ -248,7 +252,7 @@ pub(super) fn halt(diff: &Diff, halt: Halt) -> Vec<String> {
         ));
     }
     if is_early {
-        lines.push("No service is updated.".to_owned());
+        lines.push("No service of this stack is updated.".to_owned());
     }
     lines
 }

@@ -13,6 +13,7 @@ use crate::output::changes::View;
 use crate::output::changes::body::Body;
 use crate::output::changes::overview::{Overview, StackChange};
 use crate::output::changes::problem::Problem;
+use crate::output::links::Links;
 use crate::output::signs::Sign;
 use crate::output::{
     CheckFormat, CheckView, Checked, Mark, ShownConcern, counted, fingerprint, place, pull_request,
@@ -49,6 +50,8 @@ pub(crate) struct GateReport {
     pub old_errors: usize,
     /// The message of `ci-base`, if it has found no base.
     pub why_no_base: Option<String>,
+    /// The URL under which the files of the commit are shown, if `ci-base` has found one.
+    pub files_url: Option<String>,
     fail_on: Severity,
     /// The findings that the changes show.
     shown: FxHashSet<Key>,
@@ -63,6 +66,7 @@ impl GateReport {
             is_incomplete: false,
             old_errors: 0,
             why_no_base: None,
+            files_url: None,
             fail_on,
             shown: FxHashSet::default(),
         }
@@ -144,6 +148,7 @@ impl GateReport {
             View { width: Some(check.width), ..View::default() },
         );
         let mut body = overview.body(view);
+        body.links = Links { top: self.files_url.as_deref(), below: check.below };
         self.add_verdict(&mut body, &failing);
         overview.human(&body, view, log)?;
         let mut comment = overview.markdown(&body, view);
@@ -151,7 +156,13 @@ impl GateReport {
             let title = format!("Other findings: {}", counted(levels));
             writeln!(log, "\n{title}")?;
             CheckFormat::Short.write(others, log)?;
-            pull_request::add_findings(others, &title, failing.is_empty(), &mut comment);
+            pull_request::add_findings(
+                others,
+                &title,
+                failing.is_empty(),
+                body.links,
+                &mut comment,
+            );
         }
         Ok(comment.into_text())
     }
