@@ -23,6 +23,8 @@ pub(crate) struct Mark {
     pub stacks: Vec<String>,
     /// The list of these names, if other stacks use its file without having it.
     pub only_in: Option<String>,
+    /// What a comment names to accept it, if it can be planned. Secrets are not masked.
+    pub accepted_by: Option<String>,
 }
 
 impl Mark {
@@ -44,6 +46,7 @@ impl Mark {
             is_new,
             conflict: finding.conflict().map(|it| fingerprint::of_conflict(finding.rule, it)),
             identities: std::mem::take(&mut finding.identities),
+            accepted_by: finding.can_be_planned().then(|| finding.name_in_comment()),
             stacks: labels,
             only_in,
         };
@@ -62,10 +65,12 @@ pub(super) struct Ranked<'a> {
     pub is_new: bool,
     /// See [`Mark::only_in`].
     pub only_in: Option<&'a str>,
+    /// See [`Mark::accepted_by`].
+    pub accepted_by: Option<&'a str>,
 }
 
 /// Returns all findings of a report, the worst first: errors and warnings before the others, those that a change
-/// adds before older ones, and then by harm and by level.
+/// adds before older ones, its errors before its warnings, and then by harm and by level.
 pub(super) fn ranked<'a>(
     report: CheckView<'a>,
     extras: Option<CheckExtras<'a>>,
@@ -78,12 +83,14 @@ pub(super) fn ranked<'a>(
             let harm = marks.get(at).map_or_else(of_rule, |it| it.harm);
             let is_new = marks.get(at).is_some_and(|it| it.is_new);
             let only_in = marks.get(at).and_then(|it| it.only_in.as_deref());
-            Ranked { stack, at: (index, at), finding, harm, is_new, only_in }
+            let accepted_by = marks.get(at).and_then(|it| it.accepted_by.as_deref());
+            Ranked { stack, at: (index, at), finding, harm, is_new, only_in, accepted_by }
         }));
     }
     all.sort_by_key(|it| {
         let severity = it.finding.severity;
-        Reverse((severity.min(Severity::Warning), it.is_new, it.harm, severity))
+        let is_new_error = it.is_new && severity == Severity::Error;
+        Reverse((severity.min(Severity::Warning), it.is_new, is_new_error, it.harm, severity))
     });
     all
 }

@@ -218,8 +218,15 @@ pub(super) fn list(stacks: &[&Content]) -> Vec<ListedProblem> {
         }
     }
     groups.sort_by_key(|_, it| Reverse(it.first.rank()));
+
+    let names = groups.values().filter_map(|it| it.first.finding.as_ref()?.accepted_by.as_deref());
+    let mut acceptance = acceptance::advice_for_all(names);
     let mut said = FxHashSet::default();
-    groups.into_values().map(|it| it.listed(&mut said)).chain(doubts(stacks)).collect()
+    groups
+        .into_values()
+        .map(|it| it.listed(&mut said, &mut acceptance))
+        .chain(doubts(stacks))
+        .collect()
 }
 
 /// Returns the one line about the changed inputs that were not understood.
@@ -248,15 +255,20 @@ fn doubts(stacks: &[&Content]) -> Option<ListedProblem> {
 }
 
 impl Alike<'_> {
-    /// Leaves out the sentences that have been `said`.
-    fn listed(self, said: &mut FxHashSet<String>) -> ListedProblem {
+    /// Leaves out the sentences that have been `said`. The first finding that a comment can accept takes the sentence about
+    /// the `acceptance` of all.
+    fn listed(
+        self,
+        said: &mut FxHashSet<String>,
+        acceptance: &mut Option<String>,
+    ) -> ListedProblem {
         let Problem { sign, text, finding } = self.first;
         let is_named = |name: &&&String| {
             text.contains(&format!("`{name}`")) || text.contains(&format!("_{name}`"))
         };
         let others: Vec<_> =
             self.services.iter().filter(|it| !is_named(it)).map(|it| format!("`{it}`")).collect();
-        let text = match others.len() {
+        let mut text = match others.len() {
             0 => text.clone(),
             all if all == self.services.len() => format!("{text}, in {}", few(&others)),
             _ => format!("{text}; the same goes for {}", listed(&others)),
@@ -265,16 +277,19 @@ impl Alike<'_> {
         if let Some(it) = finding {
             notes.extend(it.effects.iter().map(|it| format!("Also, {it}.")));
             if !it.is_new {
-                notes.push("This is not new, but this deploy runs into it.".to_owned());
+                match once("This is not new, but this deploy runs into it.".to_owned(), said) {
+                    Some(note) => notes.push(note),
+                    None => text += " (not new either)",
+                }
             } else if it.severity == Severity::Error && !it.breaks {
                 notes.extend(once(
                     "The deploy still works, so this fails only with `--fail-on error`.".to_owned(),
                     said,
                 ));
             }
-            notes.extend(
-                it.accepted_by.as_ref().and_then(|name| once(acceptance::advice(name), said)),
-            );
+            if it.accepted_by.is_some() {
+                notes.extend(acceptance.take());
+            }
         }
         ListedProblem {
             sign: *sign,

@@ -17,7 +17,7 @@ use crate::output::excerpt::{self, Line};
 use crate::output::human::{FindingGroup, repeated, words};
 use crate::output::style::Style;
 use crate::output::uri::encoded;
-use crate::output::{CheckView, Checked, Mark, escaped, place};
+use crate::output::{CheckView, Checked, escaped, place};
 use crate::rules;
 use crate::rules::framework::diagnostic::{ALSO_HERE, Label, Severity};
 
@@ -30,14 +30,14 @@ const PLACES: usize = 3;
 /// The maximum width of a source line, even on a wider terminal.
 const LONGEST: usize = 160;
 
-/// Writes a finding and the lines of its repetitions. If it `is_brief`, its only note names its stacks.
+/// Writes a finding, the lines of its repetitions, and some `notes`.
 pub(super) fn write(
     report: CheckView,
     group: &FindingGroup,
-    is_brief: bool,
+    notes: &[String],
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
-    let FindingGroup { stack, diagnostic: it, others, only_in } = group;
+    let FindingGroup { stack, diagnostic: it, others, .. } = group;
     let links = Some(report.folder).filter(|_| out.supports_hyperlinks());
     let labels: Vec<&Label> =
         it.related.iter().filter(|it| it.text() != ALSO_HERE).take(PLACES).collect();
@@ -83,11 +83,8 @@ pub(super) fn write(
     if rest > 0 {
         layout.remark(&format!("and {}", plural::count(rest, "more place")), "", out)?;
     }
-    for note in it.remarks().filter(|_| !is_brief) {
+    for note in notes {
         layout.remark(note, "note: ", out)?;
-    }
-    if let Some(stacks) = only_in.filter(|_| is_brief) {
-        layout.remark(&Mark::note(stacks), "note: ", out)?;
     }
     it.advice().into_iter().try_for_each(|help| layout.remark(help, "help: ", out))
 }

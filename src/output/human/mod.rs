@@ -5,6 +5,7 @@ mod causes;
 mod corrections;
 mod finding;
 mod next;
+mod notes;
 mod repeated;
 mod verdict;
 mod words;
@@ -21,9 +22,10 @@ use termcolor::WriteColor;
 use crate::analysis::not_checked::NotChecked;
 use crate::output::CheckExtras;
 use crate::output::Novelty;
+use crate::output::human::notes::SharedNotes;
 use crate::output::mark::ranked;
 use crate::output::style::Style;
-use crate::output::{CheckView, Checked, escaped, not_checked, place};
+use crate::output::{CheckView, Checked, Mark, escaped, not_checked, place};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::inventory::invalid_inventory;
 
@@ -78,6 +80,10 @@ struct FindingGroup<'a> {
     others: Vec<usize>,
     /// The stacks that have it, unless all users of its file do.
     only_in: Option<&'a str>,
+    /// What a comment names to accept it.
+    accepted_by: Option<&'a str>,
+    /// Whether the change adds it.
+    is_new: bool,
 }
 
 /// Writes every visible finding, the worst first.
@@ -100,12 +106,27 @@ pub(super) fn findings(
         ranked(report, extras).into_iter().filter(|it| it.finding.severity >= report.least);
     let finding_groups = visible.filter_map(|it| {
         let others = groups[it.at.0][it.at.1].take()?;
-        Some(FindingGroup { stack: it.stack, diagnostic: it.finding, others, only_in: it.only_in })
+        Some(FindingGroup {
+            stack: it.stack,
+            diagnostic: it.finding,
+            others,
+            only_in: it.only_in,
+            accepted_by: it.accepted_by,
+            is_new: it.is_new,
+        })
     });
+    let finding_groups: Vec<_> = finding_groups.collect();
+
+    let mut shared = SharedNotes::new(&finding_groups);
     let is_brief = is_brief(report);
     let mut needs_example = false;
     for group in finding_groups {
-        finding::write(report, &group, is_brief, out)?;
+        let notes = if is_brief {
+            group.only_in.map(Mark::note).into_iter().collect()
+        } else {
+            shared.take(&group)
+        };
+        finding::write(report, &group, &notes, out)?;
         writeln!(out)?;
         needs_example |= (group.diagnostic.rule, group.diagnostic.severity)
             == (invalid_inventory::RULE.id, invalid_inventory::RULE.severity);
