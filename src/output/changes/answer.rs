@@ -88,6 +88,8 @@ pub(super) struct Row {
     pub name: String,
     /// What happens to it, such as `4 tasks, 1 at a time`.
     pub effect: String,
+    /// The effect in a few words, if the row has no finding, and so can take one line in a long report.
+    pub brief: Option<String>,
     pub reached: Reached,
     pub place: Option<Place>,
     pub edits: Vec<Edit>,
@@ -164,6 +166,14 @@ impl Content {
         };
         if review.concerns.iter().any(|it| it.is_of_removal) {
             content.left.retain(|it| it.object != Some(Object::Service));
+            let services = diff.left.iter().filter(|it| it.object == Object::Service);
+            content.rows.extend(services.map(|it| {
+                Row::new(
+                    (Sign::Risk, "left"),
+                    it.name.clone(),
+                    "the deploy does not remove it".to_owned(),
+                )
+            }));
         }
         let dependents = review.connections.dependents();
         for (step, shown) in diff.steps.iter().zip(&document.steps) {
@@ -212,6 +222,7 @@ impl Content {
                 lines: vec![line],
                 place: None,
                 note: None,
+                tags: None,
             }),
         }
     }
@@ -296,6 +307,7 @@ impl Row {
             word,
             name,
             effect,
+            brief: None,
             reached: Reached::Yes,
             place: None,
             edits: Vec::new(),
@@ -331,6 +343,19 @@ impl Row {
         let is_sure = if change.outcome == Outcome::Fails { "error" } else { "possible error" };
         let error = shown.message.as_deref().filter(|_| !change.is_unread());
         let mut error = error.map(|it| format!("Docker's {is_sure}: {}", words::docker(it)));
+        let is_service = change.object == Object::Service;
+        let mut findings = reviewed
+            .review
+            .concerns
+            .iter()
+            .filter(|it| is_service && it.service.is_some() && it.service == change.key);
+        // The finding and the edit already say what cannot change.
+        if change.fields.iter().any(|it| it.outcome == Outcome::Fails)
+            && findings.clone().any(|it| it.is_in_diff)
+        {
+            error = None;
+        }
+
         let effect = match (change.outcome, contents.first()) {
             (Outcome::Fails, Some(content)) => {
                 Some(format!("the content changed{}", sizes(content)))
@@ -353,6 +378,13 @@ impl Row {
             let affected = dependents.of(&change.name);
             row.callers = affected.callers.into_iter().map(str::to_owned).collect();
             row.routes = affected.routes;
+        }
+
+        let needs_attention = findings.next().is_some()
+            || row.fix.is_some()
+            || matches!(row.sign, Sign::Fails | Sign::Risk);
+        if is_service && !needs_attention {
+            row.brief = Some(reviewed.brief_effect(change).unwrap_or_else(|| row.effect.clone()));
         }
         row
     }

@@ -29,7 +29,6 @@ pub(super) struct Target<'a> {
     pub sign: Sign,
     pub word: &'static str,
     pub names: Vec<&'a str>,
-    /// Empty if an earlier block has it.
     pub effect: String,
     pub place: Places<'a>,
 }
@@ -37,32 +36,52 @@ pub(super) struct Target<'a> {
 /// The rows of a block, by their indexes, and the copies of each of its edits.
 type Group<'a> = (Vec<usize>, Vec<Vec<&'a Edit>>);
 
-/// Returns the blocks in the order of the deploys. Those that Docker refuses come last.
-pub(super) fn of<'a>(stacks: &[&'a Content]) -> Vec<Block<'a>> {
+/// Returns the blocks of the rows that are shown, in the order of the deploys. Those that Docker refuses come last.
+pub(super) fn of<'a>(stacks: &[&'a Content], is_shown: fn(&Row) -> bool) -> Vec<Block<'a>> {
     let mentions = stacks.iter().flat_map(|stack| {
         let qualifier = stack.qualifier.as_deref().filter(|_| stacks.len() > 1);
-        stack.rows.iter().map(move |row| Mention { row, qualifier, is_first: true })
+        stack.rows.iter().filter(move |it| is_shown(it)).map(move |row| Mention {
+            row,
+            qualifier,
+            has_row: true,
+        })
     });
-    let mut mentions: Vec<_> = mentions.collect();
+    let mentions: Vec<_> = mentions.collect();
     let mut groups = groups(&mentions);
     groups.sort_by_cached_key(|(indexes, _)| {
         let rows = || indexes.iter().map(|it| mentions[*it].row);
         let stops = rows().any(|it| it.sign == Sign::Fails && it.reached == Reached::Yes);
         (rows().map(|it| it.reached).min(), stops, indexes[0], std::cmp::Reverse(indexes.len()))
     });
-    let (mut blocks, mut fixes) = (Vec::new(), FxHashSet::default());
-    for (indexes, edits) in groups {
-        let own: Vec<_> = indexes.iter().map(|it| mentions[*it]).collect();
+
+    // A row is in the block that it shares with the fewest others.
+    let mut homes = vec![(usize::MAX, 0); mentions.len()];
+    for (at, (indexes, _)) in groups.iter().enumerate() {
         for index in indexes {
-            mentions[index].is_first = false;
+            homes[*index] = homes[*index].min((indexes.len(), at));
         }
+    }
+
+    let mut blocks = Vec::new();
+    let mut fixes = FxHashSet::default();
+    for (at, (indexes, edits)) in groups.into_iter().enumerate() {
+        let mention = |index: &usize| Mention {
+            has_row: homes[*index] == (indexes.len(), at),
+            ..mentions[*index]
+        };
+        let own: Vec<_> = indexes.iter().map(mention).collect();
         let reached = own.iter().map(|it| it.row.reached).min().unwrap_or(Reached::Yes);
         blocks.push(Block {
             reached,
-            targets: targets(&own, reached),
+            targets: targets(&own, reached).into_iter().chain(others(&own, &mentions)).collect(),
             edits: with_places(&edits),
             notes: notes(&own, &edits),
-            fixes: own.iter().flat_map(|it| &it.row.fix).filter(|it| fixes.insert(*it)).collect(),
+            fixes: own
+                .iter()
+                .filter(|it| it.has_row)
+                .flat_map(|it| &it.row.fix)
+                .filter(|it| fixes.insert(*it))
+                .collect(),
         });
     }
     blocks
@@ -74,8 +93,8 @@ struct Mention<'a> {
     row: &'a Row,
     /// What tells its deploy from others with the same name.
     qualifier: Option<&'a str>,
-    /// Whether no earlier block names it.
-    is_first: bool,
+    /// Whether this is the one block that shows its effect.
+    has_row: bool,
 }
 
 fn groups<'a>(mentions: &[Mention<'a>]) -> Vec<Group<'a>> {
@@ -122,9 +141,8 @@ fn groups<'a>(mentions: &[Mention<'a>]) -> Vec<Group<'a>> {
 fn targets<'a>(mentions: &[Mention<'a>], reached: Reached) -> Vec<Target<'a>> {
     // The objects of deploys with the same name have equal names too.
     let mut namesakes: IndexMap<_, (&Row, Vec<&str>)> = IndexMap::new();
-    for Mention { row, qualifier, is_first } in mentions {
-        let effect = if *is_first { row.effect.as_str() } else { "" };
-        let key = (row.word, effect, row.reached, &row.name);
+    for Mention { row, qualifier, .. } in mentions.iter().filter(|it| it.has_row) {
+        let key = (row.word, row.effect.as_str(), row.reached, &row.name);
         namesakes.entry(key).or_insert((row, Vec::new())).1.extend(qualifier);
     }
     let mut alike: IndexMap<_, Vec<&Row>> = IndexMap::new();
@@ -151,6 +169,29 @@ fn targets<'a>(mentions: &[Mention<'a>], reached: Reached) -> Vec<Target<'a>> {
     targets
 }
 
+/// Returns the heading for the objects that share the edits of a block, but have their rows in other blocks.
+fn others<'a>(block: &[Mention<'a>], all: &[Mention]) -> Option<Target<'a>> {
+    let elsewhere: IndexSet<_> =
+        block.iter().filter(|it| !it.has_row).map(|it| it.row.name.as_str()).collect();
+    if elsewhere.is_empty() {
+        return None;
+    }
+
+    let names = if block.len() == all.len() {
+        vec!["all changed services"]
+    } else {
+        Vec::from_iter(elsewhere)
+    };
+    let word = if block.iter().any(|it| it.has_row) { "also in" } else { "edit in" };
+    Some(Target {
+        sign: Sign::Update,
+        word,
+        names,
+        effect: String::new(),
+        place: Places::default(),
+    })
+}
+
 /// Returns the first copy of each edit, with the places of all.
 fn with_places<'a>(edits: &[Vec<&'a Edit>]) -> Vec<(&'a Edit, Places<'a>)> {
     edits
@@ -163,10 +204,10 @@ fn with_places<'a>(edits: &[Vec<&'a Edit>]) -> Vec<(&'a Edit, Places<'a>)> {
 fn notes(mentions: &[Mention], edits: &[Vec<&Edit>]) -> Vec<String> {
     let keys: FxHashSet<_> = edits.iter().map(|it| it[0].key()).collect();
     let mut owners: IndexMap<&String, IndexSet<&str>> = IndexMap::new();
-    for Mention { row, is_first, .. } in mentions {
+    for Mention { row, has_row, .. } in mentions {
         let of_edits =
             row.edits.iter().filter_map(|it| it.note.as_ref().filter(|_| keys.contains(&it.key())));
-        for note in of_edits.chain(row.notes.iter().filter(|_| *is_first)) {
+        for note in of_edits.chain(row.notes.iter().filter(|_| *has_row)) {
             owners.entry(note).or_default().insert(&row.name);
         }
     }
@@ -178,7 +219,7 @@ fn notes(mentions: &[Mention], edits: &[Vec<&Edit>]) -> Vec<String> {
             format!("{}: {note}", few(&Vec::from_iter(owners)))
         }
     });
-    let first = || mentions.iter().filter(|it| it.is_first).map(|it| it.row);
+    let first = || mentions.iter().filter(|it| it.has_row).map(|it| it.row);
     let callers = first().flat_map(|it| &it.callers).map(String::as_str);
     let routes: IndexSet<_> = first().flat_map(|it| &it.routes).cloned().collect();
     let affected = Affected {

@@ -45,7 +45,7 @@ impl<'a> Body<'a> {
         }
         let problems = problem::list(stacks);
         Self {
-            blocks: blocks::of(stacks),
+            blocks: blocks::of(stacks, |_| true),
             remedies: stacks.iter().flat_map(|it| &it.remedy).collect(),
             stacks: stacks.to_vec(),
             halts: halts(stacks),

@@ -21,7 +21,12 @@ pub(super) struct Edit {
     pub place: Option<Place>,
     /// A sentence about its effect.
     pub note: Option<String>,
+    /// For an image that only gets another tag, a shorter line such as `1.4 → 1.5`.
+    pub tags: Option<String>,
 }
+
+/// The path of the image in the spec of a service.
+const IMAGE: &str = "TaskTemplate.ContainerSpec.Image";
 
 /// An old and a new value with up to this many characters together are shown whole.
 const SHORT: usize = 72;
@@ -42,7 +47,13 @@ impl Edit {
             field.name.strip_prefix("environment ").unwrap_or(&field.name).to_owned()
         };
         let note = field.note.clone().filter(|_| field.is_explained);
-        Self { name, lines: lines(field), place: field.place.as_ref().map(Place::from), note }
+        Self {
+            name,
+            lines: lines(field),
+            place: field.place.as_ref().map(Place::from),
+            note,
+            tags: only_tags(field),
+        }
     }
 
     /// Returns the start of its name that related labels share: their section, and the router or the like that they
@@ -105,7 +116,7 @@ fn lines(field: &document::Field) -> Vec<String> {
         (None, None) => return vec!["changed".to_owned()],
     };
     let (before, after) = (text(old), text(new));
-    let is_image = field.path == "TaskTemplate.ContainerSpec.Image";
+    let is_image = field.path == IMAGE;
     let line = match (old, new) {
         _ if field.hidden && is_starred(&before) && is_starred(&after) => {
             "changed (hidden)".to_owned()
@@ -272,6 +283,19 @@ fn tags(old: &str, new: &str) -> Option<String> {
         (Some(old), Some(new)) if old != new => Some(format!("{name}@{old} → {new}")),
         _ => None,
     }
+}
+
+/// Returns `old → new` if a field is an image that keeps its name, and gets another tag.
+fn only_tags(field: &document::Field) -> Option<String> {
+    if field.path != IMAGE {
+        return None;
+    }
+
+    let old = image::read(field.old.as_ref()?.as_str()?).ok()?;
+    let new = image::read(field.new.as_ref()?.as_str()?).ok()?;
+    let before = &old.tag.as_ref()?.text;
+    let after = &new.tag.as_ref()?.text;
+    (old.name() == new.name() && before != after).then(|| format!("{before} → {after}"))
 }
 
 /// The number of characters shown of a digest: `sha256:` and 12 digits.

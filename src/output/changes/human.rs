@@ -2,19 +2,23 @@
 
 use std::io;
 
-use swarm_plan_core::plan::Plan;
+use swarm_plan_core::plan::{Cause, Plan};
 use swarm_plan_core::plural::plural;
-use termcolor::{ColorSpec, WriteColor};
+use termcolor::{ColorSpec, NoColor, WriteColor};
 
 use crate::output::changes::answer::{Answer, Reached};
 use crate::output::changes::body::{AFTER_HALT, Body};
 use crate::output::changes::problem::ListedProblem;
 use crate::output::changes::table::Table;
-use crate::output::changes::{View, left};
+use crate::output::changes::{View, blocks, brief, left};
 use crate::output::escaped;
 use crate::output::plan::{left_out, placement, problems};
 use crate::output::signs::Sign;
+use crate::output::style::Style;
 use crate::output::text::wrap_to;
+
+/// The most lines that the findings and the edits take in full. With its gaps, such a report has about 40.
+const MAX_LINES: usize = 36;
 
 pub(super) fn write(
     answer: &Answer,
@@ -50,7 +54,11 @@ fn placement_problems(
     if answer.content.halt.is_some() && (has_problems || view.placement) {
         writeln!(out, "\nIf the deploy did not stop:")?;
     }
-    problems(plan, &answer.swarm, out)?;
+    // The row of a refused service has the reason and the fix.
+    if answer.content.halt.is_none() || plan.problems().iter().any(|it| it.cause != Cause::Refused)
+    {
+        problems(plan, &answer.swarm, out)?;
+    }
     if view.placement {
         placement(plan, &answer.entrances, out)?;
     }
@@ -74,8 +82,8 @@ fn details(problem: &ListedProblem, view: View, out: &mut dyn WriteColor) -> io:
         .try_for_each(|it| writeln!(out, "  {}", wrap(&it, 2, 4, view)))
 }
 
-/// Writes the first line, the problems, the services and the remaining objects. A `remark` follows the first line.
-pub(super) fn body(
+/// Writes the first line, a `remark` on it, and the problems.
+fn findings(
     body: &Body,
     remark: Option<&str>,
     view: View,
@@ -89,7 +97,23 @@ pub(super) fn body(
         headline(problem.sign, &problem.sentence(body.has_several), view, out)?;
         details(problem, view, out)?;
     }
-    edits(body, view, out)?;
+    Ok(())
+}
+
+/// Writes the first line, the problems, the services and the remaining objects. A `remark` follows the first line.
+pub(super) fn body(
+    body: &Body,
+    remark: Option<&str>,
+    view: View,
+    out: &mut dyn WriteColor,
+) -> io::Result<()> {
+    let mut measured = NoColor::new(Vec::new());
+    findings(body, remark, view, &mut measured)?;
+    let taken = String::from_utf8_lossy(measured.get_ref()).lines().count();
+
+    findings(body, remark, view, out)?;
+    edits(body, MAX_LINES.saturating_sub(taken), view, out)?;
+
     for listing in body.listings() {
         writeln!(out, "\n{}", wrap(&listing.text, 0, 0, view))?;
         listing.lines.iter().try_for_each(|it| writeln!(out, "  {}", escaped(it)))?;
@@ -110,8 +134,47 @@ pub(super) fn body(
     Ok(())
 }
 
+/// The order of the tables of edits.
+const TABLES: [Reached; 3] = [Reached::Yes, Reached::Maybe, Reached::No];
+
+/// Returns the tables in which each service without a finding takes one line.
+fn brief_tables(body: &Body, view: View) -> [Table; 3] {
+    let detailed = blocks::of(&body.stacks, |it| it.brief.is_none());
+    TABLES.map(|reached| {
+        let blocks: Vec<_> = detailed.iter().filter(|it| it.reached == reached).collect();
+        let mut table = Table::new(&blocks, view.room());
+        table.add_brief(&brief::rows(&body.stacks, reached));
+        table
+    })
+}
+
+/// Writes the edits, briefly if they would take more than this number of `lines`.
+fn edits(body: &Body, lines: usize, view: View, out: &mut dyn WriteColor) -> io::Result<()> {
+    let height = |tables: &[Table]| {
+        tables.iter().filter(|it| !it.is_empty()).map(|it| it.len() + 1).sum::<usize>()
+    };
+    let full = TABLES.map(|it| Table::new(&body.blocks(it), view.room()));
+    if view.shows_all() || height(&full) <= lines {
+        return write_tables(body, full, view, out);
+    }
+
+    let brief = brief_tables(body, view);
+    let hint = "\n`diff -v` shows each edit in full.";
+    if height(&brief) + hint.lines().count() >= height(&full) {
+        return write_tables(body, full, view, out);
+    }
+
+    write_tables(body, brief, view, out)?;
+    Style::Dim.write_line(hint, out)
+}
+
 /// Writes the edits in the order in which the deploy reaches them.
-fn edits(body: &Body, view: View, out: &mut dyn WriteColor) -> io::Result<()> {
+fn write_tables(
+    body: &Body,
+    [mut reached, after_halt @ ..]: [Table; 3],
+    view: View,
+    out: &mut dyn WriteColor,
+) -> io::Result<()> {
     let write = |title: Option<&str>, table: Table, out: &mut dyn WriteColor| {
         if !table.is_empty() {
             writeln!(out)?;
@@ -119,7 +182,7 @@ fn edits(body: &Body, view: View, out: &mut dyn WriteColor) -> io::Result<()> {
         }
         table.write(out)
     };
-    let mut reached = Table::new(&body.blocks(Reached::Yes), view.room());
+
     if view.placement {
         body.remedies.iter().for_each(|it| reached.add_note(it));
     }
@@ -127,8 +190,8 @@ fn edits(body: &Body, view: View, out: &mut dyn WriteColor) -> io::Result<()> {
     for halt in &body.halts {
         writeln!(out, "\n{}", wrap(halt, 0, 0, view))?;
     }
-    for (reached, title) in AFTER_HALT {
-        write(Some(title), Table::new(&body.blocks(reached), view.room()), out)?;
+    for ((_, title), table) in AFTER_HALT.into_iter().zip(after_halt) {
+        write(Some(title), table, out)?;
     }
     Ok(())
 }

@@ -4,6 +4,7 @@ mod advice;
 mod answer;
 mod blocks;
 mod body;
+mod brief;
 mod document;
 mod draft_edits;
 mod edit;

@@ -7,6 +7,7 @@ use termcolor::WriteColor;
 
 use crate::output::changes::View;
 use crate::output::changes::blocks::Block;
+use crate::output::changes::brief::BriefRow;
 use crate::output::changes::place::Places;
 use crate::output::escaped;
 use crate::output::signs::Sign;
@@ -86,6 +87,39 @@ impl Table {
             table.add_block(block, effects);
         }
         table
+    }
+
+    /// Adds a line for each row.
+    pub(super) fn add_brief(&mut self, rows: &[BriefRow]) {
+        if !self.is_empty() && !rows.is_empty() {
+            self.lines.push(Line::default());
+        }
+
+        let aligned = self.column(rows.iter().map(|it| NAMES + columns(&it.names[0])));
+        for row in rows {
+            let sign = row.first.sign;
+            self.add_row(
+                sign,
+                &format!("{} {}", sign.sign(), row.first.word),
+                &row.names.join(", "),
+            );
+
+            // Several names can leave too little room, so their text can take the next line.
+            let start =
+                if row.names.len() > 1 { NAMES + GAP } else { aligned.max(self.end() + GAP) };
+            let text = row.text(self.width.min(View::WIDEST).saturating_sub(start));
+            self.add_cell(
+                &[Line::of(&[(Style::Plain, &text)])],
+                (aligned, NAMES + GAP),
+                None,
+                None,
+            );
+        }
+    }
+
+    /// The number of lines.
+    pub(super) fn len(&self) -> usize {
+        self.lines.len()
     }
 
     pub(super) fn is_empty(&self) -> bool {
