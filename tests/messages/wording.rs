@@ -49,6 +49,7 @@ const VERBS: &[&str] = &[
     "advertise",
     "allow",
     "listen",
+    "log",
     "attach",
     "build",
     "change",
