@@ -69,6 +69,6 @@ pub(super) fn run(
         configs: specs.configs.iter().map(|it| (it.name.as_str(), it)).collect(),
     };
     let text = serde_json::to_string_pretty(&printed).map_err(std::io::Error::from)?;
-    writeln!(terminal.out(), "{}", config::mask_for_terminal(&inputs, &args.stack).message(&text))?;
+    writeln!(terminal.out(), "{}", config::mask_for_terminal(&inputs, &args.stack).values(&text))?;
     Ok(Outcome::Clean)
 }

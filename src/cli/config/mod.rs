@@ -60,7 +60,7 @@ pub(super) fn run(
         refusal::report(&inputs, Refused { sources, stack, verdict }, &args.stack);
         return Ok(Outcome::Findings);
     }
-    write!(terminal.out(), "{}", mask.message(&stack::show(&stack)))?;
+    write!(terminal.out(), "{}", mask.values(&stack::show(&stack)))?;
     Ok(Outcome::Clean)
 }
 

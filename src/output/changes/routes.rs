@@ -11,7 +11,7 @@ use crate::secrecy::mask::Mask;
 pub(super) fn masked(changes: &[RouteChange], mask: &Mask) -> Vec<RouteChange> {
     let names = |all: &BTreeSet<String>| all.iter().map(|it| mask.text(it)).collect();
     let masked = |it: &RouteChange| {
-        let rule = mask.text(&it.route.rule);
+        let rule = mask.values(&it.route.rule);
         let address = if rule == it.route.rule { mask.text(&it.address) } else { rule };
         RouteChange {
             address,

@@ -6,7 +6,6 @@ use serde_json::Value;
 use swarm_plan_core::secret::{self, Context, Text};
 
 use crate::secrecy::mask::Mask;
-use crate::secrecy::mask::public::TextKind;
 
 impl Mask {
     /// Masks the value of the field at `path` of a spec. `name` is the name of the variable or label.
@@ -20,7 +19,7 @@ impl Mask {
 
     fn masked(&self, value: &Value) -> Value {
         match value {
-            Value::String(it) => self.whole(it, TextKind::Value).into(),
+            Value::String(it) => self.values(it).into(),
             Value::Array(items) => items.iter().map(|it| self.masked(it)).collect(),
             Value::Object(map) => {
                 map.iter().map(|(key, it)| (self.text(key), self.masked(it))).collect()

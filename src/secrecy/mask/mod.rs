@@ -64,6 +64,11 @@ impl Mask {
         self.parts(text, TextKind::Message)
     }
 
+    /// Masks text that has only values of the stack, so that a password is hidden even if it is one of our words.
+    pub(crate) fn values(&self, text: &str) -> String {
+        self.whole(text, TextKind::Value)
+    }
+
     fn whole(&self, text: &str, kind: TextKind) -> String {
         if self.outside.contains(text) {
             stream::note_hidden();

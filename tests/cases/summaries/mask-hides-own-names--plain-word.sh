@@ -25,3 +25,15 @@ done
 
 echo 'services: {api: {image: "example/api:1.0", command: "serve ${DB_PASSWORD} now"}}' > stack.yml
 DB_PASSWORD=estimates run diff HEAD -v; says 'serve, \*+, now'
+
+put stack.yml <<'END'
+services:
+  api:
+    image: example/api:1.0
+    deploy:
+      labels:
+        - traefik.enable=true
+        - traefik.http.routers.api.rule=PathPrefix(`/hook/${DB_PASSWORD}`)
+        - traefik.http.services.api.loadbalancer.server.port=80
+END
+DB_PASSWORD=estimates run diff HEAD -v; says 'hook/\*'; lacks hook/estimates
