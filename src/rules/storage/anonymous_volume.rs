@@ -48,6 +48,7 @@ use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::{could_mount, holds, volume};
 use crate::rules::services::{head, known, variable};
+use crate::rules::storage::windows_path::may_be_for_windows;
 use crate::rules::words::{advice, code};
 
 pub(crate) const RULE: Rule = Rule {
@@ -106,8 +107,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let target = text(mount.target.as_ref());
         // Docker reads `a:/data` as a Windows path.
         if mount.short && target.get(1..).is_some_and(|it| it.starts_with(":/")) {
-            // `windows-path` reports this for declared volumes.
-            if volume(stack, &target[..1]).is_some() {
+            // `windows-path` reports this for declared volumes, and on Linux.
+            if volume(stack, &target[..1]).is_some() || !may_be_for_windows(service) {
                 continue;
             }
             found

@@ -4,26 +4,39 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::Findings;
+use crate::rules::framework::rule::{Findings, Stops};
 use crate::rules::mounts::{drive, volume};
+use crate::rules::storage::windows_path::path::may_be_for_windows;
 use crate::rules::words::code;
 
 pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for mount in &service.volumes {
         let Some(name) = drive(mount) else { continue };
-        if let Some(volume) = volume(stack, name) {
-            found
-                .report(
-                    mount.place,
-                    format!(
-                        "Docker reads {} as a Windows drive, not as the volume {}",
-                        code(&format!("{name}:")),
-                        code(name)
-                    ),
-                )
+        let declared = volume(stack, name);
+        let is_on_linux = !may_be_for_windows(service);
+        let is_rejected_target = is_on_linux && mount.source.is_none();
+        if declared.is_none() && !is_rejected_target {
+            continue;
+        }
+
+        let message = format!(
+            "Docker reads {} as a Windows drive, not as the volume {}",
+            code(&format!("{name}:")),
+            code(name)
+        );
+        let stops = if is_on_linux { Stops::Tasks } else { Stops::Nothing };
+        let finding = found.draft().stopping(stops).report(mount.place, message);
+        if is_on_linux {
+            finding.note("A Linux node rejects each task, because that path is not absolute.");
+        }
+
+        if let Some(volume) = declared {
+            finding
                 .related(volume.name.span(), "this volume is not mounted")
                 .help("give the volume a longer name, or use the long form of the mount")
                 .at_least(Severity::Error);
+        } else {
+            finding.help("give the volume a longer name, and add it to the top-level `volumes`");
         }
     }
 }

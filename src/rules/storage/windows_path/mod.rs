@@ -4,8 +4,8 @@
 //!
 //! A Linux node does not have such a path, so it rejects each task.
 //!
-//! In the short form, Docker also reads `a:/data` as a Windows path. It creates a volume without a
-//! name, and the volume `a` stays empty.
+//! In the short form, Docker also reads `a:/data` as a Windows path. It does not mount the volume `a`,
+//! and a Linux node rejects each task, because that path is not absolute.
 //!
 //! ## Example
 //!
@@ -58,6 +58,8 @@
 mod drive;
 mod path;
 
+pub(super) use path::may_be_for_windows;
+
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
 
@@ -72,4 +74,4 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::BREAKS;
+pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;

@@ -10,10 +10,7 @@ use crate::rules::services::may_be_on_windows;
 use crate::rules::words::code;
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    if may_be_on_windows(service)
-        || service.isolation.is_some()
-        || service.credential_spec.is_some()
-    {
+    if may_be_for_windows(service) {
         return;
     }
     for mount in &service.volumes {
@@ -29,7 +26,13 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         if starts(&source.value) && !starts(target) {
             found
                 .report(source, format!("no Linux node has the path {}", code(&source.value)))
+                .note("A Linux node rejects each task.")
                 .help("write a path that the nodes have, such as `/srv/data`");
         }
     }
+}
+
+/// Whether a service has a constraint or a key that can mean Windows nodes.
+pub(in crate::rules) fn may_be_for_windows(service: &Service) -> bool {
+    may_be_on_windows(service) || service.isolation.is_some() || service.credential_spec.is_some()
 }
