@@ -11,8 +11,9 @@ use crate::cli::error::{Error, shown};
 use crate::cli::project::{Projects, Reach, indexes_below};
 use crate::deploy::{self, StackDeploy};
 use crate::output::shortened;
-use crate::repository::disk;
+use crate::repository::disk::{self, history};
 use crate::repository::project::{Deployment, Inventories, Origin, is_in_label, name_of};
+use crate::rules::near;
 
 /// The most stacks that a message names.
 const MAX_NAMED: usize = 8;
@@ -159,7 +160,7 @@ fn of_name_or_directory(
         found = below_directory(&directory, args.name.as_deref(), projects)?;
     }
     if found.is_empty() {
-        return Err(none(&Stack { name: Some(word.display().to_string()), ..Stack::default() }));
+        return Err(unknown(&word.to_string_lossy(), projects));
     }
     Ok(found)
 }
@@ -181,7 +182,7 @@ pub(super) fn below_directory(
         indexes
             .retain(|at| if is_known { has_name(at) } else { project.stacks[*at].name.is_none() });
         if indexes.is_empty() {
-            return Err(none(&Stack { name: Some(name.to_owned()), ..Stack::default() }));
+            return Err(unknown(name, projects));
         }
     }
     indexes.into_iter().map(|it| projects.deploy_at(&root, it)).collect()
@@ -314,6 +315,45 @@ pub(super) fn none(args: &Stack) -> Error {
         Some(name) => format!("no stack `{name}` found; pass its files with `-c FILE`"),
         None => "no stack found; pass a stack file with `-c FILE`".to_owned(),
     })
+}
+
+/// Returns the error for a name that selects no stack.
+pub(super) fn unknown(name: &str, projects: &mut Projects) -> Error {
+    match instead_of(name, projects) {
+        Ok(help) => Error::usage(format!("no stack `{name}` found; {help}")),
+        Err(error) => error,
+    }
+}
+
+/// Says what to type instead of a name that selects no stack. Fails if the repository cannot be searched.
+pub(super) fn instead_of(name: &str, projects: &mut Projects) -> Result<String, Error> {
+    let here = projects.here.clone();
+    let project = &*projects.around(&here, Reach::Whole)?;
+    let root = &project.root;
+    let labels: Vec<_> = (0..project.stacks.len()).map(|at| project.label(at)).collect();
+    let names: Vec<_> = project.stacks.iter().filter_map(|it| name_of(root, it)).collect();
+
+    let depth = here.strip_prefix(root).map_or(0, |it| it.components().count());
+    if depth > 0 && names.iter().chain(&labels).any(|it| it == name) {
+        let top = vec![".."; depth].join("/");
+        return Ok(format!("its files are outside this directory, so run `cd {top}` first"));
+    }
+
+    let stacks = if labels.is_empty() {
+        "pass the files of a stack with `-c FILE`".to_owned()
+    } else {
+        let quoted: Vec<_> = labels.iter().map(|it| format!("`{it}`")).collect();
+        format!("the repository has {}", shortened(&quoted, MAX_NAMED, "and"))
+    };
+    if history::commit_of(root, name).is_some() {
+        let revision = shell::word(name);
+        return Ok(format!(
+            "{stacks}\nto compare with the Git revision, run `swarm-plan diff {revision}` or `swarm-plan check --new={revision}`"
+        ));
+    }
+
+    let meant = near(name, names.iter().map(String::as_str).filter(|it| *it != name));
+    Ok(meant.map_or(stacks, |it| format!("did you mean `{it}`?")))
 }
 
 /// The error for stacks of one name, such as staging and production, of which only one runs.

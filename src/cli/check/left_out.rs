@@ -62,8 +62,8 @@ pub(super) fn describe_checked(stack: &About) -> String {
 
 /// Returns the error for a command that finds no stack with these options.
 pub(in crate::cli) fn no_stacks(args: &Stack, projects: &mut Projects) -> Error {
-    if args.name.is_some() {
-        return choose::none(args);
+    if let Some(name) = &args.name {
+        return choose::unknown(name, projects);
     }
     match projects.left_out(&projects.here.clone()) {
         Ok(left_out) => Error::usage(no_stacks_message(&left_out, "-c FILE", projects)),

@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use rustc_hash::FxHashSet;
+use swarm_plan_core::source::Files;
 
 use crate::analysis::not_checked::NotChecked;
 use crate::cli::args::{Global, Stack};
@@ -259,13 +260,22 @@ impl StackSelection {
         Ok(())
     }
 
-    /// Adds the stacks named `word`, unless it is a path. Returns whether there are any.
+    /// Adds the stacks named `word`. Returns `false` if it is the path of a file, and fails if it is neither.
     fn add_named(&mut self, word: &Path, projects: &mut Projects) -> Result<bool, Error> {
-        let is_path = word.extension().is_some() || choose::is_file(word);
-        let named = if is_path { Vec::new() } else { choose::named(word, projects)? };
-        let has_any = !named.is_empty();
+        if word.extension().is_some() || choose::is_file(word) {
+            return Ok(false);
+        }
+
+        let named = choose::named(word, projects)?;
+        if named.is_empty() {
+            // The tree that is checked can have a file that the disk lacks.
+            if word.components().count() > 1 || projects.texts.read(word).is_ok() {
+                return Ok(false);
+            }
+            return Err(choose::unknown(&word.to_string_lossy(), projects));
+        }
         self.deploys.extend(named);
-        Ok(has_any)
+        Ok(true)
     }
 
     /// Adds the stacks that use the file. If there are none, adds the file as a stack of its own.

@@ -123,7 +123,7 @@ fn take_sides(
             if choose::named(name, projects)?.is_empty()
                 && history::commit_of(root, "HEAD").is_some() =>
         {
-            return Err(unknown_name(&name.to_string_lossy(), root));
+            return Err(unknown_name(&name.to_string_lossy(), root, projects));
         }
         [Word::Revision(old), Word::Directory(stack) | Word::File(stack) | Word::Name(stack)]
         | [Word::Directory(stack) | Word::File(stack) | Word::Name(stack), Word::Revision(old)] => {
@@ -174,10 +174,13 @@ fn end_of_range(root: &Path, range: &str) -> Option<TreeSource> {
         .then_some(TreeSource::Commit(commit))
 }
 
-fn unknown_name(name: &str, root: &Path) -> Error {
+fn unknown_name(name: &str, root: &Path, projects: &mut Projects) -> Error {
     let help = match history::similar_branch(root, name) {
         Some(branch) => format!("did you mean `{branch}`?"),
-        None => "pass the files of a stack with `-c FILE`".to_owned(),
+        None => match choose::instead_of(name, projects) {
+            Ok(help) => help,
+            Err(error) => return error,
+        },
     };
     Error::usage(format!("no stack `{name}` found, and Git has no such revision; {help}"))
 }
