@@ -15,6 +15,9 @@ pub(super) struct Arguments {
     pub engine: Engine,
     #[command(flatten)]
     pub written: Written,
+    /// Replace the file even if it is a stack file
+    #[arg(long, requires = "output")]
+    pub force: bool,
 }
 
 pub(super) fn run(
@@ -22,6 +25,12 @@ pub(super) fn run(
     global: &Global,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
+    if !args.force
+        && let Some(path) = &args.written.output
+    {
+        write::spare_stack_file(path)?;
+    }
+
     let snapshot = live::snapshot(&args.engine, global)?;
     let snapshot = if args.written.show_secrets { snapshot } else { snapshot.without_secrets() };
     let text = serde_json::to_string_pretty(&snapshot).map_err(std::io::Error::from)? + "\n";

@@ -9,10 +9,12 @@ use std::sync::{Arc, LazyLock};
 
 use signal_hook::consts::{SIGINT, SIGTERM};
 use signal_hook::{flag, low_level};
-use swarm_plan_core::source::Files;
+use swarm_plan_core::source::{Files, SourceId};
+use swarm_plan_core::yaml;
 use tempfile::{Builder, NamedTempFile};
 
-use crate::cli::error::Error;
+use crate::cli::error::{Error, shown};
+use crate::deploy;
 use crate::repository::disk::decode::decode;
 use crate::repository::disk::{Disk, boundary};
 use crate::secrecy::mask::stream;
@@ -79,6 +81,28 @@ fn overwrite(path: &Path, bytes: &[u8], readers: Readers) -> io::Result<()> {
     }
     check_inside(target)?;
     atomically(target, bytes, readers, |it| Ok(it.persist(target).map(drop)?))
+}
+
+/// Fails if the value of `--output` is a stack file, which the output would destroy.
+pub(super) fn spare_stack_file(path: &Path) -> Result<(), Error> {
+    if !path.is_file() {
+        return Ok(());
+    }
+    let text = deploy::read_text(path).unwrap_or_default();
+    // Earlier output is JSON, and can be large.
+    if text.starts_with('{') && text.contains("\"swarm-plan/") {
+        return Ok(());
+    }
+
+    let top = yaml::parse(SourceId::default(), &text).root;
+    // An inventory can also list services.
+    if top.get("services").is_some() && top.get("nodes").is_none() {
+        return Err(Error::usage(format!(
+            "{} is a stack file, and `--output` would replace it; choose a different file",
+            shown(path)
+        )));
+    }
+    Ok(())
 }
 
 /// Fails if a path leads to a file outside the repository that the command line does not name.

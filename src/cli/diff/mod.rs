@@ -18,7 +18,8 @@ use crate::cli::diff::sides::sides;
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::project::Projects;
-use crate::cli::terminal::Terminal;
+use crate::cli::terminal::{Terminal, complain};
+use crate::cli::write;
 use crate::output::{GateReport, PlanFormat, Reviewed, View};
 use crate::rules::framework::diagnostic::Severity;
 
@@ -27,9 +28,29 @@ pub(super) fn run(
     global: &Global,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
+    if let Some(path) = &args.output {
+        write::spare_stack_file(path)?;
+    }
+
     let mut projects = words::resolve(&mut args, global)?;
-    let args = &args;
-    let mut sides = sides(args, &mut projects, global)?;
+    let outcome = report(&args, &mut projects, global, terminal)?;
+
+    if let Some(tip) = saved::tip_for_report(&args) {
+        // Above a long report, the tip would scroll out of sight.
+        terminal.finish()?;
+        complain(&tip);
+    }
+    Ok(outcome)
+}
+
+/// Compares the sides, and prints the changes.
+fn report(
+    args: &Arguments,
+    projects: &mut Projects,
+    global: &Global,
+    terminal: &mut Terminal,
+) -> Result<Outcome, Error> {
+    let mut sides = sides(args, projects, global)?;
     if !sides.one {
         return many::run(sides.pairs, &sides.rest, args, global, terminal);
     }

@@ -6,6 +6,7 @@ use std::path::Path;
 
 use serde_json::Value;
 use swarm_plan_core::source::read_json;
+use swarm_plan_core::value::shell;
 use termcolor::NoColor;
 
 use crate::cli::diff::arguments::Arguments;
@@ -26,6 +27,21 @@ pub(super) fn check_and_save(args: &Arguments, document: &str) -> Result<bool, E
         write::private(path, document)?;
     }
     Ok(is_same)
+}
+
+/// Returns a tip if the name of the `--output` file shows that the user expects the report in it.
+pub(super) fn tip_for_report(args: &Arguments) -> Option<String> {
+    let path = args.output.as_ref()?;
+    let format = match path.extension()?.to_ascii_lowercase().to_str()? {
+        "html" | "htm" => "--format html ",
+        "md" | "markdown" => "--format markdown ",
+        "txt" | "log" => "",
+        _ => return None,
+    };
+    Some(format!(
+        "`--output` saves JSON for a later `--check`; to write the report to a file, use `{format}> {}` instead",
+        shell::word(&path.to_string_lossy())
+    ))
 }
 
 /// Returns a message for each difference between the saved changes and the current ones.
