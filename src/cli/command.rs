@@ -61,6 +61,7 @@ impl Arguments {
 #[derive(Debug, Subcommand)]
 pub(super) enum Command {
     /// Find errors in stack files
+    #[command(aliases = ["lint", "validate"])]
     Check(check::Arguments),
     /// Show what `docker stack deploy` would change
     Diff(diff::Arguments),

@@ -2,6 +2,10 @@
 
 use std::path::Path;
 
+use clap::ValueEnum;
+use swarm_plan_core::value::shell;
+
+use crate::cli::ports::Firewall;
 use crate::repository::disk;
 use crate::rules;
 
@@ -10,7 +14,7 @@ const LOADING: [&str; 4] = ["config", "plan", "ports", "specs"];
 
 /// Commands of other tools, and the command that does their job here.
 const SYNONYMS: &[(&[&str], &str)] = &[
-    (&["lint", "validate", "verify", "fix"], "check"),
+    (&["verify", "fix"], "check"),
     (&["deploy", "apply", "dry-run"], "diff"),
     (&["status"], "watch"),
     (&["server", "language-server"], "lsp"),
@@ -32,11 +36,7 @@ const FOR_OPTIONS: &[(&[&str], &[&str], &str)] = &[
     (ANY, &["--exclude"], "list the files under `exclude` in swarm-plan.toml"),
     (ANY, &["--config"], "pass a stack file with `-c`, or a swarm-plan.toml with `--settings`"),
     (ANY, &["-e", "--env"], "set the variable in your shell, or pass a file with `--env-file`"),
-    (
-        &["check", "diff", "plan", "ports"],
-        &["--inventory", "-i"],
-        "pass the inventory with `--nodes FILE`",
-    ),
+    (&["check", "diff", "plan", "ports"], &["-i"], "pass the inventory with `--nodes FILE`"),
     (
         &["diff"],
         &["--detailed-exitcode"],
@@ -93,6 +93,28 @@ const FOR_OPTIONS: &[(&[&str], &[&str], &str)] = &[
         &["--scale", "--replicas"],
         "change `deploy.replicas` in the file, or see how many more tasks fit with `--show capacity`",
     ),
+    (
+        &["config"],
+        &["--format", "--json"],
+        "`config` prints YAML; `swarm-plan specs` prints the specs of a deploy as JSON",
+    ),
+    (
+        &["specs"],
+        &["--format", "--json"],
+        "`specs` always prints JSON; `swarm-plan config` prints the stack as YAML",
+    ),
+    (&["check"], &["--check"], "leave it out; `check` changes files only with `--fix`"),
+    (
+        &["diff", "plan"],
+        &["--diff", "--fix"],
+        "`swarm-plan check --diff` prints what `check --fix` would change",
+    ),
+    (
+        &["plan", "ports"],
+        &["--new", "--git", "--changed"],
+        "`swarm-plan diff main` compares your files with a revision",
+    ),
+    (&["check", "diff", "plan"], &["--as"], "`--format` chooses the format of the report"),
     (&["config"], &["--services"], "`swarm-plan plan` lists the services"),
     (&["config"], &["--images"], "`swarm-plan config | grep image:` lists the images"),
     (&["rules"], &["--search"], "pass only the word, as in `swarm-plan rules secret`"),
@@ -123,6 +145,30 @@ pub(super) fn for_argument(command: &str, typed: &str) -> Option<String> {
         (*commands == ANY || commands.contains(&command)) && options.contains(&typed)
     });
     row.map(|it| it.2.to_owned())
+}
+
+/// Returns the tip for a value that an option of `command` does not take. A missing value is empty.
+pub(super) fn for_value(command: &str, option: &str, value: &str) -> Option<String> {
+    let tip = match (command, option, value) {
+        ("diff", "--new", _) => {
+            format!(
+                "pass the revision as an argument: `swarm-plan diff {} --new`",
+                shell::word(value)
+            )
+        }
+        ("diff", "--check", "") => {
+            "`--check` reads a file of `diff --output`; to fail for any change, use `--exit-code`"
+                .to_owned()
+        }
+        ("ports", "--format", _) if Firewall::from_str(value, false).is_ok() => {
+            format!("`--as {value}` writes the rules for this firewall")
+        }
+        ("ports", "--as", "human" | "json" | "markdown") => {
+            format!("`--format {value}` prints the list of ports")
+        }
+        _ => return None,
+    };
+    Some(tip)
 }
 
 /// Whether `typed` is a misspelling of our command or option, or one of them contains the other.

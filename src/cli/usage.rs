@@ -8,8 +8,10 @@ use clap::{ArgMatches, ColorChoice, CommandFactory, FromArgMatches};
 use crate::cli::command::Arguments;
 use crate::cli::{check, help, terminal, tips};
 
-/// Words of other tools, and ours for the same. They apply only where the command does not know the word.
-const HABITS: [(&str, &[&str]); 7] = [
+/// Words of other tools or commands, and ours for the same. They apply only where the command does not know the word.
+const HABITS: [(&str, &[&str]); 9] = [
+    ("--inventory", &["--nodes"]),
+    ("--snapshot", &["--nodes"]),
     ("--json", &["--format", "json"]),
     ("--output-format", &["--format"]),
     ("--statistics", &["--verbose"]),
@@ -106,8 +108,14 @@ fn color(arguments: impl Iterator<Item = OsString>) -> ColorChoice {
 
 /// Says what to type instead of a word of another tool, and suggests `-c` for a stack file that lacks it.
 fn with_tips(mut error: clap::Error, words: &[OsString], command: &clap::Command) -> clap::Error {
-    let Some(typed) = unknown_word(&error).map(str::to_owned) else { return error };
     let chosen = subcommand(words, command).map(clap::Command::get_name);
+    if let Some(tip) = tip_for_value(&error, chosen.unwrap_or_default()) {
+        error.remove(ContextKind::SuggestedValue);
+        error.insert(ContextKind::Suggested, ContextValue::StyledStrs(vec![tip.into()]));
+        return error;
+    }
+
+    let Some(typed) = unknown_word(&error).map(str::to_owned) else { return error };
     let is_command = error.kind() == ErrorKind::InvalidSubcommand;
     let position = |word: &str| words.iter().position(|it| it == word);
     drop_distant_suggestions(&mut error, &typed);
@@ -135,6 +143,13 @@ fn with_tips(mut error: clap::Error, words: &[OsString], command: &clap::Command
         error.insert(ContextKind::Suggested, ContextValue::StyledStrs(vec![tip.into()]));
     }
     error
+}
+
+/// Returns the tip for an error about the value of an option of `command`.
+fn tip_for_value(error: &clap::Error, command: &str) -> Option<String> {
+    let usage = error.get(ContextKind::InvalidArg)?.to_string();
+    let value = error.get(ContextKind::InvalidValue)?.to_string();
+    tips::for_value(command, usage.split(' ').next()?, &value)
 }
 
 /// Removes the names that clap suggests although they share only a few letters with the typed word.

@@ -63,7 +63,7 @@ fn options_are_grouped() {
 
 #[test]
 fn commands_of_other_tools_get_a_suggestion() {
-    for command in ["lint", "validate"] {
+    for command in ["verify", "fix"] {
         let done = run(&format!("swarm-plan {command}"), &root(), "");
         let errors = String::from_utf8_lossy(&done.stderr);
         assert_eq!(done.status.code(), Some(2));
