@@ -16,7 +16,7 @@ use crate::cli::project::Projects;
 use crate::cli::terminal::{self, Terminal};
 use crate::output::{escaped, wrap_to};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::Preset;
+use crate::rules::framework::rule::{Preset, Rule};
 use crate::rules::{self, Entry};
 
 #[derive(Debug, Args)]
@@ -77,6 +77,8 @@ pub(super) fn run(
         }
     };
     let width = terminal.width().clamp(40, 100);
+    // In a pipe, a rule has one line if possible.
+    let list_width = terminal.room().clamp(40, 100);
     let out = terminal.out();
     match (args.format, exact) {
         (ListFormat::Json, _) => {
@@ -87,7 +89,7 @@ pub(super) fn run(
             let id = escaped(query.unwrap_or_default());
             writeln!(out, "`{id}` was a rule in an earlier release, and has no effect any more")?;
         }
-        (ListFormat::Human, None) => list(&chosen, width, out)?,
+        (ListFormat::Human, None) => list(&chosen, list_width, out)?,
     }
     Ok(Outcome::Clean)
 }
@@ -160,61 +162,67 @@ pub(super) fn unknown(id: &str) -> Error {
 const ID_WIDTH: usize = 30;
 
 /// The column in which the summaries start.
-const SUMMARY_COLUMN: usize = ID_WIDTH + 20;
+const SUMMARY_COLUMN: usize = ID_WIDTH + 14;
 
-/// Returns the level of a rule, or the range of its levels, such as `info-error`.
-fn levels(entry: &Entry) -> String {
-    match entry.levels()[..] {
-        [lowest, .., highest] => format!("{lowest}-{highest}"),
-        _ => entry.rule.severity.to_string(),
+/// With fewer columns than this next to its id, a summary is printed below the id.
+const SUMMARY_WIDTH: usize = 50;
+
+/// Returns the usual severity of a rule and its others, such as `error (can also be info or warning)`.
+fn severities(entry: &Entry) -> String {
+    let usual = entry.rule.severity;
+    let others: Vec<_> =
+        entry.levels().into_iter().filter(|it| *it != usual).map(Severity::word).collect();
+    if others.is_empty() {
+        usual.to_string()
+    } else {
+        format!("{usual} (can also be {})", others.join(" or "))
     }
 }
 
 fn list(entries: &[&Entry], width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
-    let mut rules: Vec<_> = entries.iter().map(|it| (it.rule, levels(it))).collect();
-    rules.sort_by_key(|it| (it.0.group, it.0.id));
-    if rules.iter().any(|it| it.0.preset != Preset::Default) {
+    let mut rules: Vec<_> = entries.iter().map(|it| it.rule).collect();
+    rules.sort_by_key(|it| (it.group, it.id));
+    if rules.iter().any(|it| it.preset != Preset::Default) {
         let legend =
             "Rules marked `p` need `--preset pedantic`, and those marked `a` need `--preset all`.";
         writeln!(out, "{}\n", wrap_to(legend, 0, 0, width))?;
     }
-    for group in rules.chunk_by(|one, other| one.0.group == other.0.group) {
-        terminal::bold(out, group[0].0.group.word())?;
+
+    for group in rules.chunk_by(|one, other| one.group == other.group) {
+        terminal::bold(out, group[0].group.word())?;
         writeln!(out)?;
-        for (rule, levels) in group {
-            let mark = match rule.preset {
-                Preset::Default => ' ',
-                Preset::Pedantic => 'p',
-                Preset::All => 'a',
-            };
-            let start = format!("  {:ID_WIDTH$}  {levels:13} {mark} ", rule.id);
-            if width < SUMMARY_COLUMN + ID_WIDTH {
-                writeln!(
-                    out,
-                    "  {}  {}\n      {}",
-                    rule.id,
-                    format!("{levels} {mark}").trim_end(),
-                    wrap_to(rule.summary, 6, 6, width)
-                )?;
-            } else {
-                writeln!(
-                    out,
-                    "{start}{}",
-                    wrap_to(rule.summary, start.len(), SUMMARY_COLUMN, width)
-                )?;
-            }
+        for rule in group {
+            writeln!(out, "{}", list_item(rule, width))?;
         }
         writeln!(out)?;
     }
-    let levels = "Within a range, the level depends on how certain and how harmful a finding is.";
-    writeln!(out, "{}", wrap_to(levels, 0, 0, width))?;
+
+    let note = "These are the usual severities. That of a finding depends on how certain and how harmful it is.";
+    writeln!(out, "{}", wrap_to(note, 0, 0, width))?;
     writeln!(out, "{}", wrap_to("Run `swarm-plan rules ID` to read about a rule.", 0, 0, width))
+}
+
+fn list_item(rule: &Rule, width: usize) -> String {
+    let severity = rule.severity.word();
+    let mark = match rule.preset {
+        Preset::Default => ' ',
+        Preset::Pedantic => 'p',
+        Preset::All => 'a',
+    };
+
+    if width < SUMMARY_COLUMN + SUMMARY_WIDTH {
+        let start = format!("  {}  {severity} {mark}", rule.id);
+        format!("{}\n      {}", start.trim_end(), wrap_to(rule.summary, 6, 6, width))
+    } else {
+        let start = format!("  {:ID_WIDTH$}  {severity:7} {mark} ", rule.id);
+        format!("{start}{}", wrap_to(rule.summary, start.len(), SUMMARY_COLUMN, width))
+    }
 }
 
 fn page(entry: &Entry, width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
     let rule = entry.rule;
     terminal::bold(out, rule.id)?;
-    write!(out, "\n{} · {}", levels(entry), rule.group.word())?;
+    write!(out, "\n{} · {}", severities(entry), rule.group.word())?;
     if rule.preset != Preset::Default {
         write!(out, " · with the preset {}", rule.preset.word())?;
     }

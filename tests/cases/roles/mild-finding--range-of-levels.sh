@@ -1,4 +1,6 @@
-# The list of rules shows the levels that their findings can have.
+# The list of rules shows their usual severities, and a page also shows the others.
 . "$LIB/lib.sh"
-run rules; says 'restart-max-attempts info-warning'; says 'secret-in-label info-error'
+run rules; says 'image-major-jump error'; lacks 'warning-error'
+COLUMNS=80 run rules; once 'database cannot read the data of its old version'
+run rules secret-in-label; says 'error .can also be info or warning'
 run rules restart-conflict --format json; holds 'report["rules"][0]["levels"] == ["info", "warning"]'
