@@ -139,6 +139,7 @@ fn updated(pair: &Pair, mut change: Change) -> Change {
         change.service_notes.push(ServiceNote::WithoutDigest);
     }
     drop_misleading_default_notes(&mut change.fields);
+    drop_notes_of_replaced_volumes(&mut change.fields);
     if matches!(new.mode, Mode::Global(_)) && !pair.changes_mode() {
         apply_global_constraints(pair, &mut change);
     }
@@ -171,6 +172,18 @@ fn drop_misleading_default_notes(fields: &mut [Field]) {
     let is_default = |field: &Field| field.note == Some(FieldNote::Default);
     if fields.iter().any(|it| it.outcome == Outcome::Restart && !is_default(it)) {
         fields.iter_mut().filter(|it| is_default(it)).for_each(|it| it.note = None);
+    }
+}
+
+/// Removes the note that a volume keeps its options from the mounts that get another source.
+fn drop_notes_of_replaced_volumes(fields: &mut [Field]) {
+    let mounts = fields.iter().filter_map(|it| it.path.strip_suffix(".Source"));
+    let replaced: Vec<String> = mounts.map(str::to_owned).collect();
+
+    for field in fields.iter_mut().filter(|it| it.note == Some(FieldNote::VolumeKept)) {
+        if replaced.iter().any(|mount| field.path.starts_with(mount)) {
+            field.note = None;
+        }
     }
 }
 
