@@ -5,9 +5,10 @@
 use std::ops::Range;
 
 use memchr::memmem;
+use rustc_hash::FxHashSet;
 
 use crate::source::{SourceId, Span};
-use crate::yaml::{self, Document};
+use crate::yaml::{self, Document, Map, Value};
 
 /// Returns the byte ranges of the marks in a file, sorted and without overlaps.
 pub(super) fn find(text: &str, marks: &[String]) -> Vec<Range<usize>> {
@@ -41,9 +42,44 @@ pub(super) fn name(mark: &str) -> String {
     Some(name.trim_matches('_')).filter(|it| !it.is_empty()).unwrap_or("MARK").to_owned()
 }
 
+/// Returns what stands for a mark in the name of a service or another object: `NODE` for `{{ node }}`.
+pub(super) fn in_object_name(mark: &str) -> String {
+    if masked(mark) == mark { mark.to_owned() } else { name(mark).to_ascii_uppercase() }
+}
+
 /// Parses a stack file as if its marks were plain words. A mark that stands for whole lines, or for
 /// the keys that `<<` merges, is left out, and its line is listed in [`Document::guessed`].
 pub fn parse(source: SourceId, text: &str, marks: &[String]) -> Document {
+    let mut document = parse_masked(source, text, marks);
+    if !marks.is_empty()
+        && let Value::Map(sections) = &mut document.root.value
+    {
+        for section in sections.entries.iter_mut().filter(|it| !it.key.text.starts_with("x-")) {
+            if let Value::Map(objects) = &mut section.node.value {
+                name_objects(objects, text, marks);
+            }
+        }
+    }
+    document
+}
+
+/// Gives readable names to the objects whose keys have marks in the file's `text`.
+fn name_objects(objects: &mut Map, text: &str, marks: &[String]) {
+    let mut taken: FxHashSet<_> = objects.entries.iter().map(|it| it.key.text.clone()).collect();
+    for key in objects.entries.iter_mut().map(|it| &mut it.key) {
+        let written = text.get(key.span.range()).unwrap_or_default();
+        let mut readable = key.text.clone();
+        for mark in find(written, marks).into_iter().map(|it| &written[it]) {
+            readable = readable.replacen(&masked(mark), &in_object_name(mark), 1);
+        }
+
+        if taken.insert(readable.clone()) {
+            key.text = readable;
+        }
+    }
+}
+
+fn parse_masked(source: SourceId, text: &str, marks: &[String]) -> Document {
     let mut ranges = find(text, marks);
     // A mark such as `replicas: 1` is YAML as it stands.
     ranges.retain(|range| {
