@@ -3,7 +3,7 @@
 use swarm_plan_core::cluster::{Cluster, Node};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
-use swarm_plan_core::value::constraint::{Key, Operator};
+use swarm_plan_core::value::constraint::{Key, Operator, Role};
 
 use crate::deployers::command::SwarmSelection;
 use crate::rules::advice::{Workload, label_command, misspelled_label};
@@ -105,6 +105,8 @@ fn correction<'a>(
             let (meant_name, meant_value) = misspelled_label(name, value, cluster)?;
             Some(if meant_name == name { (value, meant_value) } else { (name, meant_name) })
         }
+        // Another check reports a misspelled role.
+        Key::Role => None,
         _ => Some((value, nearest(value, values.iter().map(String::as_str))?)),
     }
 }
@@ -132,7 +134,9 @@ fn values(it: &ParsedConstraint, cluster: &Cluster) -> BTreeSet<String> {
             Key::Arch => facts.arch,
             Key::NodeLabel(name) => facts.labels.get(name).map_or("", String::as_str),
             Key::EngineLabel(name) => facts.engine_labels.get(name).map_or("", String::as_str),
-            Key::Role | Key::Unknown => "",
+            Key::Role if facts.role == Role::Manager => "manager",
+            Key::Role => "worker",
+            Key::Unknown => "",
         };
         Some(text.to_owned()).filter(|it| !it.is_empty())
     };
