@@ -7,7 +7,7 @@ use indexmap::IndexSet;
 use swarm_plan_core::plural;
 use termcolor::WriteColor;
 
-use crate::analysis::not_checked::NotChecked;
+use crate::analysis::not_checked::{Kind, NotChecked};
 use crate::output::human::{count, files, is_brief, words};
 use crate::output::novelty::with_doubts;
 use crate::output::style::Style;
@@ -28,17 +28,28 @@ pub(super) fn write(
         (true, false) => " (--show info)",
         _ => "",
     };
-    let text = text(report, by_stack, hint) + &not_checked::clause(gaps);
+
+    let mut short_gaps = gaps.clone();
+    short_gaps.remove(Kind::AssumedNodes);
+    let text = text(report, by_stack, hint) + &not_checked::clause(&short_gaps);
     let sign = match worst(report) {
-        None => Sign::Works,
-        Some(Severity::Error) => Sign::Fails,
-        Some(Severity::Warning) => Sign::Risk,
+        None => Some(Sign::Works),
+        Some(Severity::Error) => Some(Sign::Fails),
+        Some(Severity::Warning) => Some(Sign::Risk),
         // Only `--fail-on` decides whether info passes.
-        Some(_) => {
-            return Style::Strong.write_line(&words::wrapped("", &text, report.text_width()), out);
-        }
+        Some(_) => None,
     };
-    with_sign(report, with_doubts(report, sign, text), out)
+    match sign {
+        Some(sign) => with_sign(report, with_doubts(report, sign, text), out)?,
+        None => Style::Strong.write_line(&words::wrapped("", &text, report.text_width()), out)?,
+    }
+
+    for caveat in passed_secrets(report).into_iter().chain(assumed_nodes(gaps)) {
+        write!(out, "  ")?;
+        Style::Prose
+            .write_line(&text::wrap_to(&escaped(&caveat), 2, 4, report.text_width()), out)?;
+    }
+    Ok(())
 }
 
 /// Writes a verdict after its sign.
@@ -54,7 +65,8 @@ pub(super) fn with_sign(
 
 /// Returns the verdict without hints about command-line options.
 pub(in crate::output) fn sentence(report: CheckView, gaps: &NotChecked) -> String {
-    text(report, report.stacks.len() > 1, "") + &not_checked::clause(gaps)
+    let secrets = passed_secrets(report).map(|it| format!("; {it}")).unwrap_or_default();
+    text(report, report.stacks.len() > 1, "") + &secrets + &not_checked::clause(gaps)
 }
 
 /// Returns the highest severity of the visible findings. Findings that are only counted do not
@@ -72,7 +84,6 @@ fn text(report: CheckView, by_stack: bool, hint: &str) -> String {
         Some(_) if by_stack => of_stacks(report, &counts),
         Some(_) => format!("{} in {}{hint}", text::listed(&counts), place(report)),
     };
-    let text = text + &passed_secrets(report);
     let sum = |count: fn(&Checked) -> usize| report.stacks.iter().map(count).sum();
     let more = [
         (sum(|it| it.silenced.len()), "ignored by comments"),
@@ -83,8 +94,15 @@ fn text(report: CheckView, by_stack: bool, hint: &str) -> String {
     if more.is_empty() { text } else { format!("{text}; {}", more.join(", ")) }
 }
 
-/// Returns the clause about secrets in the environment whose findings are only counted, or an empty string.
-fn passed_secrets(report: CheckView) -> String {
+/// Says which nodes are assumed, if that lowers findings.
+fn assumed_nodes(gaps: &NotChecked) -> Option<String> {
+    let mut nodes = gaps.clone();
+    nodes.keep(Kind::AssumedNodes);
+    not_checked::clause(&nodes).strip_prefix("; ").map(str::to_owned)
+}
+
+/// Says how many secrets are in the environment, if their findings are only counted.
+fn passed_secrets(report: CheckView) -> Option<String> {
     let all = report.stacks.iter().flat_map(|it| it.diagnostics);
     match all
         .filter(|it| {
@@ -92,9 +110,9 @@ fn passed_secrets(report: CheckView) -> String {
         })
         .count()
     {
-        0 => String::new(),
-        1 => "; 1 secret is passed in the environment".to_owned(),
-        count => format!("; {count} secrets are passed in the environment"),
+        0 => None,
+        1 => Some("1 secret is passed in the environment".to_owned()),
+        count => Some(format!("{count} secrets are passed in the environment")),
     }
 }
 
