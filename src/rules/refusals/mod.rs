@@ -10,6 +10,7 @@ mod created;
 mod durations;
 mod files;
 mod images;
+mod indentation;
 mod interpolation;
 mod keys;
 mod manager;
@@ -35,6 +36,7 @@ use crate::rules::framework::diagnostic::{Fix, Severity};
 use crate::rules::framework::rule::Group::{Compose, References, Swarm, Variables, Yaml};
 use crate::rules::framework::rule::{Findings, Group};
 use crate::rules::framework::subject::Subject;
+use crate::rules::refusals::indentation::Unindented;
 use crate::rules::words::code;
 use crate::rules::{self, Entry};
 
@@ -90,8 +92,11 @@ impl ProblemReporter<'_, '_, '_> {
         if self.found.rule() != refusal.rule.id {
             return;
         }
-        if let Some(words) = words(self.found).into() {
-            self.report(words);
+        let Some(words) = words(self.found).into() else { return };
+
+        match Unindented::causing(self.problem, self.found) {
+            Some(cause) => cause.report(self.problem, self.found),
+            None => self.report(words),
         }
     }
 

@@ -24,6 +24,7 @@
 //! that comes from a variable.
 
 mod convert;
+mod indent;
 mod insert;
 mod layout;
 pub mod lines;

@@ -1,0 +1,51 @@
+//! Moves entries of a mapping into the entry above them.
+
+use swarm_plan_core::yaml::Entry;
+
+use crate::rules::framework::edit::site::own_entries;
+use crate::rules::framework::edit::{Patch, Site, layout};
+
+/// The spaces of one level of indentation, if the file does not show its own.
+const USUAL_STEP: usize = 2;
+
+impl Site<'_> {
+    /// Indents the `entries` that directly follow this one, so that they become its children. Returns `None` unless all
+    /// are in block style.
+    pub(crate) fn adopt(&self, entries: &[Entry]) -> Option<Patch> {
+        let parent = self.node();
+        let is_open = self.as_written().is_empty()
+            || parent.as_map().is_some() && parent.place.via.is_none() && !self.is_flow(parent);
+        if self.is_in_flow() || !is_open {
+            return None;
+        }
+
+        let first = entries.first()?;
+        let column_of = |entry: &Entry| layout::before(self.text, entry.key.span.start()).len();
+        let column = column_of(first);
+        let child = own_entries(parent).iter().chain(own_entries(&first.node)).next();
+        let step = child
+            .map(|it| layout::line(self.text, layout::line_start(self.text, it.key.span.start())).0)
+            .filter(|indent| *indent > column)
+            .map_or(USUAL_STEP, |indent| indent - column);
+
+        let mut patch = Patch::default().changing(parent.span());
+        for entry in entries {
+            patch = patch.changing(entry.key.span).adding(parent.span(), &entry.key.text);
+        }
+
+        let last_key = entries.last()?.key.span.start();
+        let mut start = layout::line_start(self.text, first.key.span.start());
+        while start < self.text.len() {
+            let (indent, content) = layout::line(self.text, start);
+            let is_item = indent == column && (content == "-" || content.starts_with("- "));
+            let is_inside = start <= last_key || indent > column || is_item;
+            if is_inside && !content.is_empty() {
+                patch.edits.extend(Patch::edit(self.span(start, start), " ".repeat(step)).edits);
+            } else if !content.is_empty() && !content.starts_with('#') {
+                break;
+            }
+            start = layout::next_line(self.text, start);
+        }
+        Some(patch)
+    }
+}
