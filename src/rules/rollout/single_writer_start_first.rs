@@ -48,15 +48,18 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::spec::{Mode, Mount, ServiceSpec};
+use swarm_plan_core::value::constraint::{Key, Operator};
 
 use crate::deployers::command::Command;
 use crate::rules::advice::Action;
 use crate::rules::built::known_or_base;
+use crate::rules::constraints::parsed_constraints;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::{data_mount, has_one_writer};
+use crate::rules::placement::placing::eligible;
 use crate::rules::services::{self, guessed_stack, replicas, start_first};
 use crate::rules::words::code;
 
@@ -80,11 +83,9 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         return;
     }
     let patch = found.site(order.place.span).and_then(|it| it.replace("stop-first"));
-    // An image that is built on a database can be a tool that only reads its files.
-    let is_built = stack.images.dockerfile(service).is_some() || services::known(service).is_none();
     found
         .draft()
-        .assuming_if(is_built, Assumption::Likely)
+        .assuming_if(is_built(service, stack), Assumption::Likely)
         .report(
             order,
             format!("an update runs 2 copies of {} on the same data", code(&service.name.value)),
@@ -133,7 +134,11 @@ fn check_renamed(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
                 guessed_stack(diff, deployment.stack)
             )
         ));
-        let finding = found.draft().assuming(Assumption::Likely).report(
+
+        let is_certain = !is_built(service, deployment.stack)
+            && constraints(old) == constraints(spec)
+            && has_one_node(service, deployment);
+        let finding = found.draft().assuming_if(!is_certain, Assumption::Likely).report(
             mount.place,
             format!("{} keeps running, so it and {name} both write to {volume}", code(&old.name)),
         );
@@ -142,4 +147,22 @@ fn check_renamed(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             .note("On the same node, the new service does not start, or the data is damaged.")
             .help(help);
     }
+}
+
+/// Whether the image is only built on a database, so that it can be a tool that just reads the files.
+fn is_built(service: &Named<Service>, stack: &Stack) -> bool {
+    stack.images.dockerfile(service).is_some() || services::known(service).is_none()
+}
+
+fn constraints(spec: &ServiceSpec) -> &[String] {
+    spec.task_template.placement.as_ref().map_or(&[], |it| &it.constraints)
+}
+
+/// Whether a constraint or the inventory leaves exactly one node for a service.
+fn has_one_node(service: &Named<Service>, deployment: &Deployment) -> bool {
+    let names_node = parsed_constraints(service).iter().any(|it| {
+        it.constraint.operator == Operator::Equal
+            && matches!(it.constraint.key, Key::Hostname | Key::Id)
+    });
+    names_node || eligible(service, deployment.cluster).len() == 1
 }
