@@ -110,7 +110,8 @@ pub(crate) use storage::mounted_config_changed::{MountedFile, Uptake};
 /// The IDs of the rules that code outside of the rules treats in a special way.
 pub(crate) mod id {
     use crate::rules::{
-        compose, network, refusals, secrets, security, storage, suppressions, swarm, variables,
+        compose, inventory, network, refusals, rollout, secrets, security, storage, suppressions,
+        swarm, variables,
     };
 
     pub(crate) const COMPOSE_ONLY_KEY: &str = refusals::COMPOSE_ONLY_KEY.rule.id;
@@ -122,8 +123,10 @@ pub(crate) mod id {
     pub(crate) const ENV_FILE_MISSING: &str = refusals::ENV_FILE_MISSING.rule.id;
     pub(crate) const FORBIDDEN_KEY: &str = refusals::FORBIDDEN_KEY.rule.id;
     pub(crate) const INSECURE_ADMIN_INTERFACE: &str = security::insecure_admin_interface::RULE.id;
+    pub(crate) const INVALID_INVENTORY: &str = inventory::invalid_inventory::RULE.id;
     pub(crate) const MERGE_LOSES_ENTRY: &str = compose::merge_loses_entry::RULE.id;
     pub(crate) const MISSING_FILE: &str = refusals::MISSING_FILE.rule.id;
+    pub(crate) const ORPHANED_SERVICE: &str = rollout::orphaned_service::RULE.id;
     pub(crate) const PORT_CONFLICT: &str = refusals::PORT_CONFLICT.rule.id;
     pub(crate) const PORT_HELD_BY_ANOTHER_SERVICE: &str =
         swarm::port_held_by_another_service::RULE.id;
@@ -131,6 +134,7 @@ pub(crate) mod id {
     pub(crate) const ROUTE_LOSES_PROTECTION: &str = security::route_loses_protection::RULE.id;
     pub(crate) const ROUTE_REMOVED: &str = network::route_removed::RULE.id;
     pub(crate) const SECRET_FROM_VARIABLE: &str = secrets::secret_from_variable::RULE.id;
+    pub(crate) const SINGLE_WRITER_START_FIRST: &str = rollout::single_writer_start_first::RULE.id;
     pub(crate) const UNSET_VARIABLE: &str = variables::unset_variable::RULE.id;
     pub(crate) const UNUSED_IGNORE: &str = suppressions::unused_ignore::RULE.id;
     pub(crate) const YAML_SYNTAX: &str = refusals::YAML_SYNTAX.rule.id;

@@ -1,5 +1,6 @@
 //! Renames a service, network, volume, secret, config or anchor, without changing what else the stack deploys.
 
+mod effects;
 mod keep;
 mod verify;
 
@@ -111,20 +112,20 @@ pub(super) fn rename(server: &mut Server, params: &RenameParams) -> Result<Value
         return Err(fail(format!("the {} `{new}` already exists", symbol.kind.word())));
     }
     let mut places: Vec<_> = all.into_iter().map(|it| (it.path, it.range)).collect();
-    let mut warning = None;
+    let mut warnings = Vec::new();
     if symbol.kind == Kind::Service && new != symbol.name {
-        warning = add_hosts(server, &symbol, &rename.trees, &mut places);
+        warnings.extend(add_hosts(server, &symbol, &rename.trees, &mut places));
     }
     rename.edits =
         places.into_iter().map(|(path, it)| ((path, it.start, it.end), new.to_owned())).collect();
     if new != symbol.name {
         rename.keep_real_name(server).map_err(fail)?;
         rename.keep_paths(server).map_err(fail)?;
-        rename.verify(server).map_err(fail)?;
+        warnings.extend(rename.verify(server).map_err(fail)?);
     }
-    if let Some(message) = warning {
+    if !warnings.is_empty() {
         // If the connection is broken, writing the response reports it.
-        let params = json!({ "type": MessageType::Warning, "message": message });
+        let params = json!({ "type": MessageType::Warning, "message": warnings.join(". ") });
         server.notify("window/showMessage", params).ok();
     }
     let (mut by_file, mut locator) = (BTreeMap::new(), Locator::new(server));

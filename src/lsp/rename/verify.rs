@@ -5,22 +5,28 @@ use swarm_plan_core::stack::verdict;
 
 use crate::analysis::Analysis;
 use crate::lsp::files::Overlay;
-use crate::lsp::rename::Rename;
+use crate::lsp::rename::{Rename, effects};
 use crate::lsp::server::Server;
 use crate::lsp::symbols::{Kind, SECRETS};
 use crate::rules::framework::diagnostic::Severity;
 
 impl Rename<'_> {
-    /// Fails with the reason if a stack gets a new error, or its specs change in more than the name.
-    pub(super) fn verify(&self, server: &Server) -> Result<(), String> {
+    /// Returns warnings about the next deploy. Fails with the reason if a stack gets a new error, if its specs change in
+    /// more than the name, or if data would be damaged.
+    pub(super) fn verify(&self, server: &Server) -> Result<Vec<String>, String> {
         let trees = [server.files(), self.applied(server.files())];
+        let workspaces =
+            trees.each_ref().map(|it| server.projects.workspace(it, &server.environment));
+
+        let mut warnings = Vec::new();
         for job in &self.jobs {
-            let [before, after] = trees.each_ref().map(|files| {
-                let workspace = server.projects.workspace(files, &server.environment);
+            let deploy = job.deploy.without_nodes();
+            let [before, after] = workspaces.each_ref().map(|workspace| {
                 // An editor's workspace skips what it cannot read, so this does not fail.
-                let inputs = job.deploy.without_nodes().read_from(&workspace).unwrap_or_default();
+                let inputs = deploy.clone().read_from(workspace).unwrap_or_default();
                 inputs.analyze(&mut inputs.sources.clone())
             });
+
             let label = job.deploy.label();
             let count = |of: &Analysis, rule: &str| errors(of).filter(|it| *it == rule).count();
             if let Some(rule) = errors(&after).find(|it| count(&after, it) > count(&before, it)) {
@@ -36,8 +42,17 @@ impl Rename<'_> {
                     "more than the name would change in the stack {label}, so nothing is renamed"
                 ));
             }
+
+            if self.symbol.kind == Kind::Service {
+                let [old, new] = &workspaces;
+                warnings.extend(effects::left_running(deploy.with_unknown_variables(), old, new)?);
+            }
+            warnings.extend(effects::restarts(&before, &after));
         }
-        Ok(())
+
+        warnings.sort();
+        warnings.dedup();
+        Ok(warnings)
     }
 
     fn applied(&self, mut files: Overlay) -> Overlay {

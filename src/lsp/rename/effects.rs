@@ -1,0 +1,48 @@
+//! What the next deploy does because of a rename.
+
+use crate::analysis::{Analysis, Depth};
+use crate::deploy::change::consequences;
+use crate::deploy::footprint::Loaded;
+use crate::deploy::old_state::OldState;
+use crate::deploy::{StackDeploy, Workspace};
+use crate::output::few;
+use crate::rules::id;
+
+/// Returns a warning if a renamed service keeps running under its old name.
+///
+/// # Errors
+///
+/// If both services would write to the same data.
+pub(super) fn left_running(
+    deploy: StackDeploy,
+    before: &Workspace,
+    after: &Workspace,
+) -> Result<Option<String>, String> {
+    let Ok(old) = Loaded::read(deploy.clone(), before) else { return Ok(None) };
+    let Ok(new) = deploy.read_from(after) else { return Ok(None) };
+    let old = OldState::revision(old, "HEAD", Depth::Specs);
+    let findings = consequences(&new, None, &old, false).findings;
+
+    let describe = |rule: &str| {
+        let finding = findings.iter().find(|it| it.rule == rule)?;
+        Some(format!("{}; {}", finding.message(), finding.advice()?))
+    };
+    if let Some(harm) = describe(id::SINGLE_WRITER_START_FIRST) {
+        return Err(format!(
+            "Docker does not rename services: {harm}. To go on, change the name by hand"
+        ));
+    }
+    Ok(describe(id::ORPHANED_SERVICE).map(|it| format!("After the next deploy, {it}")))
+}
+
+/// Returns a warning that names the services whose tasks are replaced, if there are any.
+pub(super) fn restarts(before: &Analysis, after: &Analysis) -> Option<String> {
+    let mut names = Vec::new();
+    for (key, new) in &after.specs.services {
+        if before.specs.services.get(key).is_some_and(|old| old.task_template != new.task_template)
+        {
+            names.push(format!("`{key}`"));
+        }
+    }
+    (!names.is_empty()).then(|| format!("The next deploy restarts {}", few(&names)))
+}
