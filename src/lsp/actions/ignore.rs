@@ -11,7 +11,7 @@ const MAX_FINDINGS: usize = 20;
 /// Returns an action for each rule with a finding in the requested range. A comment is offered only
 /// if it suppresses the finding and leaves the deploy unchanged.
 pub(super) fn of(context: &ActionContext) -> Vec<Action> {
-    let here = context.snapshot.findings().iter().filter(|it| is_in_range(context, it.span));
+    let here = context.snapshot.findings().iter().filter(|it| context.touches(it.span));
     let mut found: Vec<Action> = Vec::new();
     for it in here.take(MAX_FINDINGS) {
         let title = format!("Ignore `{}` here", it.rule);
@@ -50,7 +50,7 @@ pub(super) fn of(context: &ActionContext) -> Vec<Action> {
 /// that harm.
 fn acceptances(context: &ActionContext) -> Vec<Action> {
     let harms = context.snapshot.consequences().iter();
-    let here = harms.filter(|it| it.can_be_planned() && is_in_range(context, it.span));
+    let here = harms.filter(|it| it.can_be_planned() && context.touches(it.span));
 
     let actions = here.take(MAX_FINDINGS).filter_map(|harm| {
         let name = harm.name_in_comment();
@@ -70,12 +70,6 @@ fn acceptances(context: &ActionContext) -> Vec<Action> {
         })
     });
     actions.collect()
-}
-
-fn is_in_range(context: &ActionContext, span: Span) -> bool {
-    span.source == context.source
-        && span.start() <= context.range.end
-        && context.range.start <= span.end()
 }
 
 /// Returns the candidate edits in order of preference: extend an existing ignore comment, add one

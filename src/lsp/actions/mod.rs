@@ -6,6 +6,7 @@ mod fixes;
 mod forms;
 mod given_variables;
 mod ignore;
+mod inventory;
 mod unset;
 
 use std::collections::BTreeMap;
@@ -14,7 +15,7 @@ use std::path::{Path, PathBuf};
 
 use gen_lsp_types::{Code, CodeActionParams, Diagnostic, TextEdit};
 use serde_json::{Value, json};
-use swarm_plan_core::source::{SourceId, Sources};
+use swarm_plan_core::source::{SourceId, Sources, Span};
 use swarm_plan_core::stack::verdict;
 
 use crate::analysis::Analysis;
@@ -22,6 +23,7 @@ use crate::lsp::actions::given_variables::ExternalEdit;
 use crate::lsp::check::SharedSnapshot;
 use crate::lsp::convert::{Lines, path_of};
 use crate::lsp::files::Overlay;
+use crate::lsp::project::Role;
 use crate::lsp::server::Server;
 use crate::lsp::{diagnostics, edits};
 use crate::rules::framework::diagnostic::Edit;
@@ -49,11 +51,10 @@ pub(super) struct ActionContext<'a> {
 /// Handles `textDocument/codeAction`.
 pub(super) fn actions(server: &mut Server, params: &CodeActionParams) -> Vec<Value> {
     let path = path_of(&params.text_document.uri);
-    if !server.client.wants("codeActions") || !server.is_stack(&path) {
+    if !server.client.wants("codeActions") {
         return Vec::new();
     }
-    let stacks: Vec<_> =
-        server.snapshot(&path).into_iter().chain(server.other_snapshots(&path)).collect();
+    let stacks = snapshots(server, &path);
     let listed = diagnostics::of(&path, stacks.iter().map(|it| &**it).collect(), &server.client);
     let mut all: Vec<Value> = Vec::new();
     for action in stacks.iter().filter_map(|it| find(server, it, &path, &listed, params)).flatten()
@@ -68,6 +69,19 @@ pub(super) fn actions(server: &mut Server, params: &CodeActionParams) -> Vec<Val
         }
     }
     all
+}
+
+/// Returns the current checks of the stacks that have a file. An inventory is checked by itself.
+fn snapshots(server: &mut Server, path: &Path) -> Vec<SharedSnapshot> {
+    let Some(document) = server.documents.get(path) else { return Vec::new() };
+    let files = server.files();
+    let mut jobs = server.projects.jobs(document, &files);
+    match server.role(path) {
+        Role::Stack | Role::Draft => {}
+        Role::Inventory => jobs.retain(|it| it.key.files.is_empty()),
+        Role::Settings | Role::Nothing => return Vec::new(),
+    }
+    jobs.into_iter().map(|it| server.current_snapshot(it, &files)).collect()
 }
 
 /// Returns the actions of one stack. Only the findings that the report has `listed` get quick fixes.
@@ -93,7 +107,11 @@ fn find(
         None => kind != fixes::ALL,
     };
     let mut found = Vec::new();
-    if wants("quickfix") {
+    let is_stack = server.is_stack(path);
+    if !is_stack && wants("quickfix") {
+        found.extend(inventory::of(&context));
+    }
+    if is_stack && wants("quickfix") {
         found.extend(fixes::of(&context));
         found.extend(given_variables::of(&context, &server.projects));
         found.extend(ignore::of(&context));
@@ -105,10 +123,10 @@ fn find(
         };
         found.retain(|it| it.external.is_some() || it.resolves.as_ref().is_some_and(is_listed));
     }
-    if wants(forms::KIND) {
+    if is_stack && wants(forms::KIND) {
         found.extend(forms::of(&context, &found));
     }
-    if wants(fixes::ALL) {
+    if is_stack && wants(fixes::ALL) {
         found.extend(fixes::all(&context));
     }
     let sent = serde_json::to_value(&params.context.diagnostics).unwrap_or_default();
@@ -173,6 +191,13 @@ fn by_file(
 impl ActionContext<'_> {
     pub(super) fn text(&self) -> &str {
         &self.snapshot.sources.get(self.source).text
+    }
+
+    /// Whether a span overlaps the requested range, or ends or starts at it.
+    fn touches(&self, span: Span) -> bool {
+        span.source == self.source
+            && span.start() <= self.range.end
+            && self.range.start <= span.end()
     }
 
     /// Analyzes a copy of the stack with `edits` applied.

@@ -1,0 +1,33 @@
+//! Code actions that correct a misspelled key or value in an inventory.
+
+use swarm_plan_core::cluster::{Kind, Problem};
+
+use crate::lsp::actions::{Action, ActionContext};
+use crate::rules::framework::diagnostic::Edit;
+use crate::rules::{id, words};
+
+/// Returns a quick fix for each misspelled word in the requested range.
+pub(super) fn of(context: &ActionContext) -> Vec<Action> {
+    let here = context.snapshot.inventory.iter().filter(|it| context.touches(it.span));
+    here.filter_map(|it| correction(it, context.text())).collect()
+}
+
+fn correction(problem: &Problem, text: &str) -> Option<Action> {
+    let (Kind::UnknownKey { key: word, known } | Kind::UnknownWord { word, known, .. }) =
+        &problem.kind
+    else {
+        return None;
+    };
+    let meant = words::nearest(word, known.iter().copied())?;
+    let start = text.get(problem.span.range())?.find(word.as_str())?;
+
+    let span = problem.span.part(start, start + word.len());
+    Some(Action {
+        title: format!("Change to `{meant}`"),
+        kind: "quickfix",
+        resolves: Some((id::INVALID_INVENTORY, problem.span.range())),
+        is_preferred: true,
+        edits: vec![Edit { span, replacement: meant.to_owned() }],
+        external: None,
+    })
+}
