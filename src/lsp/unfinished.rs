@@ -30,7 +30,12 @@ impl Typed {
         let goes_on = is_key(removed) && is_key(added) && (removed.is_empty() || added.is_empty());
         let added =
             if added.trim().is_empty() { added } else { added.trim_end_matches(['\r', '\n']) };
-        let offset = start + added.len();
+        let mut offset = start + added.len();
+        if removed.is_empty() && added.trim().is_empty() && added.contains('\n') {
+            // The texts differ only after the next line's indentation, but the cursor is on the new line before it.
+            offset = new.len() - common_length(old.chars().rev(), new.chars().rev());
+        }
+
         let rest = new[offset..].lines().next().unwrap_or_default();
         let is_at_end = rest.trim().trim_matches(CLOSERS).is_empty();
         let is_one_line = !removed.contains('\n') && !added.trim().contains('\n');
