@@ -1,5 +1,6 @@
 //! What goes wrong in one of Traefik's steps, how sure that is, and how it becomes a finding.
 
+use swarm_plan_core::image::traefik::Release;
 use swarm_plan_core::source::{Place, Span, Spanned};
 use swarm_plan_core::stack::Stack;
 
@@ -14,6 +15,7 @@ use crate::rules::framework::rule::{Findings, Stops};
 use crate::rules::framework::subject::{Subject, step};
 use crate::rules::texts;
 use crate::rules::traefik::tables::{faults, table};
+use crate::rules::traefik::version::{Version, shown};
 use crate::rules::words::{change_to, guess};
 
 /// Says which rule reports a fault.
@@ -91,6 +93,8 @@ pub(super) struct Fault {
     pub shared_name: Option<String>,
     /// Whether the finding of an earlier fault stands for it.
     pub is_repeat: bool,
+    /// The last release whose keys are known, if the fault is uncertain because the proxy can be newer.
+    known_up_to: Option<Release>,
     help: String,
     /// A word as it is written, and as it was probably meant.
     spelling: Option<(String, String)>,
@@ -116,6 +120,7 @@ impl Fault {
             note: None,
             shared_name: None,
             is_repeat: false,
+            known_up_to: None,
             help: String::new(),
             spelling: None,
         }
@@ -132,6 +137,12 @@ impl Fault {
 
     pub(super) fn only_if(self, condition: bool, certainty: Certainty) -> Self {
         if condition { self.only(certainty) } else { self }
+    }
+
+    /// Makes it at most this certain, because `version` can have keys that the table lacks.
+    pub(super) fn unless_added_in(self, version: Version, certainty: Certainty) -> Self {
+        let known_up_to = (version != Version::default()).then(|| version.last_checked());
+        Self { known_up_to, ..self.only(certainty) }
     }
 
     /// Suggests another word, if there is one, in place of the help so far.
@@ -273,6 +284,12 @@ pub(super) fn report_among(faults: &[Fault], topic: Topic, stack: &Stack, found:
                 finding.note(fault.effect.note().replacen("Traefik", start, 1));
             }
             effect => _ = finding.note(fault.note.as_deref().unwrap_or(effect.note())),
+        }
+        if let Some(release) = fault.known_up_to {
+            finding.note(format!(
+                "This is not an error, because swarm-plan knows Traefik only up to {}. A newer one might accept it.",
+                shown(release)
+            ));
         }
         if fault.is_outage() {
             finding.at_least(Severity::Error);

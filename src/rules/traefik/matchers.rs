@@ -219,13 +219,12 @@ impl<'a> Judge<'a> {
             let fault = fault
                 .help(format!("use one of {}", listed(known())))
                 .meant(name, nearest(name, known()));
-            let may_be_new = row.is_none() && !self.version.is_known();
-            return Some(
-                fault
-                    .only_if(row.is_some(), Certainty::ForThisProxy)
-                    .only_if(may_be_new, Certainty::Likely)
-                    .in_known_part(),
-            );
+            let fault = match row {
+                Some(_) => fault.only(Certainty::ForThisProxy),
+                None if self.version.is_known() => fault,
+                None => fault.unless_added_in(self.version, Certainty::Likely),
+            };
+            return Some(fault.in_known_part());
         };
         if values.len() < least || values.iter().any(String::is_empty) {
             let help = if least == 1 {
