@@ -276,7 +276,7 @@ fn every_rule_has_a_page_in_the_manual() {
             .unwrap();
         let (group, severity) = (entry.rule.group.word(), entry.rule.severity);
         let preset = entry.rule.preset.word();
-        let facts = format!("Group: {group}. Level: {severity}. Preset: {preset}.");
+        let facts = format!("Group: {group}. Severity: {severity}. Preset: {preset}.");
         let text = entry.documentation();
         expect_file(&path, &format!("# {id}\n\n{generated}\n\n{facts}\n\n{}\n", text.trim_end()));
         pages.insert(root().join(path));

@@ -39,7 +39,8 @@
 //! volumes: {data-17: {}}
 //! ```
 //!
-//! This rule compares two states, so it needs `diff`, or `check` with `--live` or a snapshot.
+//! This rule compares two states, so a plain `check` does not report the change. The hook, the editor and `diff` do, and so
+//! does `check` with `--new`, `--live` or a snapshot.
 //!
 //! What counts is the volume or directory that holds the data, also under another target or in a renamed service.
 //!

@@ -42,7 +42,8 @@
 //! volumes: {data: {}}
 //! ```
 //!
-//! This rule compares two states, so it needs `diff`, or `check` with `--live` or a snapshot.
+//! This rule compares two states, so a plain `check` does not report the change. The hook, the editor and `diff` do, and so
+//! does `check` with `--new`, `--live` or a snapshot.
 //!
 //! ## Source
 //!
