@@ -50,7 +50,10 @@ pub struct Unknown {
 impl Unknown {
     /// Whether the name of an object comes from a key with a mark.
     pub(crate) fn has_mark(&self, name: &str) -> bool {
-        self.marks.iter().any(|it| name.contains(&super::marks::masked(it)))
+        self.marks.iter().any(|it| {
+            name.contains(&super::marks::masked(it))
+                || name.contains(&super::marks::in_object_name(it))
+        })
     }
 
     /// Whether Docker gets these files as they are, and no others.
