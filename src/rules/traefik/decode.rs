@@ -294,9 +294,9 @@ impl Decoder {
                 );
                 fault
                     .help("check the key in the manual of your version of Traefik")
-                    .only(Certainty::Possible)
+                    .unless_added_in(self.version, Certainty::Possible)
             }
-            _ => fault.only(Certainty::Likely),
+            _ => fault.unless_added_in(self.version, Certainty::Likely),
         }
     }
 
