@@ -1,5 +1,5 @@
-//! Groups similar findings in a file. The first is shown in full, and the others as a list of
-//! lines.
+//! Groups the findings in a file that report the same fault. The first is shown in full, and the
+//! others as a list of lines, each with the names and values in which it differs.
 
 use std::collections::BTreeMap;
 
@@ -10,7 +10,7 @@ use crate::output::Mark;
 use crate::output::text::shortened;
 use crate::output::{Checked, place};
 use crate::rules;
-use crate::rules::framework::diagnostic::{ALSO_HERE, Diagnostic};
+use crate::rules::framework::diagnostic::{ALSO_HERE, Diagnostic, Severity};
 
 /// Returns one entry per finding: the indexes of the rest of its group if it is the first,
 /// otherwise `None`.
@@ -26,7 +26,7 @@ pub(super) fn groups_with_marks(
     let mut kinds: BTreeMap<_, Vec<usize>> = BTreeMap::new();
     for (at, it) in diagnostics.iter().enumerate() {
         let mark = marks.get(at).map(|it| (it.is_new, &it.only_in));
-        kinds.entry((it.span.source, it.rule, it.severity, mark, advice(it))).or_default().push(at);
+        kinds.entry((it.span.source, mark, Fault::of(it))).or_default().push(at);
     }
     let mut groups = vec![Some(Vec::new()); diagnostics.len()];
     for mut kind in kinds.into_values() {
@@ -37,6 +37,30 @@ pub(super) fn groups_with_marks(
         groups[kind[0]] = Some(others);
     }
     groups
+}
+
+/// Everything that a list of lines cannot show, and that must therefore be equal within a group.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Fault<'a> {
+    rule: &'static str,
+    severity: Severity,
+    /// The message without its code spans.
+    statement: Vec<&'a str>,
+    advice: Vec<&'a str>,
+}
+
+impl<'a> Fault<'a> {
+    fn of(finding: &'a Diagnostic) -> Self {
+        // A longer list of names is still the same statement.
+        let prose = finding.message().pieces().step_by(2).filter(|it| *it != ", ");
+
+        Self {
+            rule: finding.rule,
+            severity: finding.severity,
+            statement: prose.collect(),
+            advice: advice(finding),
+        }
+    }
 }
 
 /// Returns the parts of the help that must be equal within a group. Code spans are ignored, except
@@ -60,7 +84,8 @@ const DIFFERING: usize = 5;
 /// Lists the other lines with the same problem, such as `also in lines 27 and 42`, each with the
 /// value that differs there. Returns `None` if there are no other lines.
 pub(super) fn also(stack: &Checked, first: &Diagnostic, others: &[usize]) -> Option<String> {
-    let own = first.related.iter().filter(|it| it.text() == ALSO_HERE).map(|it| (it.span, None));
+    let own =
+        first.related.iter().filter(|it| it.text() == ALSO_HERE).map(|it| (it.span, Vec::new()));
     let others = others.iter().map(|it| &stack.diagnostics[*it]);
     let others = others.map(|it| (it.span, differing(first, it)));
     // The lines of the same file come first.
@@ -69,9 +94,13 @@ pub(super) fn also(stack: &Checked, first: &Diagnostic, others: &[usize]) -> Opt
         let file = stack.sources.get(span.source).name.as_str();
         (span.source != first.span.source, file, place(stack.sources, span, span.start()).0)
     };
-    for (span, code) in own.chain(others) {
+    for (span, values) in own.chain(others) {
         let codes = places.entry(key(span)).or_default();
-        codes.extend(code.filter(|it| !codes.contains(it)));
+        for value in values {
+            if !codes.contains(&value) {
+                codes.push(value);
+            }
+        }
     }
     if places.get(&key(first.span)).is_some_and(Vec::is_empty) {
         places.remove(&key(first.span));
@@ -93,12 +122,14 @@ pub(super) fn also(stack: &Checked, first: &Diagnostic, others: &[usize]) -> Opt
     Some(format!("also in {lines}{}", shortened(&shown, most, "and")))
 }
 
-/// Returns the first code span in the message of `other` that `first` lacks. The service's name is
-/// used only if nothing else differs.
-fn differing<'a>(first: &Diagnostic, other: &'a Diagnostic) -> Option<&'a str> {
+/// Returns the code spans in the message of `other` that `first` lacks. The service's name is used
+/// only if nothing else differs.
+fn differing<'a>(first: &Diagnostic, other: &'a Diagnostic) -> Vec<&'a str> {
     let known: Vec<&str> = first.message().pieces().skip(1).step_by(2).collect();
     let codes = other.message().pieces().skip(1).step_by(2);
-    let mut new = codes.filter(|it| !it.is_empty() && !known.contains(it));
-    let name = new.next()?;
-    if Some(name) == other.service.as_deref() { new.next().or(Some(name)) } else { Some(name) }
+
+    let (service, values): (Vec<_>, Vec<_>) = codes
+        .filter(|it| !it.is_empty() && !known.contains(it))
+        .partition(|it| Some(*it) == other.service.as_deref());
+    if values.is_empty() { service } else { values }
 }
