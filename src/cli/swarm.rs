@@ -105,13 +105,7 @@ pub(super) fn nodes(
             .map_or_else(|| projects.nodes(&projects.here.clone()), |it| Ok(Some(it)))?,
     };
     if live.is_none() && path.is_none() {
-        let nodes = together::assumed_nodes(deploys.all.iter().map(|it| &it.0), &deploys.workspace);
-        let words =
-            if nodes.count() == 1 { "one node".to_owned() } else { count(nodes.count(), "node") };
-        return Ok((
-            inventory::read(SourceId::default(), &nodes.inventory()).0,
-            NodeSource::Assumed(words),
-        ));
+        return Ok(with_assumed_nodes(Cluster::default(), deploys));
     }
     let inputs = StackDeploy { nodes: path.clone(), live, ..StackDeploy::default() }.read()?;
     let is_usable = refusal::check_inventory(&inputs);
@@ -124,18 +118,45 @@ pub(super) fn nodes(
     for (deploy, _) in deploys.all.iter_mut().filter(|_| path.is_some()) {
         deploy.shared_paths.clone_from(&inputs.deploy.shared_paths);
     }
+
+    // An inventory may list only what exists. An empty one that the user passes is a start for `--add`.
+    let has_objects =
+        cluster.secrets.is_some() || cluster.configs.is_some() || cluster.networks.is_some();
+    let lacks_nodes = path.is_some() && cluster.nodes.is_empty() && cluster.running.is_none();
+    if lacks_nodes && (has_objects || args.nodes.is_none()) {
+        return Ok(with_assumed_nodes(cluster, deploys));
+    }
+
     Ok((cluster, path.map_or(NodeSource::Live, |path| NodeSource::File { path, is_whole })))
+}
+
+/// Gives a swarm without nodes the fewest that can run the deploys.
+fn with_assumed_nodes(mut cluster: Cluster, deploys: &Deploys) -> (Cluster, NodeSource) {
+    let nodes = together::assumed_nodes(deploys.all.iter().map(|it| &it.0), &deploys.workspace);
+    let (assumed, _) = inventory::read(SourceId::default(), &nodes.inventory());
+    cluster.nodes = assumed.nodes;
+
+    let words =
+        if nodes.count() == 1 { "one node".to_owned() } else { count(nodes.count(), "node") };
+    (cluster, NodeSource::Assumed(words))
 }
 
 /// Returns the nodes of a swarm that does not run, without reporting their mistakes. `None` if the inventory
 /// cannot be read, or only once.
 pub(super) fn peek_at_nodes(deploys: &Deploys) -> Option<Arc<Cluster>> {
-    let Some(path) = &deploys.all.first()?.0.nodes else {
-        let nodes = together::assumed_nodes(deploys.all.iter().map(|it| &it.0), &deploys.workspace);
-        return Some(Arc::new(inventory::read(SourceId::default(), &nodes.inventory()).0));
-    };
-    let deploy = StackDeploy { nodes: Some(path.clone()), ..StackDeploy::default() };
-    path.is_file().then(|| deploy.read().ok()?.cluster)?
+    if let Some(path) = &deploys.all.first()?.0.nodes {
+        if !path.is_file() {
+            return None;
+        }
+        let deploy = StackDeploy { nodes: Some(path.clone()), ..StackDeploy::default() };
+        let cluster = deploy.read().ok()?.cluster?;
+        if !cluster.nodes.is_empty() {
+            return Some(cluster);
+        }
+    }
+
+    let (assumed, _) = with_assumed_nodes(Cluster::default(), deploys);
+    Some(Arc::new(assumed))
 }
 
 /// Judges the deploys, and reports those that Docker refuses. Returns their labels too. `inspect` gets each

@@ -30,7 +30,7 @@ pub enum Kind {
     UnknownWord { key: String, word: String, known: Vec<&'static str> },
     /// A required key is missing.
     MissingKey { key: &'static str },
-    /// A label value that YAML reads as a number or a boolean. It is used as a string.
+    /// Never reported: a label that YAML reads as a number or a boolean is used as it is spelled.
     LabelNotText { label: String, text: String },
     /// Two nodes have the same name, ID or address.
     DuplicateNode { what: Twice, value: String, first: Span },

@@ -163,13 +163,13 @@ fn classify(path: PathBuf, files: &dyn Files) -> Nearest {
         text.replace_range(range, "nodes");
         (cluster, problems) = inventory::read(SourceId::default(), &text);
     }
-    let is_ours = describes_nodes(&text, &cluster, &problems);
+    let is_ours = describes_swarm(&text, &cluster, &problems);
     Some(if is_ours { Ok(path) } else { Err(SkippedInventory::Foreign(path)) })
 }
 
-/// Returns whether a file is meant to list the nodes of a swarm, whatever mistakes it has. Other programs also
+/// Returns whether a file is meant to describe a swarm, whatever mistakes it has. Other programs also
 /// use the name `nodes.yml`.
-fn describes_nodes(text: &str, cluster: &Cluster, problems: &[Problem]) -> bool {
+fn describes_swarm(text: &str, cluster: &Cluster, problems: &[Problem]) -> bool {
     let foreign = problems.iter().filter(|it| match &it.kind {
         // A short key can resemble a known key by chance, so do not treat it as a typo.
         Kind::UnknownKey { key, known } => {
@@ -188,10 +188,21 @@ fn describes_nodes(text: &str, cluster: &Cluster, problems: &[Problem]) -> bool 
     // Ansible lists `hosts`, and Prometheus lists `targets`.
     let is_of_other =
         words.iter().any(|it| ["hosts", "targets"].contains(it) || it.starts_with("ansible_"));
-    let (foreign, is_named) = (foreign.count(), words.first() == Some(&"nodes"));
-    foreign < facts.sum()
-        || !is_of_other
-            && (words.iter().any(is_role) || is_named && foreign == 0 && !problems.is_empty())
+
+    let foreign = foreign.count();
+    if foreign < facts.sum() {
+        return true;
+    }
+    if problems.is_empty() && inventory::has_section(text) {
+        return true;
+    }
+    if is_of_other {
+        return false;
+    }
+
+    let has_our_keys =
+        foreign == 0 && (words.first() == Some(&"nodes") || inventory::has_section(text));
+    has_our_keys || words.iter().any(is_role)
 }
 
 #[cfg(test)]

@@ -54,11 +54,7 @@ pub(crate) const EXAMPLE: [&str; 4] = [
 
 fn check(problem: &Problem, found: &mut Findings) {
     let Some(help) = help(&problem.kind) else { return };
-    let is_readable = matches!(problem.kind, Kind::LabelNotText { .. });
-    let finding = found
-        .draft()
-        .milder_if(is_readable, Severity::Warning)
-        .report(problem.span, problem.message());
+    let finding = found.report(problem.span, problem.message());
     finding.help(help);
     match &problem.kind {
         Kind::DuplicateKey { first, .. } | Kind::DuplicateNode { first, .. } => {
@@ -69,10 +65,10 @@ fn check(problem: &Problem, found: &mut Findings) {
     }
 }
 
-/// Returns advice for a problem, or `None` if another rule reports it.
+/// Returns advice for a problem, or `None` if this rule does not report it.
 fn help(kind: &Kind) -> Option<Sentence> {
     let text = match kind {
-        Kind::Drift(_) => return None,
+        Kind::Drift(_) | Kind::LabelNotText { .. } => return None,
         Kind::Syntax => "correct the YAML here, or in the line above".to_owned(),
         Kind::DuplicateKey { .. } => "remove one of them".to_owned(),
         Kind::UnknownKey { key: word, known } | Kind::UnknownWord { word, known, .. } => {
@@ -92,9 +88,6 @@ fn help(kind: &Kind) -> Option<Sentence> {
             "correct the value; `swarm-plan schema nodes` prints the schema".to_owned()
         }
         Kind::MissingKey { key } => format!("add {}", code(&format!("{key}:"))),
-        Kind::LabelNotText { text, .. } => {
-            format!("add quotes: {}", code(&format!("\"{text}\"")))
-        }
         Kind::DuplicateNode { what, .. } => {
             format!("remove one of the nodes, or correct its {}", what.word())
         }

@@ -13,6 +13,8 @@ pub(super) struct Key {
 /// The type of a value.
 pub(super) enum Shape {
     Text,
+    /// A string, or a number or boolean that stands for its spelling.
+    Scalar,
     Flag,
     /// An integer in an inclusive range.
     Number(u64, u64),
@@ -125,8 +127,8 @@ pub(super) static NODE: [Key; 24] = [
     ),
     key("address", Shape::Text, "The address of the node, as the managers see it."),
     key("os", Shape::Text, "The operating system, as Docker reports it."),
-    key("arch", Shape::Text, "The architecture, as Docker reports it, such as x86_64 or aarch64."),
-    key("engine", Shape::Text, "The version of Docker Engine, such as `28.2.2`."),
+    key("arch", Shape::Text, "The architecture, such as x86_64 (amd64) or aarch64 (arm64)."),
+    key("engine", Shape::Scalar, "The version of Docker Engine, such as `28.2.2`."),
     key("cpus", Shape::Cpus, "The number of CPUs. If missing, the node has enough."),
     key("nano_cpus", COUNT, "The number of CPUs in billionths."),
     key("memory", Shape::Memory, "The memory, such as 8GiB. If missing, the node has enough."),
@@ -147,10 +149,10 @@ pub(super) static NODE: [Key; 24] = [
     key("csi", Shape::List(&CSI), "The drivers for cluster volumes."),
     key(
         "zone",
-        Shape::Text,
+        Shape::Scalar,
         "The zone of the node. Nodes in the same zone can fail together. Swarm does not know it.",
     ),
-    key("host", Shape::Text, "The physical machine of a virtual one. Swarm does not know it."),
+    key("host", Shape::Scalar, "The physical machine of a virtual one. Swarm does not know it."),
     key(
         "reserved",
         Shape::Record(&RESERVED),

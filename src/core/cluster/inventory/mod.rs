@@ -16,6 +16,8 @@ mod task;
 mod tests;
 
 pub use schema::json_schema;
+#[doc(hidden)]
+pub use spelling::reported_architecture;
 
 use crate::cluster::inventory::documents::Documents;
 use crate::cluster::inventory::reader::{Reader, Record};
@@ -83,18 +85,33 @@ pub fn read_with_shared_paths(
     (cluster, problems)
 }
 
+/// Whether a file has a top-level key of an inventory, and cannot be a stack file, which shares some of them.
+#[doc(hidden)]
+pub fn has_section(text: &str) -> bool {
+    let root = Documents::read(SourceId::default(), text).root;
+    let Some(map) = root.as_map() else { return false };
+
+    let services = root.get("services").and_then(yaml::Node::as_map);
+    let mut services = services.iter().flat_map(|it| &it.entries);
+    let has_image = services.any(|it| it.node.get("image").is_some());
+
+    !has_image && map.entries.iter().any(|it| is_section(&it.key.text))
+}
+
+fn is_section(key: &str) -> bool {
+    keys::ROOT.iter().any(|it| spelling::is_key(key, it.name))
+}
+
 /// Whether a file has what belongs under `nodes`, without that key.
 fn has_only_nodes(root: &yaml::Node) -> bool {
     let is_inspected =
         |item: &yaml::Node| ["ID", "Spec", "Description"].iter().any(|it| item.get(it).is_some());
-    let is_section = |key: &str| {
-        key.starts_with("x-") || keys::ROOT.iter().any(|it| spelling::is_key(key, it.name))
-    };
+    let is_top_level = |key: &str| key.starts_with("x-") || is_section(key);
     match &root.value {
         Value::List(items) => !items.iter().any(is_inspected),
         Value::Map(map) => {
             map.entries.iter().any(|it| it.key.text != "role" && node::has_role(&it.node))
-                && !map.entries.iter().any(|it| is_section(&it.key.text))
+                && !map.entries.iter().any(|it| is_top_level(&it.key.text))
         }
         _ => false,
     }
@@ -164,11 +181,23 @@ fn is_network(reader: &mut Reader, key: &str, text: &Spanned<String>) -> bool {
 fn defaults(reader: &mut Reader, root: Record) -> Defaults {
     let Some(node) = root.get("defaults") else { return Defaults::default() };
     let record = reader.record("defaults", node, &keys::DEFAULTS);
-    Defaults {
-        os: reader.text(record, "os"),
-        arch: reader.text(record, "arch"),
-        mtu: mtu(reader, record),
+    Defaults { os: os(reader, record), arch: arch(reader, record), mtu: mtu(reader, record) }
+}
+
+/// Reads an operating system, and spells it as a node would report it.
+fn os(reader: &mut Reader, record: Record) -> Option<Spanned<String>> {
+    let mut os = reader.text(record, "os")?;
+    os.value.make_ascii_lowercase();
+    Some(os)
+}
+
+/// Reads an architecture, and spells it as a node would report it.
+fn arch(reader: &mut Reader, record: Record) -> Option<Spanned<String>> {
+    let mut arch = reader.text(record, "arch")?;
+    if let Some(reported) = reported_architecture(&arch.value) {
+        reported.clone_into(&mut arch.value);
     }
+    Some(arch)
 }
 
 fn mtu(reader: &mut Reader, record: Record) -> Option<Spanned<u32>> {

@@ -111,8 +111,8 @@ fn one(
         text.or_else(|| all.cloned()).map_or_else(|| usual.to_owned(), |it| it.value)
     };
     let platform = Platform {
-        os: or(reader.text(record, "os"), defaults.os.as_ref(), "linux"),
-        arch: or(reader.text(record, "arch"), defaults.arch.as_ref(), "x86_64"),
+        os: or(super::os(reader, record), defaults.os.as_ref(), "linux"),
+        arch: or(super::arch(reader, record), defaults.arch.as_ref(), "x86_64"),
     };
     let mut node = Node {
         id: reader.text(record, "id").unwrap_or_else(|| name.clone()),
@@ -127,9 +127,9 @@ fn one(
         address: address(reader, record).unwrap_or_default(),
         // An empty `os` and `arch` represent a node that has not reported its description.
         platform: Some(platform).filter(|it| !(it.os.is_empty() && it.arch.is_empty())),
-        engine: reader.text(record, "engine"),
-        zone: reader.text(record, "zone"),
-        host: reader.text(record, "host"),
+        engine: reader.scalar(record, "engine"),
+        zone: reader.scalar(record, "zone"),
+        host: reader.scalar(record, "host"),
         mtu: super::mtu(reader, record).or_else(|| defaults.mtu.clone()),
         generic_resources: generic(reader, record.get("generic_resources")),
         firewall: record

@@ -112,6 +112,24 @@ impl Reader<'_> {
         None
     }
 
+    /// Like [`Self::text`], for a value that people leave without quotes, as in `zone: 1`.
+    pub(super) fn scalar(&mut self, record: Record, key: &str) -> Option<Spanned<String>> {
+        self.scalar_of(key, record.get(key)?)
+    }
+
+    fn scalar_of(&mut self, key: &str, node: &Node) -> Option<Spanned<String>> {
+        if matches!(node.value, Value::Text(_) | Value::Null | Value::List(_) | Value::Map(_)) {
+            return self.text_of(key, node);
+        }
+
+        // YAML would turn `1.10` into 1.1, and `010` into 8.
+        let text = match self.text.get(node.span().range()) {
+            Some(written) if !written.starts_with(['&', '*', '!']) => written.to_owned(),
+            _ => plain(&node.value),
+        };
+        Some(Spanned::new(text, node.place))
+    }
+
     pub(super) fn texts(&mut self, key: &str, node: Option<&Node>) -> Vec<Spanned<String>> {
         let items = self.items(key, node);
         items.iter().filter_map(|it| self.text_of(key, it)).collect()
@@ -215,8 +233,8 @@ impl Reader<'_> {
         number.map(|it| Spanned::new(it, node.place))
     }
 
-    /// Reads labels in the order of the file. Numbers, booleans and dates keep their spelling, but are
-    /// reported. A list has them as `docker node update --label-add` takes them.
+    /// Reads labels in the order of the file. Numbers, booleans and dates keep their spelling.
+    /// A list has them as `docker node update --label-add` takes them.
     pub(super) fn labels(&mut self, key: &str, node: Option<&Node>) -> Vec<(Place, String, Label)> {
         let items = node.map_or(&[][..], |it| it.as_list().unwrap_or(std::slice::from_ref(it)));
         let mut labels = Vec::new();
@@ -240,23 +258,7 @@ impl Reader<'_> {
     fn mapped_labels(&mut self, key: &str, node: Option<&Node>) -> Vec<(Place, String, Label)> {
         let mut labels = Vec::new();
         for entry in self.entries(key, node) {
-            let text = match &entry.node.value {
-                Value::Text(text) => text.clone(),
-                Value::Null | Value::List(_) | Value::Map(_) => {
-                    self.wrong(&entry.key.text, "a string", &entry.node);
-                    continue;
-                }
-                other => {
-                    // YAML would turn `1.10` into 1.1, and `010` into 8.
-                    let written = self.text.get(entry.node.span().range());
-                    let text = written.map_or_else(|| plain(other), str::to_owned);
-                    let label = entry.key.text.clone();
-                    let kind = Kind::LabelNotText { label, text: text.clone() };
-                    self.report(kind, entry.node.span());
-                    text
-                }
-            };
-            let value = Spanned::new(text, entry.node.place);
+            let Some(value) = self.scalar_of(&entry.key.text, &entry.node) else { continue };
             labels.push((Place::at(entry.key.span), entry.key.text.clone(), value));
         }
         labels

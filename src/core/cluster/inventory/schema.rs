@@ -47,10 +47,11 @@ fn record(keys: &'static [Key]) -> Value {
 fn shape(shape: &'static Shape) -> Value {
     let texts = json!({ "type": ["array", "null"], "items": { "type": "string" } });
     let map = |value: Value| json!({ "type": ["object", "null"], "additionalProperties": value });
-    let labels = map(json!({ "type": "string" }));
+    let labels = map(json!({ "type": ["string", "number", "boolean"] }));
     let port = json!({ "type": ["string", "integer"] });
     match shape {
         Shape::Text => json!({ "type": ["string", "null"] }),
+        Shape::Scalar => json!({ "type": ["string", "number", "boolean", "null"] }),
         Shape::Flag => json!({ "type": ["boolean", "null"] }),
         Shape::Number(least, most) => {
             json!({ "type": ["integer", "null"], "minimum": least, "maximum": most })

@@ -26,6 +26,10 @@ const WORDS: [(&str, &str); 7] = [
     ("up", "ready"),
 ];
 
+/// Common names of architectures, each with the name that nodes report instead.
+const ARCHITECTURES: [(&str, &str); 4] =
+    [("amd64", "x86_64"), ("x64", "x86_64"), ("x86-64", "x86_64"), ("arm64", "aarch64")];
+
 /// The unit suffixes that can follow a number of CPUs.
 const CPUS: [&str; 6] = ["vcpus", "vcpu", "cpus", "cpu", "cores", "core"];
 
@@ -38,6 +42,12 @@ pub(super) fn is_key(written: &str, name: &str) -> bool {
 /// Returns the canonical keyword for a lowercase alias.
 pub(super) fn word(written: &str) -> Option<&'static str> {
     WORDS.iter().find(|it| it.0 == written).map(|it| it.1)
+}
+
+/// Returns the name that nodes report for an architecture, or `None` if `name` is not an alias.
+pub fn reported_architecture(name: &str) -> Option<&'static str> {
+    let entry = ARCHITECTURES.iter().find(|(alias, _)| alias.eq_ignore_ascii_case(name));
+    entry.map(|&(_, reported)| reported)
 }
 
 /// Converts an amount of memory to Docker's syntax. For example, Kubernetes' `8Gi` becomes `8GiB`.

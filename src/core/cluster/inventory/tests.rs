@@ -145,7 +145,6 @@ fn problems_point_at_the_invalid_value() {
         ("nodes: {a: {cpus: [1]}}", "[1]: `cpus` must be a number, not a list"),
         ("nodes: {a: {memory: 4GX}}", "4GX: `memory` cannot be `4GX`"),
         ("nodes: {a: {memory_bytes: -4}}", "-4: `memory_bytes` cannot be `-4`"),
-        ("nodes: {a: {labels: {b: true}}}", "true: the label `b` is not a string: write \"true\""),
         ("nodes: {a: {labels: {b: {}}}}", "{}: `b` must be a string, not a mapping"),
         ("nodes: {a: {address: 10.0.0}}", "10.0.0: `address` cannot be `10.0.0`"),
         ("nodes: {a: {plugins: [local]}}", "local: `plugins` cannot be `local`"),

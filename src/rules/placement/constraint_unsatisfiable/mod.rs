@@ -85,6 +85,7 @@ mod nodes;
 mod pattern;
 mod role;
 
+use swarm_plan_core::cluster::inventory::reported_architecture;
 use swarm_plan_core::value::constraint::Key;
 
 use crate::rules::constraints::ParsedConstraint;
@@ -129,7 +130,7 @@ pub(super) fn has_static_error(constraints: &[ParsedConstraint]) -> bool {
         let value = &parsed.constraint.value.text;
         let is_invalid = match parsed.constraint.key {
             Key::Role => !role::is_role(value),
-            Key::Arch => arch::reported_name(value).is_some() || pattern::has_wildcard(value),
+            Key::Arch => reported_architecture(value).is_some() || pattern::has_wildcard(value),
             _ => parsed.constraint.is_hopeless() || pattern::has_wildcard(value),
         };
         is_invalid || constraints[..index].iter().any(|it| contradiction::contradict(it, parsed))
