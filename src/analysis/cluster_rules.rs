@@ -11,6 +11,7 @@ use swarm_plan_core::scheduler::{self, Fate, Options, OrderMatters, Schedule};
 use swarm_plan_core::source::Sources;
 
 use crate::analysis::judge::Observer;
+use crate::analysis::problems::lacks_file_object;
 use crate::analysis::simulation::Simulation;
 use crate::analysis::swarm::{Member, StackInSwarm};
 use crate::analysis::unparsed::UnparsedLines;
@@ -39,7 +40,8 @@ pub(super) fn run(
     let Some(cluster) = prepared.swarm.as_deref() else { return };
     let networks = scheduler::network_drivers(all, cluster);
     let problems = stack.problems.iter().chain(&stack.incomplete);
-    let refused = problems.filter(|it| it.refusal.is_some() || it.lacks_variable);
+    let refused =
+        problems.filter(|it| (it.refusal.is_some() && !lacks_file_object(it)) || it.lacks_variable);
     let refused: FxHashSet<&str> = refused.filter_map(|it| it.service.as_deref()).collect();
     let is_left_out = |name: &str| refused.contains(name) || unparsed.affects_service(name);
     let mut schedulable = Cow::Borrowed(all);

@@ -6,7 +6,7 @@ use rustc_hash::FxHashMap;
 use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::check::ViolationKind;
 use swarm_plan_core::stack::problem::{FileStep, Step};
-use swarm_plan_core::stack::{Fact, Problem};
+use swarm_plan_core::stack::{Fact, Object, Problem};
 
 /// Returns whether a problem exists regardless of the value of an unset variable in the same
 /// string.
@@ -16,6 +16,15 @@ pub(super) fn is_independent_of_variables(fact: &Fact) -> bool {
         Fact::IgnoredOption { option } => option.starts_with('/'),
         _ => false,
     }
+}
+
+/// Whether a problem is the lack of a secret or a config, which has no effect on where tasks can run.
+pub(super) fn lacks_file_object(problem: &Problem) -> bool {
+    matches!(
+        problem.fact,
+        Fact::ExternalMissing { object: Object::Secret | Object::Config, .. }
+            | Fact::Undefined { object: Object::Secret | Object::Config, .. }
+    )
 }
 
 /// Drops problems that only follow from another one: those in a value that an earlier step has

@@ -1,23 +1,60 @@
 //! Messages for inputs that a command cannot work with: a stack that Docker refuses, and an
 //! inventory with mistakes.
 
+use std::io::{self, Write};
 use std::path::PathBuf;
 
 use swarm_plan_core::cluster::Kind;
+use swarm_plan_core::plural::count;
 use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_core::stack;
+use termcolor::NoColor;
 
 use crate::cli::{args, terminal};
 use crate::deploy::Inputs;
+use crate::deploy::chosen::Rejected;
 use crate::deploy::compare::Refused;
 use crate::deployers::command::Command;
+use crate::output::views::concerns;
 use crate::output::{self, Checked};
 use crate::rules;
 use crate::rules::framework::invisible::Invisible;
+use crate::rules::framework::rule::Stops;
 
 /// Reports why Docker refuses a stack, and the command that shows all of its problems.
 pub(super) fn report(inputs: &Inputs, refused: Refused, args: &args::Stack) {
     terminal::complain(&describe(inputs, refused, args.show_secrets));
+    suggest_check(inputs, args);
+}
+
+/// The most errors that are shown for a stack that Docker refuses.
+const MAX_ERRORS: usize = 10;
+
+/// Like [`report`], with the findings of `check` instead of Docker's first error.
+pub(super) fn report_findings(rejected: Rejected, args: &args::Stack) -> io::Result<()> {
+    let errors = concerns::of_rejected(&rejected, args.show_secrets);
+    if !errors.iter().any(|it| it.stops == Stops::Deploy) {
+        report(&rejected.inputs, rejected.refused, args);
+        return Ok(());
+    }
+
+    let mut text = NoColor::new(Vec::new());
+    for error in errors.iter().take(MAX_ERRORS) {
+        error.write(Some(output::WIDTH), &mut text)?;
+    }
+    if errors.len() > MAX_ERRORS {
+        writeln!(text, "  and {}", count(errors.len() - MAX_ERRORS, "more error"))?;
+    }
+
+    let label = rejected.inputs.deploy.label();
+    terminal::complain(&format!("Docker refuses {}", output::escaped(&label)));
+    terminal::tell(&String::from_utf8_lossy(text.get_ref()));
+    suggest_check(&rejected.inputs, args);
+    Ok(())
+}
+
+/// Names the command that shows all problems of a stack.
+fn suggest_check(inputs: &Inputs, args: &args::Stack) {
     let files = inputs.files.iter().map(|id| PathBuf::from(&inputs.sources.get(*id).name));
     let mut options = args::Stack { files: files.collect(), ..args.clone() }.options();
     // Standard input cannot be read again.

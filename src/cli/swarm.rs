@@ -15,7 +15,7 @@ use crate::cli::project::Projects;
 use crate::cli::swarm_args::Live;
 use crate::cli::terminal::Terminal;
 use crate::cli::{live, refusal};
-use crate::deploy::chosen::{Deploys, JudgedStack, Rejected};
+use crate::deploy::chosen::{Deploys, JudgedStack};
 use crate::deploy::{Memory, StackDeploy, Workspace, neighbors, together};
 use crate::output::escaped;
 use crate::output::views::planned::Planned;
@@ -175,9 +175,9 @@ pub(super) fn judge(
     let mut planned =
         Planned::new(deploys, cluster, source.assumed().is_some(), args.show_secrets, inspect)?;
     let mut names = Vec::new();
-    for Rejected { inputs, refused } in std::mem::take(&mut planned.rejected) {
-        refusal::report(&inputs, refused, args);
-        names.push(inputs.deploy.label());
+    for rejected in std::mem::take(&mut planned.rejected) {
+        names.push(rejected.inputs.deploy.label());
+        refusal::report_findings(rejected, args)?;
     }
     Ok((planned, names))
 }

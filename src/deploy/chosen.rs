@@ -13,6 +13,9 @@ use crate::deploy::compare::Refused;
 use crate::deploy::together::member_of;
 use crate::deploy::{Error, Inputs, StackDeploy, Workspace};
 use crate::repository::project::Evidence;
+use crate::rules;
+use crate::rules::framework::finding::Finding;
+use crate::rules::framework::rule::Group;
 
 /// The deploys of one swarm, in their order. Each has whether the user has chosen it.
 pub(crate) struct Deploys {
@@ -30,6 +33,8 @@ pub(crate) struct Deploys {
 pub(crate) struct Rejected {
     pub inputs: Inputs,
     pub refused: Refused,
+    /// The errors that stop its deploy or its tasks.
+    pub errors: Vec<Finding>,
 }
 
 /// A chosen stack that Docker accepts, with its judgment.
@@ -76,10 +81,16 @@ impl Deploys {
             let inputs = deploy.read_for(&cluster, &workspace)?;
             let (mut sources, stack) = workspace.memory.load(&inputs);
             let stack = Mutex::new(Some(stack));
-            let context = Context { loaded: Some(&stack), ..context(&inputs, known) };
+            let context = Context {
+                loaded: Some(&stack),
+                is_inventory_half_read: self.is_inventory_half_read,
+                ..context(&inputs, known)
+            };
             let prepared = analysis::prepare(&mut sources, context);
-            if let Prepared { stack, verdict: Some(verdict), .. } = prepared {
-                rejected.push(Rejected { inputs, refused: Refused { sources, stack, verdict } });
+            if let Some(verdict) = prepared.verdict.clone() {
+                let errors = errors(&prepared, &sources);
+                let refused = Refused { sources, stack: prepared.stack, verdict };
+                rejected.push(Rejected { inputs, refused, errors });
                 continue;
             }
             let member = member_of(&prepared, &sources, are_assumed);
@@ -108,6 +119,20 @@ impl Deploys {
         }
         Ok((swarm, rejected))
     }
+}
+
+/// Returns the findings for which a deploy certainly fails, without those in the inventory, which is
+/// not among the `sources`.
+fn errors(prepared: &Prepared, sources: &Sources) -> Vec<Finding> {
+    let scope = Scope { rules: Rules::Verdict, simulation: None };
+    let mut findings = analysis::judge(prepared, sources, scope).report.findings;
+
+    findings.retain(|finding| {
+        let is_of_nodes =
+            rules::find(finding.rule).is_some_and(|it| it.rule.group == Group::Inventory);
+        finding.fails_deploy() && !is_of_nodes
+    });
+    findings
 }
 
 fn context<'a>(inputs: &'a Inputs, cluster: Option<&'a Cluster>) -> Context<'a> {

@@ -127,7 +127,7 @@ impl ShownConcern {
     }
 
     /// Writes the message, the location and the help as indented lines of at most `width` columns.
-    pub(super) fn write(&self, width: Option<usize>, out: &mut dyn WriteColor) -> io::Result<()> {
+    pub(crate) fn write(&self, width: Option<usize>, out: &mut dyn WriteColor) -> io::Result<()> {
         let width = width.unwrap_or(usize::MAX);
         let Self { severity, message, rule, .. } = self;
         let wrap = |text: &str, column, indent| wrap_to(text, column, indent, width);

@@ -17,6 +17,7 @@ use swarm_plan_core::swarm::facts::SpecFacts;
 use swarm_plan_core::swarm::spec::Specs;
 
 use crate::analysis::clearance::Clearance;
+use crate::analysis::problems::lacks_file_object;
 use crate::analysis::simulation::{Part, Simulation};
 use crate::analysis::unparsed::UnparsedLines;
 use crate::analysis::{Prepared, clearance};
@@ -25,10 +26,11 @@ use crate::rules;
 /// The services and requirements that a deploy adds to its swarm.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Member {
-    /// Whether Docker refuses some of its services, which are therefore left out.
+    /// Whether Docker refuses some of its services.
     pub has_refused_services: bool,
     pub name: String,
-    /// The specs as the manager stores them, without the services that Docker refuses.
+    /// The specs as the manager stores them, without the services that Docker refuses for more
+    /// than a missing secret or config.
     pub specs: Specs,
     /// The keys of the services whose unknown values decide how much room they take.
     pub(super) uncertain: BTreeSet<String>,
@@ -59,12 +61,17 @@ impl Member {
                 && problem.refusal.as_ref().is_some_and(|it| it.step == Step::Manager)
                 && spec.is_some_and(|it| !plan::reserves(it))
         };
-        let refused: FxHashSet<&str> =
-            refused.filter(|it| !is_shown(it)).filter_map(|it| it.service.as_deref()).collect();
+        let refused = refused.filter(|it| it.service.is_some() && !is_shown(it));
+        let has_refused_services = refused.clone().next().is_some();
+        let left_out: FxHashSet<&str> = refused
+            .filter(|it| !lacks_file_object(it))
+            .filter_map(|it| it.service.as_deref())
+            .collect();
+
         let mut specs = prepared.stored_specs().clone();
         specs
             .services
-            .retain(|key, _| !refused.contains(key.as_str()) && !unparsed.affects_service(key));
+            .retain(|key, _| !left_out.contains(key.as_str()) && !unparsed.affects_service(key));
         let incomplete =
             stack.problems.iter().chain(&stack.incomplete).filter(|it| it.lacks_variable);
         let disturbing = stack.services.iter().filter(|it| rules::disturbs_others(it));
@@ -73,7 +80,7 @@ impl Member {
             .chain(incomplete.filter_map(|it| it.service.as_ref()));
         let policy = context.request.levels.policy();
         Self {
-            has_refused_services: !refused.is_empty(),
+            has_refused_services,
             name: context.request.stack_name.to_owned(),
             uncertain: uncertain.filter(|it| specs.services.contains_key(*it)).cloned().collect(),
             facts: prepared.facts.clone(),

@@ -5,6 +5,7 @@ use swarm_plan_core::source::Sources;
 
 use crate::analysis::Judgment;
 use crate::analysis::outcome::{Concern, DeploySign};
+use crate::deploy::chosen::Rejected;
 use crate::deploy::review::has_check;
 use crate::deploy::{Inputs, make_names_relative};
 use crate::output::{self, Checked, ShownConcern, without_secrets};
@@ -21,7 +22,17 @@ pub(super) fn describe(
     hidden: Option<&Hidden>,
     inputs: &Inputs,
 ) -> Vec<ShownConcern> {
-    shown(outcome, sources, hidden, !inputs.in_editor)
+    shown(&outcome.concerns(), sources, hidden, !inputs.in_editor)
+}
+
+/// Describes the errors of a stack that Docker refuses, the worst first.
+pub(crate) fn of_rejected(rejected: &Rejected, show_secrets: bool) -> Vec<ShownConcern> {
+    let Rejected { inputs, refused, errors } = rejected;
+    let hidden = (!show_secrets).then(|| inputs.secrets(&refused.sources, &refused.stack));
+
+    let mut outcome = Judgment::default();
+    outcome.report.findings.clone_from(errors);
+    describe(&outcome, &refused.sources, hidden.as_ref(), inputs)
 }
 
 /// Returns a sentence for each harm that leaves the sign alone: one that a comment silences without naming it, and data
@@ -53,16 +64,16 @@ pub(in crate::output) fn of_findings(
 ) -> Vec<ShownConcern> {
     let mut outcome = Judgment::default();
     outcome.report.findings = findings;
-    shown(&outcome, sources, None, false)
+    shown(&outcome.concerns(), sources, None, false)
 }
 
-fn shown(
-    outcome: &Judgment,
+/// Describes concerns. If it `is_relative`, their paths start at the working directory.
+pub(super) fn shown(
+    concerns: &[Concern],
     sources: &Sources,
     hidden: Option<&Hidden>,
     is_relative: bool,
 ) -> Vec<ShownConcern> {
-    let concerns = outcome.concerns();
     if concerns.is_empty() {
         return Vec::new();
     }
