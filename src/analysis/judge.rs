@@ -49,6 +49,8 @@ pub(crate) enum Rules {
     All,
     /// Those whose findings decide the sign of an unchanged stack.
     Verdict,
+    /// Those of `Verdict`, and those that find variables which the deploy loses.
+    Plan,
     /// Those that depend on what runs. The command only assumes that the old state is that.
     AssumedChange,
 }
@@ -70,7 +72,10 @@ impl Scope {
         };
         match self.rules {
             Rules::All => true,
-            Rules::Verdict => rules::traits(rule.id).stops != Stops::Nothing || is_of_change(),
+            Rules::Plan if rules::traits(rule.id).loses_variable => true,
+            Rules::Verdict | Rules::Plan => {
+                rules::traits(rule.id).stops != Stops::Nothing || is_of_change()
+            }
             Rules::AssumedChange if self.simulation.is_some() => is_of_change(),
             Rules::AssumedChange => Subjects::of(&rule.check).intersects(Subjects::CHANGES),
         }

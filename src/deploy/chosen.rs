@@ -6,7 +6,7 @@ use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::source::Sources;
 
 use crate::analysis::Rules;
-use crate::analysis::outcome::{self, DeploySign};
+use crate::analysis::outcome::{self, Concern, DeploySign};
 use crate::analysis::swarm::{Member, StackInSwarm, Swarm};
 use crate::analysis::{self, Context, Judgment, Prepared, Scope};
 use crate::deploy::compare::Refused;
@@ -14,6 +14,7 @@ use crate::deploy::together::member_of;
 use crate::deploy::{Error, Inputs, StackDeploy, Workspace};
 use crate::repository::project::Evidence;
 use crate::rules;
+use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::Group;
 
@@ -42,7 +43,8 @@ pub(crate) struct JudgedStack<'a, 'b> {
     pub inputs: &'a Inputs,
     pub sources: &'a Sources,
     pub prepared: &'a Prepared<'b>,
-    pub judgment: &'a Judgment<'a>,
+    /// The findings that keep its plan from getting a tick, the worst first.
+    pub concerns: &'a [Concern<'a>],
     pub member: Arc<Member>,
     /// Its index in the swarm.
     pub index: usize,
@@ -111,14 +113,28 @@ impl Deploys {
             };
             let prepared = &analysis::prepare(&mut sources, context);
             let (inputs, sources) = (&inputs, &sources);
-            let scope = Scope { rules: Rules::Verdict, simulation: None };
+            let scope = Scope { rules: Rules::Plan, simulation: None };
             let judgment = &analysis::judge(prepared, sources, scope);
-            let concerns = judgment.concerns().into_iter().map(|it| it.sign);
-            let sign = outcome::sign(judgment.diff.as_ref(), None, concerns);
-            accept(JudgedStack { inputs, sources, prepared, judgment, member, index, sign });
+            let concerns = &concerns(judgment);
+            let sign =
+                outcome::sign(judgment.diff.as_ref(), None, concerns.iter().map(|it| it.sign));
+            accept(JudgedStack { inputs, sources, prepared, concerns, member, index, sign });
         }
         Ok((swarm, rejected))
     }
+}
+
+/// Returns the concerns of a plan. A lost variable is one, because the simulation has a value for it.
+fn concerns<'a>(judgment: &'a Judgment) -> Vec<Concern<'a>> {
+    let lost = judgment.report.findings.iter().filter(|it| {
+        rules::traits(it.rule).loses_variable
+            && it.severity >= Severity::Warning
+            && !it.is_concern()
+    });
+
+    let mut concerns = judgment.concerns();
+    concerns.extend(lost.map(|finding| Concern { finding, sign: DeploySign::Risk }));
+    concerns
 }
 
 /// Returns the findings for which a deploy certainly fails, without those in the inventory, which is

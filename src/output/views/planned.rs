@@ -75,10 +75,10 @@ impl Planned {
         let (mut accepted, mut connections) = (Vec::new(), Connections::default());
         let (swarm, rejected) = deploys.judge(cluster, are_assumed, |it| {
             inspect(&it);
-            let JudgedStack { inputs, sources, prepared, judgment, member, index, sign } = it;
+            let JudgedStack { inputs, sources, prepared, concerns, member, index, sign } = it;
             let hidden = (!show_secrets).then(|| inputs.secrets(sources, &prepared.stack));
             let hidden = hidden.as_ref();
-            let concerns = concerns::describe(judgment, sources, hidden, inputs);
+            let concerns = concerns::shown(concerns, sources, hidden, !inputs.in_editor);
             connections.extend(connections::describe(prepared, sources, hidden, inputs, &names));
             let not_checked = inputs.not_checked(&prepared.stack, sources, true);
             let label = inputs.deploy.label();

@@ -58,7 +58,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::BREAKS;
+pub(crate) const TRAITS: Traits = Traits { loses_variable: true, ..Traits::BREAKS };
 
 const QUOTE: &str = "put the value in quotes";
 const SOURCE: &str =

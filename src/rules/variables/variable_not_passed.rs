@@ -58,7 +58,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::BREAKS;
+pub(crate) const TRAITS: Traits = Traits { loses_variable: true, ..Traits::BREAKS };
 
 fn check(stack: &Stack, found: &mut Findings) {
     // A line that the shell misreads has its own finding.

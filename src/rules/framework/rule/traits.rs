@@ -13,6 +13,8 @@ pub(crate) struct Traits {
     pub(crate) is_in_diff: bool,
     /// Whether `plan` explains the same problem. This is implied for the rules that place tasks.
     pub(crate) is_in_plan: bool,
+    /// Whether the findings say that Docker does not get the value of a variable, on which a plan rests.
+    pub(crate) loses_variable: bool,
     /// Whether the findings are about tasks that find no node. Old tasks may make room for them during
     /// the deploy, so the simulation must confirm each finding.
     pub(crate) is_of_pending: bool,
@@ -44,6 +46,7 @@ impl Traits {
         harm: Harm::Other,
         is_in_diff: false,
         is_in_plan: false,
+        loses_variable: false,
         is_of_pending: false,
         has_one_cause: false,
         suggests_spelling: false,
