@@ -1,12 +1,12 @@
 //! Computes which ports must be open between nodes, and from clients to published services. The
 //! `output` module formats the result and generates firewall rules.
 
-use crate::cluster::firewall::{Firewall, Peer, Ports, Transport};
+use crate::cluster::firewall::{Firewall, Peer, Policy, Ports, Transport};
 use crate::cluster::{Cluster, Node};
 use crate::scheduler::{Fate, Schedule};
 use crate::source::Named;
 use crate::swarm::spec::{ServiceSpec, Specs};
-use crate::value::constraint::Role;
+use crate::value::constraint::{Address, Role};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// All ports that must be open in a swarm.
@@ -30,6 +30,23 @@ pub struct Row<'a> {
     pub to: Vec<u32>,
     /// The nodes on which the inventory's firewall blocks these ports.
     pub closed: Vec<Closed>,
+}
+
+impl Row<'_> {
+    /// Whether firewalls cut off a node or a task. The routing mesh works as long as one node is open.
+    #[doc(hidden)]
+    pub fn is_blocked(&self) -> bool {
+        match self.purpose {
+            Purpose::Ingress(_) => self.is_closed_everywhere(),
+            _ => !self.closed.is_empty(),
+        }
+    }
+
+    /// Whether each node that needs the ports blocks them.
+    #[doc(hidden)]
+    pub fn is_closed_everywhere(&self) -> bool {
+        !self.closed.is_empty() && self.closed.len() == self.to.len()
+    }
 }
 
 /// A node whose firewall blocks required traffic.
@@ -58,6 +75,18 @@ pub enum Purpose<'a> {
 }
 
 impl Purpose<'_> {
+    /// Names the traffic, without its services or networks.
+    #[doc(hidden)]
+    pub fn traffic(&self) -> &'static str {
+        match self {
+            Self::Control => "cluster management",
+            Self::Gossip => "node discovery",
+            Self::DataPath => "overlay network traffic",
+            Self::Encryption(_) => "encrypted networks",
+            Self::Ingress(_) | Self::Host(_) => "requests of clients",
+        }
+    }
+
     /// Whether only the swarm's nodes need the port, so that it should be closed to everyone else.
     pub fn is_inner(&self) -> bool {
         !matches!(self, Self::Ingress(_) | Self::Host(_))
@@ -96,7 +125,7 @@ pub fn matrix_of<'a>(
     schedules: &[&Schedule<'a>],
 ) -> Matrix<'a> {
     let all: Vec<u32> = (0..cluster.nodes.len() as u32).collect();
-    let mut rows = node_ports(specs, cluster, &all);
+    let mut rows = node_ports(specs, cluster);
     let (mut ingress, mut host) = (Published::new(), Published::new());
     let mut unforeseen = BTreeSet::new();
     let placed = || schedules.iter().flat_map(|it| &it.services);
@@ -142,8 +171,19 @@ pub fn matrix_of<'a>(
     Matrix { stack, cluster, rows, unforeseen }
 }
 
+/// Returns the rows of a [`matrix`] for the traffic between nodes.
+#[doc(hidden)]
+pub fn between_nodes<'a>(specs: &'a Specs, cluster: &'a Cluster) -> Vec<Row<'a>> {
+    let mut rows = node_ports(specs, cluster);
+    for row in &mut rows {
+        row.closed = closed(row, cluster);
+    }
+    rows
+}
+
 /// Returns the ports that nodes need to reach each other.
-fn node_ports<'a>(specs: &'a Specs, cluster: &'a Cluster, all: &[u32]) -> Vec<Row<'a>> {
+fn node_ports<'a>(specs: &'a Specs, cluster: &'a Cluster) -> Vec<Row<'a>> {
+    let all: &[u32] = &Vec::from_iter(0..cluster.nodes.len() as u32);
     let port = |transport, it: u16| Ports::Of(transport, it..=it);
     let row =
         |ports, purpose, to: &[u32]| Row { ports, purpose, to: to.to_vec(), closed: Vec::new() };
@@ -201,7 +241,7 @@ fn closed(row: &Row, cluster: &Cluster) -> Vec<Closed> {
         let Some(target) = cluster.nodes.get(node as usize) else { continue };
         let Some(firewall) = &target.firewall else { continue };
         if !row.purpose.is_inner() {
-            if !firewall.opens(&row.ports) {
+            if !lets_clients_in(firewall, &row.ports, cluster) {
                 found.push(Closed { node, from: Vec::new() });
             }
             continue;
@@ -216,10 +256,34 @@ fn closed(row: &Row, cluster: &Cluster) -> Vec<Closed> {
     found
 }
 
+/// Whether `firewall` opens `ports` to a source that is not a node of the swarm.
+#[doc(hidden)]
+pub fn lets_clients_in(firewall: &Firewall, ports: &Ports, cluster: &Cluster) -> bool {
+    if firewall.default.value == Policy::Allow {
+        return true;
+    }
+
+    let mut rules =
+        firewall.allow.iter().filter(|rule| rule.ports.iter().any(|it| it.covers(ports)));
+    rules.any(|rule| !has_only_nodes(&rule.from.value, cluster))
+}
+
+/// Whether all traffic from `peer` comes from nodes. A subnet can have other machines too.
+fn has_only_nodes(peer: &Peer, cluster: &Cluster) -> bool {
+    let mut nodes = cluster.nodes.iter();
+    match peer {
+        Peer::Cluster => true,
+        Peer::Node(name) => nodes.any(|it| it.name.value == *name),
+        Peer::Network(Address::Single(address)) => {
+            nodes.any(|it| it.address.value.parse() == Ok(*address))
+        }
+        Peer::Network(Address::Network(..)) | Peer::Any => false,
+    }
+}
+
 /// Whether `firewall` allows traffic from the node `from`. If the node's address is unknown, any
 /// rule for an address range is assumed to match.
-#[doc(hidden)]
-pub fn lets_in(firewall: &Firewall, from: &Named<Node>, ports: &Ports) -> bool {
+fn lets_in(firewall: &Firewall, from: &Named<Node>, ports: &Ports) -> bool {
     let address = from.address.value.as_str();
     let by_address = |rule: &crate::cluster::firewall::Allow| {
         matches!(rule.from.value, Peer::Network(_)) && rule.ports.iter().any(|it| it.covers(ports))

@@ -26,6 +26,7 @@ use crate::output::{WIDTH, escaped, not_checked};
 
 pub(crate) use objection::Objections;
 pub use peers::{Clients, Peers};
+pub(crate) use words::ClosedPorts;
 
 /// The format of a report on the required ports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -22,6 +22,12 @@ pub(super) struct Group<'m> {
     rows: Vec<&'m Row<'m>>,
 }
 
+impl Group<'_> {
+    fn is_blocked(&self) -> bool {
+        self.rows.iter().any(|it| it.is_blocked())
+    }
+}
+
 /// Groups the rows of the matrix, keeping their order.
 pub(super) fn groups<'m>(matrix: &'m Matrix) -> Vec<Group<'m>> {
     let mut groups: Vec<Group> = Vec::new();
@@ -100,22 +106,21 @@ pub(super) fn purpose(purpose: &Purpose) -> String {
         them.iter().copied().collect::<Vec<_>>().join(", ")
     };
     match purpose {
-        Purpose::Control => "cluster management".to_owned(),
-        Purpose::Gossip => "node discovery".to_owned(),
-        Purpose::DataPath => "overlay network traffic".to_owned(),
-        Purpose::Encryption(them) => format!("encrypted networks: {}", names(them)),
+        Purpose::Control | Purpose::Gossip | Purpose::DataPath => purpose.traffic().to_owned(),
+        Purpose::Encryption(them) => format!("{}: {}", purpose.traffic(), names(them)),
         Purpose::Ingress(them) => names(them),
         Purpose::Host(them) => format!("{}, in host mode", names(them)),
     }
 }
 
 /// Describes what users notice if the port is blocked.
-fn symptom(purpose: &Purpose) -> &'static str {
-    match purpose {
+fn symptom(group: &Group) -> &'static str {
+    match group.purpose {
         Purpose::Control => "A node cannot join the swarm, or the managers report it as down.",
         Purpose::Gossip => "Containers do not find services on other nodes by their names.",
         Purpose::DataPath => "Containers find each other by name, but their connections hang.",
         Purpose::Encryption(_) => "Connections in encrypted networks hang.",
+        Purpose::Ingress(_) if group.is_blocked() => "Clients cannot reach the service.",
         Purpose::Ingress(_) => "Clients can use the published port only on some nodes.",
         Purpose::Host(_) => "Clients cannot reach the task.",
     }
@@ -164,12 +169,40 @@ fn named(matrix: &Matrix, nodes: &[u32]) -> String {
 }
 
 /// Ports of one purpose that firewalls of the inventory block.
-pub(super) struct Blocked {
+#[derive(Debug)]
+pub(in crate::output) struct Blocked {
     /// One sentence per group of nodes, such as `w2 blocks 4789/udp from m1, m2 and w1`.
-    pub(super) what: Vec<String>,
+    pub what: Vec<String>,
     /// The problem that users notice.
-    pub(super) symptom: &'static str,
-    pub(super) fix: String,
+    pub symptom: &'static str,
+    pub fix: String,
+}
+
+/// The closed ports that cut off a node or a task. Neither `ports` nor `plan` has a tick with them.
+#[derive(Debug)]
+pub(crate) struct ClosedPorts {
+    /// A clause for a verdict, such as `a firewall blocks 4789/udp`.
+    pub(in crate::output) clause: String,
+    pub(in crate::output) details: Vec<Blocked>,
+}
+
+impl ClosedPorts {
+    /// Returns `None` if there are none.
+    pub(crate) fn of(matrix: &Matrix) -> Option<Self> {
+        let rows = matrix.rows.iter().filter(|it| it.is_blocked());
+        let ports: Vec<_> = rows.map(|it| it.ports.to_string()).collect();
+        if ports.is_empty() {
+            return None;
+        }
+
+        let groups = groups(matrix);
+        let details =
+            groups.iter().filter(|it| it.is_blocked()).filter_map(|it| blocked(matrix, it));
+        Some(Self {
+            clause: format!("a firewall blocks {}", few(&ports)),
+            details: details.collect(),
+        })
+    }
 }
 
 /// Describes how the inventory's firewalls block a group of ports, or returns `None` if they do
@@ -178,7 +211,11 @@ pub(super) fn blocked(matrix: &Matrix, group: &Group) -> Option<Blocked> {
     let mut ports: BTreeMap<(&[u32], u32), Vec<&Ports>> = BTreeMap::new();
     for row in &group.rows {
         for blocker in &row.closed {
-            ports.entry((&blocker.from, blocker.node)).or_default().push(&row.ports);
+            // Nodes that block all others share a sentence, which names no source.
+            let blocks_all =
+                blocker.from.len() > 1 && blocker.from.len() + 1 == matrix.cluster.nodes.len();
+            let from = if blocks_all { &[][..] } else { &blocker.from };
+            ports.entry((from, blocker.node)).or_default().push(&row.ports);
         }
     }
     let mut nodes: Vec<(&[u32], String, Vec<u32>)> = Vec::new();
@@ -194,20 +231,22 @@ pub(super) fn blocked(matrix: &Matrix, group: &Group) -> Option<Blocked> {
     let mut what = Vec::new();
     for (from, ports, at) in &nodes {
         let verb = if at.len() == 1 { "blocks" } else { "block" };
-        let whom = if inner { named(matrix, from) } else { "clients".to_owned() };
+        let whom = if !inner {
+            "clients".to_owned()
+        } else if from.is_empty() {
+            "the other nodes".to_owned()
+        } else {
+            named(matrix, from)
+        };
         what.push(format!("{} {verb} {ports} from {whom}", named(matrix, at)));
         closed.entry(ports).or_default().extend(at);
     }
-    let allowed = if inner { " from the other nodes" } else { "" };
+    let allowed = if inner { " from the other nodes" } else { " from clients" };
     let fix = |(ports, at): (&str, BTreeSet<u32>)| {
         format!("allow {ports}{allowed} on {}", named(matrix, &Vec::from_iter(at)))
     };
     let fixes: Vec<String> = closed.into_iter().map(fix).collect();
-    (!what.is_empty()).then(|| Blocked {
-        what,
-        symptom: symptom(group.purpose),
-        fix: listed(&fixes),
-    })
+    (!what.is_empty()).then(|| Blocked { what, symptom: symptom(group), fix: listed(&fixes) })
 }
 
 /// Returns warnings about common firewall mistakes.

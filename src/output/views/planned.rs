@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use swarm_plan_core::cluster::Cluster;
+use swarm_plan_core::ports::{self, Purpose};
 use swarm_plan_core::swarm::spec::Specs;
 use swarm_plan_core::swarm::unknown::Unknowns;
 
@@ -14,6 +15,7 @@ use crate::deploy::chosen::{Deploys, JudgedStack, Rejected};
 use crate::deploy::{Error, StackDeploy};
 use crate::output::concern::Broken;
 use crate::output::few;
+use crate::output::ports::ClosedPorts;
 use crate::output::views::{concerns, connections};
 use crate::output::{Connections, ShownConcern};
 use crate::rules::framework::copies::first_holders;
@@ -141,6 +143,30 @@ impl Planned {
             members.flat_map(|member| member.specs.services.values().map(|it| member.facts.of(it)));
         let names = facts.filter_map(|it| it.as_written()).flat_map(Unknowns::names_of_placement);
         names.collect::<BTreeSet<_>>().into_iter().collect()
+    }
+
+    /// Returns the ports that the stacks or the nodes need, and that the firewalls of the inventory block.
+    pub(crate) fn closed_ports(&self) -> Option<ClosedPorts> {
+        let simulation = self.swarm.whole();
+        let cluster = simulation.cluster();
+        if cluster.nodes.iter().all(|it| it.firewall.is_none()) {
+            return None;
+        }
+
+        let mut specs = Specs::default();
+        self.add_published(&mut specs);
+        let services: Vec<_> = specs.services.values().collect();
+        let mut matrix =
+            ports::matrix_of(None, &specs, cluster, &services, &[simulation.schedule()]);
+
+        // The schedule also has the services of stacks that are not chosen.
+        let chosen: BTreeSet<&str> = services.iter().map(|it| it.name.as_str()).collect();
+        matrix.rows.retain(|row| match &row.purpose {
+            Purpose::Ingress(names) | Purpose::Host(names) => !names.is_disjoint(&chosen),
+            _ => true,
+        });
+        matrix.join_ranges(|_| ());
+        ClosedPorts::of(&matrix)
     }
 
     /// Adds the networks and services to `specs`, with all ports whose published number is known. Returns

@@ -10,4 +10,4 @@ pub(super) mod managers_in_one_zone;
 pub(super) mod quorum_lost;
 pub(super) mod required_port_closed;
 pub(super) mod single_manager;
-pub(super) mod swarm_port_open_to_all;
+pub(crate) mod swarm_port_open_to_all;

@@ -6,7 +6,8 @@
 //! the data path port (4789/udp). If a port is blocked, or the protocol ESP of encrypted networks,
 //! nodes go down, names do not resolve, or connections hang.
 //!
-//! A node without `firewall` in the inventory counts as open.
+//! A node without `firewall` in the inventory counts as open. A rule with `from: cluster`, or from a
+//! node, opens no published port to clients.
 //!
 //! ## Example
 //!
@@ -42,18 +43,17 @@
 //! hosts](https://docs.docker.com/engine/swarm/swarm-tutorial/).
 
 use swarm_plan_core::cluster::firewall::{Ports, Transport};
-use swarm_plan_core::cluster::{Cluster, Firewall, Node};
-use swarm_plan_core::ports::lets_in;
+use swarm_plan_core::cluster::{Cluster, Node};
+use swarm_plan_core::ports::{self, Row, lets_clients_in};
 use swarm_plan_core::scheduler::Fate;
 use swarm_plan_core::source::{Named, Span};
 use swarm_plan_core::stack::Service;
-use swarm_plan_core::swarm::spec::{NetworkSpec, PortConfig};
-use swarm_plan_core::value::constraint::Role;
+use swarm_plan_core::swarm::spec::PortConfig;
 
 use crate::rules::amounts::nodes_named;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
-use crate::rules::inventory_facts::{data_path_port, published_places};
+use crate::rules::inventory_facts::published_places;
 use crate::rules::words::code;
 use rustc_hash::FxHashSet;
 use std::collections::{BTreeMap, BTreeSet};
@@ -70,75 +70,46 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
-/// The maximum number of node pairs to check. In larger swarms, each node is checked against only
-/// some of the others.
-const MOST_PAIRS: usize = 1_000_000;
-
 fn check(deployment: &Deployment, found: &mut Findings) {
-    let cluster = deployment.cluster;
-    let needs_esp = is_encrypted(deployment);
-    for node in &cluster.nodes {
-        if let Some(firewall) = &node.firewall {
-            between_nodes(node, firewall, cluster, needs_esp, found);
-        }
+    if deployment.cluster.nodes.iter().all(|it| it.firewall.is_none()) {
+        return;
     }
+
+    between_nodes(deployment, found);
     for service in &deployment.stack.services {
         published(service, deployment, found);
     }
 }
 
-/// Returns whether the stack or the swarm has an encrypted network.
-fn is_encrypted(deployment: &Deployment) -> bool {
-    let mut made = deployment.specs.networks.values();
-    made.any(NetworkSpec::is_encrypted)
-        || deployment.cluster.networks.iter().flatten().any(|it| it.encrypted)
-}
+/// Reports each node that blocks others, once for all ports that it closes to the same nodes.
+fn between_nodes(deployment: &Deployment, found: &mut Findings) {
+    let nodes = &deployment.cluster.nodes;
+    let rows = ports::between_nodes(deployment.specs, deployment.cluster);
 
-/// Returns the ports that a node must accept from the other nodes, each with its purpose.
-fn needed(node: &Node, cluster: &Cluster, needs_esp: bool) -> Vec<(Ports, &'static str)> {
-    let port = |transport, it: u16| Ports::Of(transport, it..=it);
-    let mut ports = vec![
-        (port(Transport::Tcp, 7946), "node discovery"),
-        (port(Transport::Udp, 7946), "node discovery"),
-        (port(Transport::Udp, data_path_port(cluster)), "overlay network traffic"),
-    ];
-    if node.role.value == Role::Manager {
-        ports.insert(0, (port(Transport::Tcp, 2377), "cluster management"));
-    }
-    if needs_esp {
-        ports.push((Ports::Esp, "encrypted networks"));
-    }
-    ports
-}
-
-fn between_nodes(
-    node: &Named<Node>,
-    firewall: &Firewall,
-    cluster: &Cluster,
-    needs_esp: bool,
-    found: &mut Findings,
-) {
-    let mut closed: BTreeMap<Vec<&str>, Vec<(Ports, &str)>> = BTreeMap::new();
-    let looked_at = (MOST_PAIRS / cluster.nodes.len().max(1)).max(1);
-    for (ports, what) in needed(node, cluster, needs_esp) {
-        let others = cluster.nodes.iter().filter(|it| it.name.value != node.name.value);
-        let others = others.take(looked_at).filter(|it| !lets_in(firewall, it, &ports));
-        let others: Vec<_> = others.map(|it| it.name.value.as_str()).collect();
-        if !others.is_empty() {
-            closed.entry(others).or_default().push((ports, what));
+    let mut blocked: BTreeMap<(u32, &[u32]), Vec<&Row>> = BTreeMap::new();
+    for row in &rows {
+        for closed in &row.closed {
+            blocked.entry((closed.node, &closed.from)).or_default().push(row);
         }
     }
-    for (others, ports) in closed {
-        let list: Vec<_> = ports.iter().map(|it| it.0.to_string()).collect();
-        let name = code(&node.name.value);
+
+    for ((node, from), rows) in blocked {
+        let name = &nodes[node as usize].name;
+        let ports: Vec<_> = rows.iter().map(|it| it.ports.to_string()).collect();
+        let others = if from.len() > 1 && from.len() + 1 == nodes.len() {
+            "the other nodes".to_owned()
+        } else {
+            nodes_named(from.iter().map(|it| nodes[*it as usize].name.value.as_str()))
+        };
+
         let message = format!(
-            "the firewall of {name} blocks {} from {}",
-            list.join(", "),
-            nodes_named(others)
+            "the firewall of {} blocks {} from {others}",
+            code(&name.value),
+            ports.join(", ")
         );
-        let finding = found.report(&node.name, message);
-        for (ports, what) in ports {
-            finding.note(format!("{ports}: {what}"));
+        let finding = found.report(name, message);
+        for row in rows {
+            finding.note(format!("{}: {}", row.ports, row.purpose.traffic()));
         }
         finding.help("allow these ports with `from: cluster`");
     }
@@ -159,7 +130,11 @@ fn published(service: &Named<Service>, deployment: &Deployment, found: &mut Find
         };
         let ports = Ports::Of(transport, number..=number);
         let nodes = reached(service, port, deployment);
-        let is_shut = |it: &&&Named<Node>| it.firewall.as_ref().is_some_and(|it| !it.opens(&ports));
+        let is_shut = |node: &&&Named<Node>| {
+            node.firewall
+                .as_ref()
+                .is_some_and(|it| !lets_clients_in(it, &ports, deployment.cluster))
+        };
         let closed: Vec<_> =
             nodes.iter().filter(is_shut).map(|it| it.name.value.as_str()).collect();
         let key = (port.published_port, port.transport());
@@ -177,6 +152,9 @@ fn published(service: &Named<Service>, deployment: &Deployment, found: &mut Find
         let finding = found.draft().milder_if(!is_everywhere, severity).report(at, message);
         finding.service = Some(service.name.value.clone());
         finding.help("open the port to its clients, or do not publish it");
+        if nodes.iter().filter(is_shut).flat_map(|it| &it.firewall).any(|it| it.opens(&ports)) {
+            finding.note("The port is open only to nodes of the swarm.");
+        }
         if !is_everywhere {
             finding.note("Clients must use a different node.");
         }

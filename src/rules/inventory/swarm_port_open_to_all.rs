@@ -38,7 +38,7 @@
 //! [Open protocols and ports between the
 //! hosts](https://docs.docker.com/engine/swarm/swarm-tutorial/).
 
-use swarm_plan_core::cluster::firewall::{Peer, Policy, Ports, Transport};
+use swarm_plan_core::cluster::firewall::{Allow, Peer, Policy, Ports, Transport};
 use swarm_plan_core::cluster::{Cluster, Node};
 use swarm_plan_core::value::constraint::{Address, Role};
 
@@ -73,8 +73,7 @@ fn check(deployment: &Deployment, found: &mut Findings) {
             continue;
         }
         for rule in firewall.allow.iter().filter(|it| is_anyone(&it.from.value)) {
-            // Such a rule may be that of a private network.
-            let lacks_source = rule.from.span().range().is_empty();
+            let lacks_source = lacks_source(rule);
             for ports in &rule.ports {
                 let open = inner.iter().filter(|it| ports.value.covers(it));
                 let open: Vec<_> = open.map(Ports::to_string).collect();
@@ -102,6 +101,28 @@ fn check(deployment: &Deployment, found: &mut Findings) {
             }
         }
     }
+}
+
+/// Returns the first port for which this rule has an error.
+pub(crate) fn first_open_port(cluster: &Cluster) -> Option<Ports> {
+    for node in &cluster.nodes {
+        let Some(firewall) = &node.firewall else { continue };
+        let public =
+            firewall.allow.iter().filter(|it| is_anyone(&it.from.value) && !lacks_source(it));
+        let open: Vec<_> = public.flat_map(|it| &it.ports).collect();
+
+        for port in inner(node, cluster) {
+            if open.iter().any(|it| it.covers(&port)) {
+                return Some(port);
+            }
+        }
+    }
+    None
+}
+
+/// Whether a rule has no `from`, and so may be that of a private network.
+fn lacks_source(rule: &Allow) -> bool {
+    rule.from.span().range().is_empty()
 }
 
 fn is_anyone(peer: &Peer) -> bool {
