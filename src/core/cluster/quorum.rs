@@ -1,5 +1,44 @@
 //! The Raft quorum: how many managers must be available to change the swarm.
 
+use crate::cluster::Node;
+use crate::source::Spanned;
+
+/// A kind of place whose nodes can fail together.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Domain {
+    Zone,
+    Host,
+}
+
+impl Domain {
+    /// Returns the zone or the host of a node, if the inventory names it.
+    pub fn of(self, node: &Node) -> Option<&Spanned<String>> {
+        match self {
+            Self::Zone => node.zone.as_ref(),
+            Self::Host => node.host.as_ref(),
+        }
+    }
+
+    /// Returns the words before the name of such a place: `in zone` or `on host`.
+    pub fn phrase(self) -> &'static str {
+        match self {
+            Self::Zone => "in zone",
+            Self::Host => "on host",
+        }
+    }
+}
+
+/// A zone or host without which the managers have no quorum.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug)]
+pub struct WeakSpot<'a> {
+    pub domain: Domain,
+    pub name: &'a str,
+    /// The node indices of its managers, of which there are at least two.
+    pub managers: &'a [u32],
+}
+
 /// Returns the number of managers that must agree, which is a majority.
 pub fn quorum(managers: usize) -> usize {
     managers / 2 + 1

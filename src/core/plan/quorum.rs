@@ -1,6 +1,7 @@
 //! Raft quorum: more than half of all managers must be reachable.
 
 use crate::cluster::Cluster;
+use crate::cluster::quorum::{Domain, WeakSpot};
 use crate::value::constraint::Role;
 use std::collections::BTreeMap;
 
@@ -77,6 +78,20 @@ impl Quorum {
     /// Whether the quorum holds now but would break without these managers.
     pub fn decide(&self, managers: &[u32]) -> bool {
         self.is_kept() && !self.survives(managers)
+    }
+
+    /// Returns the zones and hosts that have several managers, and whose failure breaks the quorum.
+    #[doc(hidden)]
+    pub fn weak_spots(&self) -> Vec<WeakSpot<'_>> {
+        let mut spots = Vec::new();
+        for (domain, all) in [(Domain::Zone, &self.zones), (Domain::Host, &self.hosts)] {
+            for (name, managers) in all {
+                if managers.len() > 1 && self.decide(managers) {
+                    spots.push(WeakSpot { domain, name, managers });
+                }
+            }
+        }
+        spots
     }
 
     /// Returns the hosts that run more than one reachable manager.

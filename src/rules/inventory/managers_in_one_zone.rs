@@ -1,9 +1,11 @@
-//! All managers are in the same zone.
+//! Quorum depends on one zone or host.
 //!
 //! ## Why
 //!
-//! If this zone fails, the swarm has no manager. Nodes in other zones keep running their tasks, but
+//! If this zone or host fails, too few managers are left. Other nodes keep running their tasks, but
 //! Swarm does not start new ones.
+//!
+//! The finding is only info if the nodes have too few zones or hosts to do better.
 //!
 //! ## Example
 //!
@@ -34,16 +36,18 @@
 //! Raft's quorum; [Administer and maintain a
 //! swarm](https://docs.docker.com/engine/swarm/admin_guide/). Reported in moby/moby#41250.
 
-use swarm_plan_core::cluster::Node;
+use std::collections::BTreeSet;
+
+use swarm_plan_core::cluster::quorum::{Domain, WeakSpot, tolerated};
+use swarm_plan_core::plan::Quorum;
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
-use crate::rules::inventory_facts::managers;
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "managers-in-one-zone",
-    summary: "all managers are in the same zone",
+    summary: "quorum depends on one zone or host",
     group: Group::Inventory,
     severity: Severity::Warning,
     preset: Preset::Default,
@@ -54,15 +58,39 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(deployment: &Deployment, found: &mut Findings) {
-    let managers = managers(deployment.cluster);
-    let Some(zone) = managers.first().and_then(|it| it.zone.as_ref()) else { return };
-    // A node without a zone could be in any zone, so it counts for neither side.
-    let is_there = |it: &Node| it.zone.as_ref().is_some_and(|it| it.value == zone.value);
-    let is_elsewhere = |it: &Node| it.zone.is_some() && !is_there(it);
-    let has_others = deployment.cluster.nodes.iter().any(|it| is_elsewhere(it));
-    if managers.len() == 1 || !has_others || !managers.iter().all(|it| is_there(it)) {
-        return;
+    let nodes = &deployment.cluster.nodes;
+    let quorum = Quorum::of(deployment.cluster);
+    let all = quorum.managers.len();
+
+    for WeakSpot { domain, name, managers } in quorum.weak_spots() {
+        // It decides only because another manager is down, which has its own finding.
+        if managers.len() <= tolerated(all) {
+            continue;
+        }
+        let Some(at) = domain.of(&nodes[managers[0] as usize]) else { continue };
+
+        let has_all = managers.len() == all;
+        let who =
+            if has_all { format!("all {all}") } else { format!("{} of {all}", managers.len()) };
+        let message = format!(
+            "{who} managers are {} {}, so they lose their quorum if it fails",
+            domain.phrase(),
+            code(name)
+        );
+
+        // A second place can keep a copy of the swarm's state, but only a third can keep the quorum.
+        let places: BTreeSet<_> =
+            nodes.iter().filter_map(|it| domain.of(it)).map(|it| &it.value).collect();
+        let needed = if has_all { 2 } else { 3 };
+
+        let help = match domain {
+            Domain::Zone => "use managers in 3 zones, if you have 3",
+            Domain::Host => "use managers on 3 hosts, if you have 3",
+        };
+        found
+            .draft()
+            .milder_if(places.len() < needed, Severity::Info)
+            .report(at, message)
+            .help(help);
     }
-    let message = format!("all {} managers are in zone {}", managers.len(), code(&zone.value));
-    found.report(zone, message).help("use managers in 3 zones, if you have 3");
 }

@@ -1,6 +1,7 @@
 //! The wording of the managers' quorum.
 
 use swarm_plan_core::cluster::NodeStatus;
+use swarm_plan_core::cluster::quorum::WeakSpot;
 use swarm_plan_core::plan::{Failure, Plan, Quorum};
 use swarm_plan_core::plural::{count, plural};
 
@@ -102,16 +103,14 @@ pub(in crate::output::plan) fn shared(plan: &Plan) -> Vec<(bool, String)> {
     };
     let without = ": if it fails, the managers have no quorum";
     let mut found = Vec::new();
-    for (zone, managers) in &quorum.zones {
-        if quorum.decide(managers) && managers.len() > 1 {
-            let who = names(managers);
-            found.push((true, format!("the managers {who} are in zone {zone}{without}")));
-        }
+    for WeakSpot { domain, name, managers } in quorum.weak_spots() {
+        let place = domain.phrase();
+        found.push((true, format!("the managers {} are {place} {name}{without}", names(managers))));
     }
     for (host, managers) in quorum.shared_hosts() {
-        let is_bad = quorum.decide(managers);
-        let what = if is_bad { without } else { "" };
-        found.push((is_bad, format!("the managers {} are on host {host}{what}", names(managers))));
+        if !quorum.decide(managers) {
+            found.push((false, format!("the managers {} are on host {host}", names(managers))));
+        }
     }
     found
 }
