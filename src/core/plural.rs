@@ -27,16 +27,38 @@ pub fn joined(items: &[impl AsRef<str>], word: &str) -> String {
 /// The default number of names after which a list is shortened.
 pub const NAMED: usize = 3;
 
-/// Lists at most three names and counts the rest, such as `w1, w2, w3 and 4 more`.
+/// Lists three names and counts the rest, such as `web-1, web-2, web-3 and 4 more`.
 pub fn few(names: &[impl AsRef<str>]) -> String {
     shortened(names, NAMED, "and")
 }
 
-/// Lists at most `most` names and counts the rest. `word` is the conjunction.
+/// Lists `most` names and counts the rest, unless naming it is as short. `word` is the conjunction.
 pub fn shortened(names: &[impl AsRef<str>], most: usize, word: &str) -> String {
-    if names.len() <= most {
-        return joined(names, word);
-    }
-    let shown: Vec<_> = names[..most].iter().map(AsRef::as_ref).collect();
-    format!("{} {word} {} more", shown.join(", "), names.len() - most)
+    abridged(names, most, |rest| format!(" {word} {rest} more"))
+        .unwrap_or_else(|| joined(names, word))
+}
+
+/// Like [`shortened`], but a complete list has only commas, such as `w1, w2, w3`.
+#[doc(hidden)]
+pub fn in_column(names: &[impl AsRef<str>], most: usize) -> String {
+    abridged(names, most, |rest| format!(" and {rest} more")).unwrap_or_else(|| with_commas(names))
+}
+
+/// Lists `most` names, followed by the `ending` for the number of the others. Returns `None` unless
+/// that is shorter than the whole list.
+#[doc(hidden)]
+pub fn abridged(
+    names: &[impl AsRef<str>],
+    most: usize,
+    ending: impl FnOnce(usize) -> String,
+) -> Option<String> {
+    let (shown, rest) = names.split_at_checked(most)?;
+    let ending = ending(rest.len());
+    let saved: usize = rest.iter().map(|it| ", ".len() + it.as_ref().chars().count()).sum();
+
+    (saved > ending.len()).then(|| with_commas(shown) + &ending)
+}
+
+fn with_commas(names: &[impl AsRef<str>]) -> String {
+    names.iter().map(AsRef::as_ref).collect::<Vec<_>>().join(", ")
 }

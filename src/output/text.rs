@@ -1,7 +1,7 @@
 //! Line wrapping, and lists in English.
 
 use swarm_plan_core::plural::{NAMED, joined};
-pub(crate) use swarm_plan_core::plural::{few, shortened};
+pub(crate) use swarm_plan_core::plural::{few, in_column, shortened};
 
 /// Splits text at spaces. A code span counts as one word, because it can be a command to copy.
 fn words(text: &str) -> Vec<&str> {
@@ -66,14 +66,6 @@ pub(super) fn column(names: &[impl AsRef<str>]) -> String {
     in_column(names, NAMED)
 }
 
-/// Like `column`, but with at most `most` names.
-pub(super) fn in_column(names: &[impl AsRef<str>], most: usize) -> String {
-    if names.len() > most {
-        return shortened(names, most, "and");
-    }
-    names.iter().map(AsRef::as_ref).collect::<Vec<_>>().join(", ")
-}
-
 #[cfg(test)]
 mod tests {
     use super::{column, either, few, listed, wrap_to};
@@ -101,9 +93,10 @@ mod tests {
         assert_eq!(listed(&["a", "b", "c"]), "a, b and c");
         assert_eq!(listed(&["a"]), "a");
         assert_eq!(few(&["a", "b", "c"]), "a, b and c");
-        assert_eq!(few(&["a", "b", "c", "d", "e"]), "a, b, c and 2 more");
+        assert_eq!(few(&["a", "b", "c", "d", "e"]), "a, b, c, d and e");
+        assert_eq!(few(&["a", "b", "c", "delta", "echo"]), "a, b, c and 2 more");
         assert_eq!(either(&["a", "b"]), "a or b");
         assert_eq!(column(&["a", "b", "c"]), "a, b, c");
-        assert_eq!(column(&["a", "b", "c", "d"]), "a, b, c and 1 more");
+        assert_eq!(column(&["a", "b", "c", "d"]), "a, b, c, d");
     }
 }

@@ -1,5 +1,6 @@
 //! Helpers for the wording of messages: spelling suggestions, lists and quoting.
 
+use swarm_plan_core::plural;
 use swarm_plan_core::sentence::Sentence;
 use swarm_plan_core::source::Unreadable;
 
@@ -129,20 +130,12 @@ pub(crate) fn listed<'a>(words: impl IntoIterator<Item = &'a str>) -> String {
     let mut words: Vec<_> = words.into_iter().map(code).collect();
     words.sort();
     words.dedup();
-    let more = words.len().saturating_sub(MOST);
-    words.truncate(MOST);
-    let text = words.join(", ");
-    if more == 0 { text } else { format!("{text} and {more} more") }
+    plural::in_column(&words, MOST)
 }
 
 /// Formats up to three names for a sentence and counts the rest, as in "`a`, `b`, `c` and 2 more".
 pub(super) fn together<'a>(names: impl IntoIterator<Item = &'a str>) -> String {
-    const MOST: usize = 3;
-    let mut rest = names.into_iter();
-    let mut names: Vec<_> = rest.by_ref().take(MOST).map(code).collect();
-    let more = rest.count();
-    let last = if more == 0 { names.pop().unwrap_or_default() } else { format!("{more} more") };
-    if names.is_empty() { last } else { format!("{} and {last}", names.join(", ")) }
+    plural::few(&names.into_iter().map(code).collect::<Vec<_>>())
 }
 
 /// Formats user text in backticks, on one line and truncated to 60 characters.

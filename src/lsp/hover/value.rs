@@ -71,11 +71,7 @@ pub(in crate::lsp) fn nodes_that_meet(text: &str, cluster: &Cluster) -> Option<S
 }
 
 fn listed(names: &[&str]) -> String {
-    let shown = names.iter().take(MAX_NAMES).copied().collect::<Vec<_>>().join(", ");
-    match names.len().saturating_sub(MAX_NAMES) {
-        0 => shown,
-        more => format!("{shown} and {more} more"),
-    }
+    plural::in_column(names, MAX_NAMES)
 }
 
 fn constraint_text(text: &str, cluster: Option<&Cluster>) -> Option<String> {

@@ -3,7 +3,7 @@
 use std::io::{self, Write};
 
 use crate::output::escaped;
-use crate::output::text::wrap_to;
+use crate::output::text::{in_column, wrap_to};
 
 /// The most stacks that the line names.
 const MAX_NAMED: usize = 4;
@@ -44,9 +44,7 @@ impl Corrections {
 
     /// Returns the line about the guessed stacks, with at most `most` names.
     fn guesses(&self, most: usize) -> String {
-        let (named, rest) = self.guessed.split_at(most.min(self.guessed.len()));
-        let more =
-            if rest.is_empty() { String::new() } else { format!(" and {} more", rest.len()) };
-        format!("Guessed: {}{more}. To correct this: swarm-plan init", escaped(&named.join(", ")))
+        let names = in_column(&self.guessed, most);
+        format!("Guessed: {}. To correct this: swarm-plan init", escaped(&names))
     }
 }

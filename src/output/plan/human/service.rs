@@ -3,7 +3,7 @@
 use std::io;
 
 use swarm_plan_core::plan::Plan;
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::{abridged, count};
 
 use crate::output::WIDTH;
 use crate::output::plan::PlanExtras;
@@ -149,11 +149,11 @@ fn split(mut placement: Table) -> [Table; 2] {
 
 /// Lists at most `most` nodes, such as `w1 ×2, w2, w3 and 4 more nodes`.
 fn names(them: &[String], most: usize) -> String {
-    match them.len().saturating_sub(most) {
-        _ if them.is_empty() => "-".to_owned(),
-        0 => them.join(", "),
-        rest => format!("{} and {}", them[..most].join(", "), count(rest, "more node")),
+    if them.is_empty() {
+        return "-".to_owned();
     }
+    abridged(them, most, |rest| format!(" and {}", count(rest, "more node")))
+        .unwrap_or_else(|| them.join(", "))
 }
 
 fn blocks(rows: &[Row], columns: Columns, page: &mut Page) -> io::Result<()> {
