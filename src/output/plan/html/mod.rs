@@ -153,6 +153,7 @@ fn answer(plan: &Plan, swarm: &SwarmSelection, extras: Option<PlanExtras>) -> Va
         plan.succeeds() && plan.what_if.is_none() && !PlanExtras::has_assumed_nodes(extras);
     json!({
         "fault": verdict_word(PlanExtras::fault(extras)),
+        "usual_gaps": PlanExtras::usual_gaps(extras).strip_prefix("; "),
         "problems": described.map(problem).collect::<Value>(),
         "findings": findings.collect::<Value>(),
         "map": extras.filter(|it| !it.is_of_diff()).and_then(|it| Map::of(plan, it)),

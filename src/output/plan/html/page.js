@@ -25,8 +25,8 @@ function buildSections(view, choose, select) {
   };
 }
 
-/** Fills `main` with the plan of one swarm. `state` has the parameters of the URL fragment, and `signal` ends the listeners outside `main`. */
-function showPlan(main, plan, answer, state, signal) {
+/** Fills `main` with the plan of one swarm, and the element with its `gaps`. `state` has the parameters of the URL fragment, and `signal` ends the listeners outside `main`. */
+function showPlan(main, plan, answer, gaps, state, signal) {
   const whole = viewOf(plan, answer, null);
   let stack = plan.stacks?.includes(state.stack) ? state.stack : null;
   let lost = (state.without === undefined ? plan.what_if : whole.failures.find((it) => it.lost === state.without)) || null;
@@ -38,7 +38,7 @@ function showPlan(main, plan, answer, state, signal) {
   function draw() {
     for (const it of sections?.elements || []) it.remove();
     sections = buildSections(viewOf(plan, answer, stack), choose, select);
-    footer.before(...sections.elements);
+    gaps.before(...sections.elements);
     sections.show(lost);
     menu?.show(stack);
   }
@@ -56,7 +56,7 @@ function showPlan(main, plan, answer, state, signal) {
     document.getElementById("stack").focus();
   }
   main.classList.toggle("uncertain", answer.fault !== "bad");
-  main.append(headline(whole, lost), menu?.element ?? "", footer);
+  main.append(headline(whole, lost), menu?.element ?? "", gaps, footer);
   document.addEventListener("keydown", (event) => { if (event.key === "Escape" && lost) choose(null); }, { signal });
   matchMedia("print").addEventListener("change", () => sections.show(lost), { signal });
   draw();
@@ -86,6 +86,9 @@ window.addEventListener("beforeprint", () => {
   const planned = swarms.filter((it) => it.answer);
   const worst = ["bad", "doubtful", "good"].map((verdict) => planned.find((it) => it.verdict === verdict)).find(Boolean);
   const numberOf = (swarm) => (swarms.length > 1 ? swarms.indexOf(swarm) + 1 : null);
+  // They are part of the document, for readers without scripts.
+  const gaps = [...document.querySelectorAll(".gaps")];
+  for (const it of gaps) it.remove();
   let listeners = new AbortController();
   function show(state) {
     const swarm = planned.find((it) => it === swarms[state.swarm - 1]) || worst;
@@ -95,8 +98,8 @@ window.addEventListener("beforeprint", () => {
       onclick: () => { go({ swarm: numberOf(it) }); main.querySelector("[aria-current=true]").focus(); } },
     make("b", { class: it.verdict }, SIGNS[it.verdict]), ` ${it.name}${it.answer ? "" : ": refused by Docker"}`);
     main.replaceChildren(...(swarms.length > 1 ? [make("nav", { class: "bar" }, `${swarms.length} swarms:`, swarms.map(button))] : []));
-    document.querySelectorAll(".gaps").forEach((it, at) => { it.hidden = planned[at] !== swarm; });
-    showPlan(main, plans[planned.indexOf(swarm)], swarm.answer, { ...state, swarm: numberOf(swarm) }, listeners.signal);
+    const index = planned.indexOf(swarm);
+    showPlan(main, plans[index], swarm.answer, gaps[index], { ...state, swarm: numberOf(swarm) }, listeners.signal);
   }
   function go(state) {
     remember(state, "pushState");

@@ -20,6 +20,7 @@ function headline(view, lost) {
   return make("header", { class: `card verdict certain ${summary.verdict}` },
     make("span", { class: "sign", "aria-hidden": "true" }, SIGNS[summary.verdict]),
     make("div", null, make("h1", null, `${plan.labels?.length === 1 ? plan.labels[0] : plan.stack}: `, make("span", { class: "said" }, withCode(summary.text))),
+      answer.usual_gaps ? make("p", { class: "soft" }, answer.usual_gaps) : null,
       answer.after_deploy ? make("p", null, answer.after_deploy) : null, answer.map && count ? make("p", null, toProblems) : null));
 }
 
