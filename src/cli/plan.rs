@@ -229,6 +229,7 @@ fn of_swarm(
         Some(SkippedInventory::Assumed(path)) => Some(error::shown(path)),
         _ => None,
     });
+    let inventory = deploys.chosen().find_map(|it| it.nodes.as_deref()).map(error::shown);
     let scripted = SwarmSelection::common(deploys.chosen().filter_map(StackDeploy::swarm));
     let swarm = args.live.selection().or(scripted).unwrap_or_default();
     let Prepared { planned, refused, source, what_if } =
@@ -263,7 +264,13 @@ fn of_swarm(
             && half_read.is_none()
             && !outcome::fails_only_for(&plan, doubted),
     };
-    let sign = outcome::sign_of_plan(&plan, basis);
+
+    let mut sign = outcome::sign_of_plan(&plan, basis);
+    let closed_ports = planned.closed_ports();
+    if closed_ports.is_some() {
+        sign = sign.max(DeploySign::of_concern(false));
+    }
+
     let succeeds = sign < DeploySign::Fails;
     let format = PlanFormat::from(args.format);
     let is_brief = global.quiet && format == PlanFormat::Human;
@@ -280,9 +287,11 @@ fn of_swarm(
             stacks: &stacks,
             labels: &planned.labels(),
             draft_inventory: draft.as_deref(),
+            inventory: inventory.as_deref(),
             half_read_inventory: half_read.as_deref(),
             not_checked: &if is_brief { NotChecked::default() } else { planned.not_checked() },
             blockers: &blockers,
+            closed_ports: closed_ports.as_ref(),
             sign,
             is_certain: basis.is_certain,
             assumed_nodes: source.assumed(),

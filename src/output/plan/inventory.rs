@@ -39,9 +39,15 @@ pub fn write_nodes(
     if more > 0 {
         page.line(0, &format!("and {}", count(more, "more node")))?;
     }
-    let Some(quorum) = words::quorum(&Quorum::of(cluster)) else { return Ok(()) };
-    page.blank()?;
-    page.line(0, &quorum)
+
+    let mut remarks = Vec::from_iter(words::quorum(&Quorum::of(cluster)));
+    if cluster.nodes.iter().any(|it| it.firewall.is_some()) {
+        remarks.push("Not checked: the ports that stacks need; see `swarm-plan ports`".to_owned());
+    }
+    if !remarks.is_empty() {
+        page.blank()?;
+    }
+    remarks.iter().try_for_each(|it| page.line(0, it))
 }
 
 fn table(cluster: &Cluster) -> Table {

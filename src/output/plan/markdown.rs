@@ -29,6 +29,7 @@ pub(super) fn write(
         code(PlanExtras::title(extras, plan))
     )?;
     problems(plan, swarm, out)?;
+    words::closed_ports(extras).iter().try_for_each(|it| problem(it, out))?;
     for (at, concern) in PlanExtras::shown(extras, plan).iter().enumerate() {
         write!(out, "{}{}", if at == 0 { "\n" } else { "" }, concern.markdown())?;
     }

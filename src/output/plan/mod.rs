@@ -39,6 +39,7 @@ use crate::analysis::outcome;
 use crate::analysis::requests::Entrances;
 use crate::deployers::command::SwarmSelection;
 use crate::output::concern::Broken;
+use crate::output::ports::ClosedPorts;
 use crate::output::signs::Sign;
 use crate::output::{Connections, ShownConcern, not_checked};
 use crate::rules::advice::dependents::Dependents;
@@ -141,11 +142,14 @@ pub(crate) struct PlanExtras<'a> {
     pub labels: &'a [&'a str],
     /// The path of the inventory that has the assumed nodes, if `init` has written it.
     pub draft_inventory: Option<&'a str>,
+    /// The path of the inventory, if there is one. It lists no nodes if they are assumed.
+    pub inventory: Option<&'a str>,
     /// The path of the inventory, if it has keys that were not understood.
     pub half_read_inventory: Option<&'a str>,
     pub not_checked: &'a NotChecked,
     /// Problems that fail the plan although the planner does not see them, one clause each.
     pub blockers: &'a [String],
+    pub closed_ports: Option<&'a ClosedPorts>,
     pub sign: outcome::DeploySign,
     /// Whether the problems of the plan are certain, and do not rest on a guess about nodes or stacks.
     pub is_certain: bool,
@@ -179,9 +183,11 @@ impl<'a> PlanExtras<'a> {
             stacks: &[],
             labels: &[],
             draft_inventory: None,
+            inventory: None,
             half_read_inventory: None,
             not_checked,
             blockers: &[],
+            closed_ports: None,
             sign: outcome::sign_of_problems(plan),
             is_certain: true,
             assumed_nodes: None,

@@ -144,7 +144,7 @@ fn answer(plan: &Plan, swarm: &SwarmSelection, extras: Option<PlanExtras>) -> Va
         let fixes: Vec<Value> = it.fixes.iter().map(fix).collect();
         json!({ "lead": it.lead, "rows": it.rows, "end": it.end, "fixes": fixes })
     };
-    let described = words::problems(plan, swarm).into_iter();
+    let described = words::problems(plan, swarm).into_iter().chain(words::closed_ports(extras));
     let findings = PlanExtras::shown(extras, plan).into_iter().map(|it| finding(it, extras));
     let services = human::services(plan, extras);
     let cell = |it: &Cell| json!({ "text": it.text, "verdict": it.sign.map(verdict_word) });

@@ -15,7 +15,8 @@ pub(super) fn write(plan: &Plan, swarm: &SwarmSelection, page: &mut Page) -> io:
 /// The maximum width of the column of node names.
 const NAMES: usize = 26;
 
-fn one(description: &ProblemText, page: &mut Page) -> io::Result<()> {
+/// Writes a problem after a blank line.
+pub(super) fn one(description: &ProblemText, page: &mut Page) -> io::Result<()> {
     page.blank()?;
     page.line(0, &description.lead)?;
     page.items(2, &description.rows, NAMES)?;

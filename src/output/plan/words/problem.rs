@@ -9,6 +9,7 @@ use swarm_plan_core::rollout::DeadEndKind;
 use swarm_plan_core::scheduler::Lack;
 
 use crate::deployers::command::{Command, SwarmSelection};
+use crate::output::plan::PlanExtras;
 use crate::output::plan::words::{Advice, advice, breaches, example, lacks, near, nodes, order};
 use crate::output::text::{few, listed};
 use crate::rules::advice::Action;
@@ -25,6 +26,18 @@ pub(in crate::output::plan) struct ProblemText {
     /// The suggested fixes, best first.
     pub(in crate::output::plan) fixes: Vec<Advice>,
     waiting: Option<Waiting>,
+}
+
+/// Describes the ports that the firewalls of the inventory block, in the words of `ports`.
+pub(in crate::output::plan) fn closed_ports(extras: Option<PlanExtras>) -> Vec<ProblemText> {
+    let Some(closed) = extras.and_then(|it| it.closed_ports) else { return Vec::new() };
+
+    let problems = closed.details.iter().map(|blocked| ProblemText {
+        lead: format!("{}. {}", blocked.what.join("; "), blocked.symptom),
+        fixes: vec![Advice { text: blocked.fix.clone(), commands: Vec::new() }],
+        ..ProblemText::default()
+    });
+    problems.collect()
 }
 
 /// Tasks that are pending for the same reasons.

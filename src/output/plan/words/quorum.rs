@@ -30,9 +30,10 @@ pub(in crate::output::plan) fn about_nodes(
 ) -> Option<String> {
     if PlanExtras::has_assumed_nodes(extras) {
         let extras = extras.filter(|it| !it.is_followed)?;
-        let advice = match extras.draft_inventory {
-            Some(path) => format!("correct or confirm those in {path}"),
-            None => "describe them with `swarm-plan init`".to_owned(),
+        let advice = match (extras.draft_inventory, extras.inventory) {
+            (Some(path), _) => format!("correct or confirm those in {path}"),
+            (None, Some(path)) => format!("list them in {path}"),
+            (None, None) => "describe them with `swarm-plan init`".to_owned(),
         };
         Some(format!("For your real nodes, add --live, or {advice}."))
     } else if plan.cluster.nodes.len() == 1 && plan.quorum.is_kept() {

@@ -47,7 +47,10 @@ pub(in crate::output::plan) fn verdict_with(
         let event = lost(plan, &it.lost);
         (Cause::OrderMatters, format!("whether all tasks recover if {event} depends on chance"))
     });
-    let mut causes: Vec<_> = blockers.chain(causes(plan)).chain(concerns).chain(assumed).collect();
+    let closed =
+        extras.and_then(|it| it.closed_ports).map(|it| (Cause::NotRunning, it.clause.clone()));
+    let mut causes: Vec<_> =
+        blockers.chain(causes(plan)).chain(closed).chain(concerns).chain(assumed).collect();
     if extras.is_some_and(|it| !it.is_certain) {
         let (first, count) = (extras.map_or(0, |it| it.blockers.len()), self::causes(plan).len());
         // What fails only because of a guess is a risk like any other.
