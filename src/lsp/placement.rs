@@ -5,6 +5,7 @@ use std::fmt::Write;
 use swarm_plan_core::amount::time;
 use swarm_plan_core::cluster::inventory;
 use swarm_plan_core::plan::{Plan, Update};
+use swarm_plan_core::plural::in_column;
 use swarm_plan_core::scheduler::Fate;
 use swarm_plan_core::source::SourceId;
 
@@ -122,13 +123,11 @@ impl Placement {
             1 => name.clone(),
             _ => format!("{name} ×{count}"),
         };
-        let shown: Vec<String> = self.nodes.iter().take(MAX_NAMED_NODES).map(name).collect();
-        let more = self.nodes.len().saturating_sub(MAX_NAMED_NODES);
-        let more = if more == 0 { String::new() } else { format!(" and {more} more") };
+        let names: Vec<String> = self.nodes.iter().map(name).collect();
         let waits = self.wanted.saturating_sub(self.placed as u64);
         let waits = if waits == 0 { String::new() } else { format!(", {waits} pending") };
         let assumed = if self.is_assumed { " (assumed)" } else { "" };
-        format!("→ {}{more}{waits}{assumed}", shown.join(", "))
+        format!("→ {}{waits}{assumed}", in_column(&names, MAX_NAMED_NODES))
     }
 
     /// Formats the task counts, as in `3 of 3 tasks can run`, followed by the update summary.

@@ -1,7 +1,7 @@
 //! Formats lists of nodes for the messages of rules.
 
 pub(super) use swarm_plan_core::plural::count;
-use swarm_plan_core::plural::plural;
+use swarm_plan_core::plural::{NAMED, in_column, plural};
 
 use crate::rules::words::code;
 
@@ -11,10 +11,6 @@ pub(super) fn nodes_named<'a>(names: impl IntoIterator<Item = &'a str>) -> Strin
 }
 
 fn named(names: &[&str]) -> String {
-    const MOST: usize = 3;
-    let first: Vec<_> = names.iter().take(MOST).map(|it| code(it)).collect();
-    let more = names.len().saturating_sub(MOST);
-    let noun = plural(names.len(), "node");
-    let first = first.join(", ");
-    if more == 0 { format!("{noun} {first}") } else { format!("{noun} {first} and {more} more") }
+    let quoted: Vec<_> = names.iter().map(|it| code(it)).collect();
+    format!("{} {}", plural(names.len(), "node"), in_column(&quoted, NAMED))
 }

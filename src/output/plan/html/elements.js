@@ -49,7 +49,11 @@ function reveal(element) {
 }
 
 const plural = (count, what) => `${count} ${what}${count === 1 ? "" : "s"}`;
-const few = (names, most = 8) => names.slice(0, most).join(", ") + (names.length > most ? ` and ${names.length - most} more` : "");
+const few = (names, most = 8) => {
+  const whole = names.join(", ");
+  const short = `${names.slice(0, most).join(", ")} and ${names.length - most} more`;
+  return short.length < whole.length ? short : whole;
+};
 // The amounts are formatted as in `src/core/amount.rs`.
 function memory(bytes, other = bytes) {
   for (const [unit, size] of [["TiB", 2 ** 40], ["GiB", 2 ** 30], ["MiB", 2 ** 20], ["KiB", 2 ** 10]]) {
