@@ -11,6 +11,7 @@ mod page;
 mod refusal;
 mod view;
 mod words;
+mod wrapped;
 
 pub(in crate::output) use html::{STYLE, SwarmPage, escaped as escaped_html, write_pages};
 pub(in crate::output) use human::{placement, problems, time_axis};

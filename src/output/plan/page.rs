@@ -41,6 +41,15 @@ impl Page<'_> {
         Style::Prose.write_line(&(" ".repeat(indent) + &text), self.out)
     }
 
+    /// Like `entry`, for a cell after its heading, in the color of its sign.
+    pub(super) fn field(&mut self, indent: usize, head: &str, cell: &Cell) -> io::Result<()> {
+        let lead = format!("{:indent$}{head}: ", "");
+        let text = wrap_to(&cell.text, lead.len(), indent + 2, self.prose());
+
+        write!(self.out, "{lead}")?;
+        cell.sign.map_or(Style::Plain, Style::Sign).write_line(&text, self.out)
+    }
+
     /// Writes a heading in bold.
     pub(in crate::output) fn title(&mut self, text: &str) -> io::Result<()> {
         let text = wrap_to(&escaped(text), 0, 2, self.prose());
@@ -179,7 +188,8 @@ impl Table {
         Self { heads, right: right.to_vec(), rows: Vec::new() }
     }
 
-    fn widths(&self) -> Vec<usize> {
+    /// Returns the width of each column.
+    pub(super) fn widths(&self) -> Vec<usize> {
         let width = |column: usize| {
             let cells = self.rows.iter().filter_map(|it| it.get(column)).map(|it| &it.text);
             let all = cells.chain(&self.heads[column..=column]);

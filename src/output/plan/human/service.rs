@@ -9,6 +9,7 @@ use crate::output::WIDTH;
 use crate::output::plan::PlanExtras;
 use crate::output::plan::page::{Cell, Page, Table};
 use crate::output::plan::words::{self, Row, RowAfter};
+use crate::output::signs::Sign;
 
 /// With more services than this, only those with a problem get a row.
 const MANY: usize = 30;
@@ -18,6 +19,9 @@ const BLOCKS: usize = 10;
 
 /// The maximum number of node names in a row.
 const NODES: usize = 3;
+
+/// The heading of the last column.
+const FAILURES: &str = "IF ONE NODE FAILS";
 
 /// The columns of the table besides the name and the number of tasks.
 #[derive(Clone, Copy)]
@@ -65,18 +69,8 @@ pub(super) fn write(
     }
     page.blank()?;
     if !rows.is_empty() {
-        let mut tables = (2..=NODES).rev().map(|nodes| table(&rows, columns, nodes));
-        let fits = |it: &Table| page.width >= WIDTH && it.width() <= page.width;
-        if let Some(table) = tables.find(fits) {
+        if let Some(table) = for_terminal(&rows, columns, page.width) {
             page.table(&table)?;
-        } else if let Some([placement, failures]) = columns
-            .has_failures
-            .then(|| split(table(&rows, columns, NODES)))
-            .filter(|it| it.iter().all(fits))
-        {
-            page.table(&placement)?;
-            page.blank()?;
-            page.table(&failures)?;
         } else {
             if !whole && rows.len() > BLOCKS {
                 rows.retain(|it| it.is_bad);
@@ -102,7 +96,7 @@ pub(in crate::output::plan) fn services(plan: &Plan, extras: Option<PlanExtras>)
     let columns = Columns::of(plan, !PlanExtras::has_assumed_nodes(extras));
     match &plan.what_if {
         Some(failure) => table_after(&words::rows_after(plan, extras, failure), columns),
-        None => table(&words::rows(plan, extras), columns, NODES),
+        None => table(&words::rows(plan, extras), columns),
     }
 }
 
@@ -118,17 +112,16 @@ fn table_after(rows: &[RowAfter], columns: Columns) -> Table {
     table
 }
 
-/// The table with at most `nodes` names of nodes in a row.
-fn table(rows: &[Row], columns: Columns, nodes: usize) -> Table {
+fn table(rows: &[Row], columns: Columns) -> Table {
     let Columns { update, has_nodes, has_failures } = columns;
     let mut heads = vec!["SERVICE", "TASKS"];
     heads.extend(has_nodes.then_some("NODES"));
     heads.push(update);
-    heads.extend(has_failures.then_some("IF ONE NODE FAILS"));
+    heads.extend(has_failures.then_some(FAILURES));
     let mut table = Table::new(&heads, &[]);
     for it in rows {
         let mut row = vec![Cell::from(it.name.as_str()), it.tasks.clone()];
-        row.extend(has_nodes.then(|| Cell::from(names(&it.nodes, nodes))));
+        row.extend(has_nodes.then(|| Cell::from(names(&it.nodes, NODES))));
         row.push(it.update.clone());
         row.extend(has_failures.then(|| Cell::from(it.failure.as_deref().unwrap_or("-"))));
         table.rows.push(row);
@@ -136,15 +129,30 @@ fn table(rows: &[Row], columns: Columns, nodes: usize) -> Table {
     table
 }
 
-/// Moves the last column to a second table, which makes room for the names of the nodes.
-fn split(mut placement: Table) -> [Table; 2] {
-    let mut failures = Table::new(&["SERVICE", "IF ONE NODE FAILS"], &[]);
-    placement.heads.pop();
-    for row in &mut placement.rows {
-        let last = row.pop();
-        failures.rows.push(row.first().cloned().into_iter().chain(last).collect());
+/// Returns the table with its colors, unless it cannot be wrapped to `width`.
+fn for_terminal(rows: &[Row], columns: Columns, width: usize) -> Option<Table> {
+    if width < WIDTH {
+        return None;
     }
-    [placement, failures]
+
+    let mut table = table(rows, Columns { has_failures: false, ..columns });
+    if columns.has_failures {
+        table.heads.push(FAILURES.to_owned());
+        for (cells, row) in table.rows.iter_mut().zip(rows) {
+            cells.push(colored_failure(row));
+        }
+    }
+    table.wrapped(width)
+}
+
+/// Returns the effect of a lost node, which stands out if it lasts. Other formats would take its sign for
+/// a problem of the deploy.
+fn colored_failure(row: &Row) -> Cell {
+    match &row.failure {
+        Some(effect) if row.is_lost_in_failure => Cell::signed(effect, Sign::Risk),
+        Some(effect) => Cell::from(effect.as_str()),
+        None => Cell::from("-"),
+    }
 }
 
 /// Lists at most `most` nodes, such as `w1 ×2, w2, w3 and 4 more nodes`.
@@ -165,10 +173,10 @@ fn blocks(rows: &[Row], columns: Columns, page: &mut Page) -> io::Result<()> {
         };
         page.entry(0, &format!("{}  {}{nodes}", service_row.name, service_row.tasks.text))?;
         if service_row.update.text != "-" {
-            page.entry(2, &format!("{}: {}", update.to_lowercase(), service_row.update.text))?;
+            page.field(2, &update.to_lowercase(), &service_row.update)?;
         }
-        if let Some(effect) = service_row.failure.as_ref().filter(|_| has_failures) {
-            page.entry(2, &format!("if one node fails: {effect}"))?;
+        if has_failures && service_row.failure.is_some() {
+            page.field(2, &FAILURES.to_lowercase(), &colored_failure(service_row))?;
         }
     }
     Ok(())

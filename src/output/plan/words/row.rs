@@ -29,6 +29,8 @@ pub(in crate::output::plan) struct Row {
     pub(in crate::output::plan) update: Cell,
     /// The effect of the node failure that is worst for the service, such as `stays down (w1)`.
     pub(in crate::output::plan) failure: Option<String>,
+    /// Whether the service stays down after that failure, or loses its data.
+    pub(in crate::output::plan) is_lost_in_failure: bool,
     pub(in crate::output::plan) is_bad: bool,
 }
 
@@ -64,6 +66,7 @@ fn row(plan: &Plan, extras: Option<PlanExtras>, at: usize, is_deploy: bool, wors
     Row {
         name: service.name.to_owned(),
         nodes: places(plan, nodes_of(service)),
+        is_lost_in_failure: worst.is_some_and(|(it, hit)| hit.after == 0 || loses_data(it, at)),
         is_bad: [&tasks, &update].iter().any(|it| it.sign.is_some()),
         tasks,
         update,

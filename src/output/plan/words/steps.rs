@@ -34,14 +34,15 @@ pub(in crate::output::plan) fn no_waiting(
     order_sentence(&safe_order(plan, extras), plan.stack)
 }
 
-/// Gives an order such as `db → api, worker → web`, without the name of the `stack`. Returns `None` for a
+/// Gives an order such as `db → (api, worker) → web`, without the name of the `stack`. Returns `None` for a
 /// single step.
 pub(in crate::output) fn order_sentence(steps: &[Vec<&str>], stack: &str) -> Option<String> {
     let prefix = format!("{stack}_");
     let step = |names: &Vec<&str>| {
         let keys: Vec<&str> =
             names.iter().map(|it| it.strip_prefix(&prefix).unwrap_or(it)).collect();
-        in_column(&keys, MAX_NAMES)
+        let list = in_column(&keys, MAX_NAMES);
+        if keys.len() > 1 { format!("({list})") } else { list }
     };
     let mut shown: Vec<String> = steps.iter().take(MAX_STEPS).map(step).collect();
     shown.extend((steps.len() > MAX_STEPS).then(|| "… (--format json)".to_owned()));
