@@ -1,10 +1,11 @@
-//! The updates of several services on one time axis.
+//! The updates of services and their tasks on one time axis.
 
 use std::io;
 
 use swarm_plan_core::amount::time;
-use swarm_plan_core::plan::{Happens, Plan, Update};
+use swarm_plan_core::plan::{Happens, Plan, Track, Update};
 use swarm_plan_core::plural::count;
+use swarm_plan_core::rollout::Place;
 
 use crate::output::escaped;
 use crate::output::plan::page::Page;
@@ -17,21 +18,36 @@ const DRAWN: usize = 50;
 /// The maximum number of services that get a line.
 const MOST: usize = 60;
 
-/// Draws a line for each service of this deploy, or of the next one if this one updates none.
+/// The maximum number of services whose tasks get lines too, and of such lines for each.
+const WITH_TASKS: usize = 6;
+const TASKS: usize = 6;
+
+/// A line of a chart.
+enum Line<'a> {
+    Service(&'a Update),
+    /// A task, and the millisecond at which the update of its service is done.
+    Task(&'a Track, u64),
+    /// Only a label.
+    Remark,
+}
+
+/// Draws each service of this deploy with its tasks, or those of the next one if this one updates none.
 pub(super) fn write(plan: &Plan, page: &mut Page) -> io::Result<()> {
     let is_deploy = words::replaces(plan);
     let updates: Vec<&Update> =
         plan.updates.iter().filter(|it| it.is_deploy == is_deploy).collect();
-    if updates.len() < 2 {
-        return Ok(());
-    }
+    let title = match updates[..] {
+        [] => return Ok(()),
+        [only] if only.course.done_at.is_none() => return Ok(()),
+        [_] if is_deploy => "This update:",
+        [_] => "The next update:",
+        _ if is_deploy => "Swarm updates these services at the same time:",
+        _ => "If all services change, Swarm updates them at the same time:",
+    };
+
     page.blank()?;
-    page.title(if is_deploy {
-        "Swarm updates these services at the same time:"
-    } else {
-        "If all services change, Swarm updates them at the same time:"
-    })?;
-    time_axis(plan, &updates, page.width).iter().try_for_each(|it| page.command(2, it))
+    page.title(title)?;
+    chart(plan, &updates, WITH_TASKS, page.width).iter().try_for_each(|it| page.command(2, it))
 }
 
 /// Returns a line for each update, the axis and the legend. With an indent of 2, they fit in `columns`.
@@ -40,22 +56,106 @@ pub(in crate::output) fn time_axis(
     updates: &[&Update],
     columns: usize,
 ) -> Vec<String> {
+    chart(plan, updates, 0, columns)
+}
+
+/// Like [`time_axis`], with the tasks of the first `with_tasks` updates.
+fn chart(plan: &Plan, updates: &[&Update], with_tasks: usize, columns: usize) -> Vec<String> {
     let shown = &updates[..updates.len().min(MOST)];
     let last = |it: &&Update| it.course.done_at.or(it.steps.last().map(|it| it.at));
     let end = shown.iter().filter_map(last).max().unwrap_or_default();
-    let names: Vec<_> = shown.iter().map(|it| escaped(plan.services[it.service].name)).collect();
-    let width = names.iter().map(|it| it.chars().count()).max().unwrap_or_default();
+
+    let mut labeled = Vec::new();
+    for (index, update) in shown.iter().enumerate() {
+        let name = escaped(plan.services[update.service].name).into_owned();
+        labeled.push((name, Line::Service(update)));
+        if index < with_tasks {
+            labeled.extend(task_lines(plan, update));
+        }
+    }
+
+    let width = labeled.iter().map(|(label, _)| label.chars().count()).max().unwrap_or_default();
     let room = columns.saturating_sub(width + 4).clamp(10, DRAWN);
     let mut lines = Vec::new();
-    for (update, name) in shown.iter().zip(&names) {
-        lines.push(format!("{}  {}", padded(name, width), drawn(update, end, room as u64)));
+    for (label, line) in labeled {
+        let bar = match line {
+            Line::Service(update) => drawn(update, end, room as u64),
+            Line::Task(track, done) => drawn_task(track, done, end, room as u64),
+            Line::Remark => String::new(),
+        };
+        lines.push(format!("{}  {bar}", padded(&label, width)).trim_end().to_owned());
     }
+
     lines.push(format!("{:width$}  0s{:>rest$}", "", time(end), rest = room - "0s".len()));
     if updates.len() > MOST {
         lines.push(format!("and {}", count(updates.len() - MOST, "more service")));
     }
     lines.push("▒ updating  · down  █ updated".to_owned());
     lines
+}
+
+/// Returns the lines of a service's tasks with their labels. A single task would only repeat its service.
+fn task_lines<'a>(plan: &Plan, update: &'a Update) -> Vec<(String, Line<'a>)> {
+    let Some(done) = update.course.done_at else { return Vec::new() };
+
+    // Skip the tasks that are removed by scaling down, because nothing replaces them.
+    let stays = |track: &&Track| track.runs.iter().any(|&(_, stop, is_new)| is_new || stop >= done);
+    let tracks: Vec<&Track> = update.tracks.iter().filter(stays).collect();
+    if tracks.len() < 2 {
+        return Vec::new();
+    }
+
+    // A line that counts one task could as well show it.
+    let shown = if tracks.len() > TASKS + 1 { TASKS } else { tracks.len() };
+    let mut lines = Vec::new();
+    for track in &tracks[..shown] {
+        let name = task_name(plan, update, track.place);
+        lines.push((format!("  {}", escaped(&name)), Line::Task(track, done)));
+    }
+    if shown < tracks.len() {
+        lines.push((format!("  and {} more tasks", tracks.len() - shown), Line::Remark));
+    }
+    lines
+}
+
+/// Names a task, with the node that the plan gives it if there are several.
+fn task_name(plan: &Plan, update: &Update, place: Place) -> String {
+    let name = words::place(plan, update, place);
+    let mut tasks = plan.services[update.service].tasks.iter();
+    let node = tasks.find(|it| it.slot.map(Place::Slot) == Some(place)).and_then(|it| it.node);
+    match node.filter(|_| plan.cluster.nodes.len() > 1) {
+        Some(node) => format!("{name} on {}", plan.node(node)),
+        None => name,
+    }
+}
+
+/// Like [`drawn`], for a task of an update that is `done` at this millisecond.
+fn drawn_task(track: &Track, done: u64, end: u64, room: u64) -> String {
+    // Whether a new task runs at a time, or only an old one. `None` if neither does.
+    let is_new_at = |at: u64| {
+        let running = track
+            .runs
+            .iter()
+            .filter(|&&(start, stop, _)| start <= at && (at < stop || stop >= done));
+        running.map(|&(_, _, is_new)| is_new).max()
+    };
+
+    let mut bar = String::new();
+    for column in 0..room {
+        let from = end.saturating_mul(column) / room;
+        let until = end.saturating_mul(column + 1) / room;
+        let stops =
+            track.runs.iter().map(|&(_, stop, _)| stop).filter(|it| (from..=until).contains(it));
+
+        if stops.chain([from]).any(|it| is_new_at(it).is_none()) {
+            bar.push('·');
+        } else if is_new_at(until) == Some(true) {
+            bar.push('█');
+        } else {
+            bar.push('▒');
+        }
+    }
+    bar
 }
 
 /// Draws an update in `room` columns that span `end` milliseconds. Even a short outage gets a column.
