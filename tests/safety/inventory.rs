@@ -63,7 +63,7 @@ fn labels_keep_their_spelling() {
         let text = format!("nodes: {{a: }}\n---\nnodes: {{b: {{labels: {{{value}: {value}}}}}}}");
         let (cluster, problems) = parse(&text);
         assert_eq!(cluster.nodes[1].labels.get(value).map(String::as_str), Some(value));
-        assert!(problems[0].ends_with(&format!("write \"{value}\"")), "{problems:?}");
+        assert!(problems.is_empty(), "{problems:?}");
     }
 }
 
