@@ -128,8 +128,11 @@ fn differing<'a>(first: &Diagnostic, other: &'a Diagnostic) -> Vec<&'a str> {
     let known: Vec<&str> = first.message().pieces().skip(1).step_by(2).collect();
     let codes = other.message().pieces().skip(1).step_by(2);
 
-    let (service, values): (Vec<_>, Vec<_>) = codes
+    let (service, mut values): (Vec<_>, Vec<_>) = codes
         .filter(|it| !it.is_empty() && !known.contains(it))
         .partition(|it| Some(*it) == other.service.as_deref());
+
+    // A value that repeats the one before it, as `nginx:latest` after `nginx`, adds nothing.
+    values.dedup_by(|later, earlier| later.contains(*earlier));
     if values.is_empty() { service } else { values }
 }
