@@ -5,13 +5,18 @@ use crate::output::plan::page::{Cell, Table};
 impl Table {
     /// Returns the table in at most `width` columns, or `None` if that would break a phrase.
     pub(super) fn wrapped(mut self, width: usize) -> Option<Self> {
-        let mut widths = self.widths();
-        let least: Vec<usize> = (0..widths.len()).map(|it| self.longest_phrase(it)).collect();
+        let whole = self.widths();
+        let gaps = self.width() - whole.iter().sum::<usize>();
+        let mut widths: Vec<usize> = (0..whole.len()).map(|it| self.longest_phrase(it)).collect();
+        let mut spare = width.checked_sub(gaps + widths.iter().sum::<usize>())?;
 
-        for _ in width..self.width() {
-            let shrinkable = (0..widths.len()).filter(|it| widths[*it] > least[*it]);
-            let roomiest = shrinkable.max_by_key(|it| widths[*it] - least[*it])?;
-            widths[roomiest] -= 1;
+        // Keep as many columns whole as possible. The first that must wrap gets the remaining room.
+        let mut columns: Vec<usize> = (0..whole.len()).collect();
+        columns.sort_by_key(|it| whole[*it] - widths[*it]);
+        for column in columns {
+            let added = spare.min(whole[column] - widths[column]);
+            widths[column] += added;
+            spare -= added;
         }
 
         self.rows = self.rows.iter().flat_map(|it| wrap_row(it, &widths)).collect();
