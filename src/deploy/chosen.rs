@@ -133,7 +133,7 @@ fn concerns<'a>(judgment: &'a Judgment) -> Vec<Concern<'a>> {
     });
 
     let mut concerns = judgment.concerns();
-    concerns.extend(lost.map(|finding| Concern { finding, sign: DeploySign::Risk }));
+    concerns.extend(lost.map(|finding| Concern { finding, sign: DeploySign::of_concern(false) }));
     concerns
 }
 

@@ -11,6 +11,7 @@ use crate::output::plan::words::loss::starts_with_empty_volume;
 use crate::output::plan::words::{lost, lost_nodes};
 use crate::output::signs::Sign;
 use crate::output::text::few;
+use crate::rules;
 
 /// The headline of a plan, and its problems with the worst first.
 pub(in crate::output::plan) struct Conclusion {
@@ -83,6 +84,7 @@ pub(in crate::output::plan) fn verdict_with(
             format!("the deploy stops; `{}` shows where", diff_command(swarm))
         }
         (Some((_, text)), _) if tasks(plan) == 0 && !nowhere.is_empty() => text.clone(),
+        (Some((_, text)), _) if loses_variable(extras) => text.clone(),
         (Some((_, text)), _) => format!("{all}, but {text}"),
         (None, _) if plan.cluster.down_nodes().next().is_some() => all,
         (None, outcome::DeploySign::Unknown | outcome::DeploySign::Risk) => {
@@ -100,6 +102,11 @@ pub(in crate::output::plan) fn verdict_with(
         None => text,
     };
     Conclusion { sign: sign.into(), text, causes }
+}
+
+/// Whether the deploy lacks a value that the simulation has, so that its tasks may not run.
+fn loses_variable(extras: Option<PlanExtras>) -> bool {
+    extras.iter().flat_map(|it| it.concerns).any(|it| rules::traits(it.rule).loses_variable)
 }
 
 /// Returns the headline of a plan without a fatal problem. With `--down` or `--drain`, it answers
