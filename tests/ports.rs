@@ -164,8 +164,8 @@ fn a_closed_port_between_nodes_fails_the_run() {
         *closed,
         serde_json::json!([{"node": "m1", "from": ["w1", "w2"]}, {"node": "w1", "from": ["w2"]}])
     );
-    // m1 allows port 80, w2 has no firewall, and w1 allows only m1.
-    assert_eq!(need(&matrix, "tcp", 80)["closed"], serde_json::json!([]));
+    // m1 allows port 80, w2 has no firewall, and w1 allows only m1, which is no client.
+    assert_eq!(need(&matrix, "tcp", 80)["closed"], serde_json::json!([{"node": "w1", "from": []}]));
     assert_eq!(run("shop", &[]).status.code(), Some(0));
 }
 

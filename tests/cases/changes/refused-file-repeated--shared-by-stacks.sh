@@ -5,6 +5,6 @@ for name in a b c d e; do echo "docker stack deploy -c stack.yml $name"; done | 
 commit
 echo '    prots: []' >> stack.yml
 for format in human markdown; do
-    run diff --git HEAD --format $format; exits 1; says 'a, b, c and 2 more'
+    run diff --git HEAD --format $format; exits 1; says 'a, b, c, d and e'
     [ "$(grep -c prots <<< "$out")" = 1 ] || fail "the finding is repeated"
 done

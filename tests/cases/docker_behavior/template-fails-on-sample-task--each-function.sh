@@ -2,7 +2,7 @@
 . "$LIB/lib.sh"
 while IFS=$'\t' read -r template error; do
     printf "services:\n  app:\n    image: example.org/app:1\n    hostname: '%s'\n" "$template" > stack.yml
-    run plan -s shop -c stack.yml
+    run specs -s shop -c stack.yml
     if [ -z "$error" ]; then exits 0; else [[ $out == *"$error"* ]] || fail "$template does not give: $error"; fi
 done <<'END'
 {{if eq .Task.Slot 1}}a{{end}}	1:5: executing "expansion" at <eq .Task.Slot 1>: error calling eq: incompatible types for comparison: string and int
