@@ -16,12 +16,12 @@ pub mod sentence;
 #[doc(hidden)]
 pub mod plural;
 
+/// Parsers for scalar values, such as images, ports, durations and constraints.
+pub mod value;
+
 /// Amounts of CPUs, memory and time in sentences and files.
 #[doc(hidden)]
 pub mod amount;
-
-/// Parsers for scalar values, such as images, ports, durations and constraints.
-pub mod value;
 
 /// Results that stacks with the same input share.
 #[doc(hidden)]
