@@ -17,6 +17,7 @@ use crate::lsp::check::Snapshot;
 use crate::lsp::commit::Past;
 use crate::lsp::placement::{self, Placement};
 use crate::lsp::swarm::RunningSwarm;
+use crate::output::Reviewed;
 use crate::output::views::compare::{Options, compare};
 use crate::rules::framework::rule::Stops;
 
@@ -30,6 +31,19 @@ pub(super) struct DeployPreview {
     pub is_refused: bool,
     /// A description of the baseline, such as "the last commit". Empty if nothing was compared.
     baseline_name: &'static str,
+}
+
+/// Returns the placements after a deploy. An update that fails has no duration.
+fn placements_after(comparison: &Reviewed) -> Vec<Placement> {
+    let Some(plan) = comparison.plan else { return Vec::new() };
+
+    let mut placements = placement::of_plan(plan, &comparison.review.connections.entrances);
+    for placement in &mut placements {
+        if comparison.review.failing_services().any(|it| it == placement.service) {
+            placement.update = Some("the update fails".to_owned());
+        }
+    }
+    placements
 }
 
 impl DeployPreview {
@@ -119,10 +133,7 @@ fn compare_with_baseline(
     let inputs = &inputs.with_unknown_variables();
     let is_told = |it: &str| is_failure_told(snapshot, it);
     let preview = compare(inputs, old, options, |comparison| DeployPreview {
-        placements: comparison
-            .plan
-            .map(|it| placement::of_plan(it, &comparison.review.connections.entrances))
-            .unwrap_or_default(),
+        placements: placements_after(comparison),
         summaries: comparison
             .service_verdicts(&is_told)
             .into_iter()

@@ -279,6 +279,12 @@ fn remark(reviewed: &Reviewed) -> Option<&'static str> {
     if reviewed.review.is_untouched && !reviewed.succeeds() {
         return Some("The change does not touch this stack. `--new` or `--changed` passes.");
     }
+    let has_job = reviewed.diff.specs.services.values().any(|it| it.mode.is_job());
+    if has_job && reviewed.diff.is_empty() && reviewed.diff.succeeds() {
+        return Some(
+            "A deploy still runs each job again, and restarts services whose tag has a new image.",
+        );
+    }
     // The reviewer of a commit would read this each time.
     if reviewed.review.old_gaps.is_some() {
         return None;
@@ -316,6 +322,15 @@ impl Row {
             routes: Vec::new(),
             fix: None,
         }
+    }
+
+    /// Whether a finding that names no service is in the line of one of its edits.
+    fn has_finding_at_edit(&self, reviewed: &Reviewed) -> bool {
+        let mut findings = reviewed.review.concerns.iter().filter(|it| it.service.is_none());
+        findings.any(|finding| {
+            let mut places = self.edits.iter().flat_map(|it| &it.place);
+            places.any(|it| it.line == finding.line && it.file == finding.path)
+        })
     }
 
     fn of(
@@ -381,6 +396,7 @@ impl Row {
         }
 
         let needs_attention = findings.next().is_some()
+            || row.has_finding_at_edit(reviewed)
             || row.fix.is_some()
             || matches!(row.sign, Sign::Fails | Sign::Risk);
         if is_service && !needs_attention {

@@ -2,8 +2,9 @@
 
 use swarm_plan_core::amount::time;
 use swarm_plan_core::plan::diff::{self, Object, Outcome, Reach, Stage};
-use swarm_plan_core::plan::{Plan, Update};
+use swarm_plan_core::plan::{Plan, Service, Update};
 use swarm_plan_core::plural::count;
+use swarm_plan_core::scheduler::Fate;
 use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 
 use crate::analysis::requests::Entrances;
@@ -22,6 +23,8 @@ pub(super) enum Restart {
     AlreadyDown,
     /// The new tasks do not work.
     Fails,
+    /// The update waits forever for a new task.
+    Stuck,
     Loses(Downtime),
 }
 
@@ -32,6 +35,7 @@ impl Restart {
             Self::Unknown | Self::Seamless | Self::Rolling => None,
             Self::AlreadyDown => Some("not running now".to_owned()),
             Self::Fails => Some("and the update fails".to_owned()),
+            Self::Stuck => Some("but the update cannot finish".to_owned()),
             Self::Loses(downtime) => Some(downtime.to_string()),
         }
     }
@@ -48,9 +52,17 @@ impl Reviewed<'_> {
         }
 
         let text = words::outcome(self.diff, change);
+        if change.outcome == Outcome::Scale
+            && let Some(pending @ 1..) = self.planned(change).map(Service::missing)
+        {
+            return format!("{text}, but {} cannot run", count(pending, "task"));
+        }
+
         let restart = self.restart(change);
         let noticed = restart.words().map(|it| format!(", {it}")).unwrap_or_default();
-        if !is_update(change) || matches!(restart, Restart::Fails | Restart::AlreadyDown) {
+        if !is_update(change)
+            || matches!(restart, Restart::Fails | Restart::Stuck | Restart::AlreadyDown)
+        {
             return format!("{text}{noticed}");
         }
 
@@ -68,6 +80,7 @@ impl Reviewed<'_> {
         match self.restart(change) {
             Restart::Seamless => Some("no downtime".to_owned()),
             Restart::Rolling => Some("rolling update".to_owned()),
+            Restart::Fails | Restart::Stuck => None,
             other => other.words(),
         }
     }
@@ -123,13 +136,16 @@ impl Reviewed<'_> {
         if self.review.failing_services().any(|it| Some(it) == change.key.as_deref()) {
             return Restart::Fails;
         }
+        if self.plan.and_then(|it| planned_update(it, &change.name)).is_some_and(Update::never_ends)
+        {
+            return Restart::Stuck;
+        }
         if self.is_already_down(change) {
             return Restart::AlreadyDown;
         }
 
         let entrances = self.entrances();
         let downtime = match self.simulation(change) {
-            Some((_, update)) if update.never_ends() => return Restart::Unknown,
             Some((plan, update)) => entrances.downtime(plan, update),
             None if change.replaced() == Some(0) => return Restart::Unknown,
             None if stops_all(spec, change.replaced()) => Some(Downtime::Untimed),
@@ -147,9 +163,14 @@ impl Reviewed<'_> {
 
     fn is_already_down(&self, change: &diff::Change) -> bool {
         match self.plan.and_then(|it| planned_update(it, &change.name)) {
-            Some(update) => update.course.initial_running == 0 && !update.never_ends(),
-            None => has_no_running_task(change),
+            Some(update) => update.course.initial_running == 0,
+            None => has_no_running_task(change) || self.planned(change).is_some_and(had_no_node),
         }
+    }
+
+    fn planned(&self, change: &diff::Change) -> Option<&Service<'_>> {
+        let plan = self.plan?;
+        plan.services.get(plan.place_of(&self.spec(change)?.name)?)
     }
 
     /// Whether a service runs no task for some time during or after the deploy.
@@ -174,6 +195,16 @@ fn is_update(change: &diff::Change) -> bool {
     change.outcome == Outcome::Restart
         && !change.remarks.contains(&diff::Remark::RunsAgain)
         && !change.service_notes.contains(&diff::ServiceNote::RemovedFirst)
+}
+
+/// Whether a service exists, but only the deploy gets any of its tasks placed.
+fn had_no_node(service: &Service) -> bool {
+    let replaces_none = service.change.as_ref().is_some_and(|it| it.replaced == 0);
+    let has_old_task = service
+        .tasks
+        .iter()
+        .any(|it| matches!(it.fate, Fate::Kept | Fate::Leaving | Fate::Replaced));
+    replaces_none && !has_old_task && service.running() > 0
 }
 
 fn has_no_running_task(change: &diff::Change) -> bool {

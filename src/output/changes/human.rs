@@ -2,7 +2,7 @@
 
 use std::io;
 
-use swarm_plan_core::plan::{Cause, Plan};
+use swarm_plan_core::plan::Plan;
 use swarm_plan_core::plural::plural;
 use termcolor::{ColorSpec, NoColor, WriteColor};
 
@@ -54,9 +54,9 @@ fn placement_problems(
     if answer.content.halt.is_some() && (has_problems || view.placement) {
         writeln!(out, "\nIf the deploy did not stop:")?;
     }
-    // The row of a refused service has the reason and the fix.
-    if answer.content.halt.is_none() || plan.problems().iter().any(|it| it.cause != Cause::Refused)
-    {
+    if answer.content.halt.is_some() {
+        problems(&without_refusals(plan), &answer.swarm, out)?;
+    } else {
         problems(plan, &answer.swarm, out)?;
     }
     if view.placement {
@@ -66,6 +66,15 @@ fn placement_problems(
         writeln!(out, "\n{}", wrap(&format!("{text}."), 0, 0, view))?;
     }
     Ok(())
+}
+
+/// Returns a plan that does not repeat what the rows of refused services say.
+fn without_refusals<'a>(plan: &Plan<'a>) -> Plan<'a> {
+    let mut plan = plan.clone();
+    for change in plan.services.iter_mut().flat_map(|it| &mut it.change) {
+        change.refused = None;
+    }
+    plan
 }
 
 /// Writes the lines below the sentence of a problem.

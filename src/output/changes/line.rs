@@ -39,6 +39,7 @@ impl Reviewed<'_> {
     fn noticed(&self, change: &Change) -> Option<String> {
         match self.restart(change) {
             Restart::Loses(_) if self.simulation(change).is_none() => None,
+            Restart::Stuck => None,
             restart => restart.words(),
         }
     }

@@ -64,7 +64,7 @@ pub(crate) struct Review {
 
 impl Review {
     /// Returns the keys of the services whose new tasks get a node, but do not work.
-    pub(in crate::output) fn failing_services(&self) -> impl Iterator<Item = &str> {
+    pub(crate) fn failing_services(&self) -> impl Iterator<Item = &str> {
         let stopping = self
             .concerns
             .iter()
