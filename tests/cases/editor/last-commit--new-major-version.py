@@ -1,4 +1,4 @@
-"""A finding about the change is a warning until it is committed, and the lens has the first line of `diff`."""
+"""A finding about the change is a warning until it is committed, and no lens repeats that the update fails."""
 from pathlib import Path
 
 from editing import DEPLOY, Window, commit, git, soon
@@ -9,7 +9,7 @@ for can_pull in True, False:
     Path("stack.yml").write_text(DB.replace("16", "17"))
     window = Window(can_pull=can_pull)
     soon(lambda: "image-major-jump" in window.rules(2), True)
-    soon(window.lenses, {2: "restarts 1 task: image changed; PostgreSQL 17 does not start with the data of PostgreSQL 16"})
+    soon(window.lenses, {})
     commit({})
     window.change_on_disk(".git/logs/HEAD", Path(".git/logs/HEAD").read_text())
     soon(lambda: "image-major-jump" in window.rules(2), False)
