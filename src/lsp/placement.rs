@@ -83,11 +83,9 @@ pub(super) fn of_plan(plan: &Plan, entrances: &Entrances) -> Vec<Placement> {
             }
         }
         let named = nodes.iter().enumerate().filter(|it| *it.1 > 0);
-        let update = plan
-            .updates
-            .iter()
-            .find(|it| it.service == at)
-            .map(|it| describe_update(it, entrances.lost_requests(plan, it)));
+        let update = plan.updates.iter().find(|it| it.service == at).map(|it| {
+            describe_update(it, entrances.downtime(plan, it).map(|lost| lost.to_string()))
+        });
         found.push(Placement {
             service: key.to_owned(),
             placed: service.running(),
@@ -106,10 +104,7 @@ fn describe_update(it: &Update, lost: Option<String>) -> String {
     let Some(done) = it.course.done_at.filter(|_| !it.never_ends()) else {
         return "update cannot finish".to_owned();
     };
-    let effect = lost.unwrap_or_else(|| match it.course.min_running {
-        0 => "with downtime".to_owned(),
-        least => format!("at least {least} running"),
-    });
+    let effect = lost.unwrap_or_else(|| format!("at least {} running", it.course.min_running));
     format!("update takes ~{}, {effect}", time(done))
 }
 
