@@ -312,7 +312,9 @@ fn secrets_are_masked_in_dockers_errors() {
             ]);
             let output = program.args(shows.then_some("--show-secrets")).output().unwrap();
             let printed = String::from_utf8(output.stderr).unwrap();
-            if command != "config" {
+            if command == "plan" {
+                assert!(printed.contains("*` is not a valid value"), "{printed}");
+            } else if command == "specs" {
                 assert!(printed.contains("unknown mode: "), "{command} {printed}");
             }
             assert_eq!(printed.contains(VALUE), shows, "{command} {printed}");

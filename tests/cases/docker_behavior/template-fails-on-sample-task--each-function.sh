@@ -1,9 +1,10 @@
 # The manager executes each template on a sample task. The errors were recorded with Go 1.26 on an imitation of that task.
 . "$LIB/lib.sh"
+echo 'services: {}' > stack.yml; commit
 while IFS=$'\t' read -r template error; do
     printf "services:\n  app:\n    image: example.org/app:1\n    hostname: '%s'\n" "$template" > stack.yml
-    run specs -s shop -c stack.yml
-    if [ -z "$error" ]; then exits 0; else [[ $out == *"$error"* ]] || fail "$template does not give: $error"; fi
+    run diff --git HEAD -c stack.yml -s shop --format json
+    if [ -z "$error" ]; then exits 0; else [[ ${out//\\\"/\"} == *"$error"* ]] || fail "$template does not give: $error"; fi
 done <<'END'
 {{if eq .Task.Slot 1}}a{{end}}	1:5: executing "expansion" at <eq .Task.Slot 1>: error calling eq: incompatible types for comparison: string and int
 {{eq 1 .Task.Slot}}	1:2: executing "expansion" at <eq 1 .Task.Slot>: error calling eq: incompatible types for comparison: int and string
