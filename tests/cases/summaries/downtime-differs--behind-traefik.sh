@@ -3,6 +3,6 @@
 sed -i s/1.28/1.29/ stack.yml
 words='down for up to 8s behind Traefik'
 for format in human markdown html; do run diff HEAD --format $format; says "and is $words.*at a time, $words"; done
-run plan wiki; says "$words"
+run plan wiki --format markdown; says "$words"
 rm nodes.yml
 run diff HEAD; says 'loses some requests behind Traefik'; lacks '[0-9]s\b'
