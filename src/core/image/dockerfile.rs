@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::image::absent_programs;
 use crate::image::facts::{HealthCheck, ImageConfig};
-use crate::value::shell::is_shell;
+use crate::shell::{CommandLine, Invocation, Target, leading_signs};
 use crate::value::{duration, shlex};
 
 /// The maximum number of build stages. Each stage copies the settings of its base.
@@ -129,12 +129,9 @@ fn may_install(keyword: &str, arguments: &str, program: &str) -> bool {
         _ if has(&[program, "busybox"]) => true,
         "RUN" => {
             let installs = has(&["apk", "apt", "aptitude", "dpkg"]);
-            let mut commands = arguments.split([';', '&', '|']).filter_map(|it| {
-                it.split(is_separator).find(|it| !it.is_empty() && !it.contains('='))
-            });
             arguments.contains("<<")
                 || installs && (!has_plain_list(arguments) || has(&["xargs", "deb"]))
-                || commands.any(is_script)
+                || runs_script(arguments)
         }
         "ADD" | "COPY" => {
             let Some((target, sources)) = words.split_last() else { return false };
@@ -160,13 +157,26 @@ fn has_plain_list(script: &str) -> bool {
         .any(|it| (it.contains("install") || it.contains(" add")) && it.contains(['$', '`', '*']))
 }
 
-/// Whether a command runs instructions that the Dockerfile does not show.
-fn is_script(command: &str) -> bool {
-    command.contains(['/', '$'])
-        || command.rsplit('.').next() == Some("sh")
-        || is_shell(command)
-        || command.starts_with("install-")
-        || matches!(command, "." | "conda" | "make" | "mamba" | "micromamba" | "source")
+/// Whether the arguments of `RUN` start instructions that the Dockerfile does not show.
+fn runs_script(mut arguments: &str) -> bool {
+    while arguments.starts_with("--") {
+        (_, arguments) = first_word(arguments);
+    }
+
+    let line = match serde_json::from_str::<Vec<String>>(arguments) {
+        Ok(items) => CommandLine::of(&items.iter().map(String::as_str).collect::<Vec<_>>()),
+        Err(_) => CommandLine::of(&["sh", "-c", arguments]),
+    };
+    line.is_incomplete || line.commands.iter().any(is_script)
+}
+
+fn is_script(command: &Invocation) -> bool {
+    let program = command.words.first().map_or("", |it| &it.text);
+    matches!(command.target, Target::ScriptFile | Target::Input)
+        || program.contains(['/', '$'])
+        || program.rsplit('.').next() == Some("sh")
+        || program.starts_with("install-")
+        || matches!(program, "." | "conda" | "make" | "mamba" | "micromamba" | "source")
 }
 
 /// Declares the variables of an `ARG` instruction.
@@ -268,25 +278,11 @@ fn instructions(text: &str) -> Vec<String> {
 
 /// Returns `EOF` for each redirection such as `<<EOF` and `<<- "EOF"` that is not inside quotes.
 fn heredoc_delimiters(instruction: &str) -> Vec<&str> {
-    let mut delimiters = Vec::new();
-    let (mut quote, mut previous) = (None, ' ');
-    for (at, character) in instruction.char_indices() {
-        match (quote, character) {
-            _ if previous == '\\' => {}
-            (None, '"' | '\'') => quote = Some(character),
-            (Some(open), _) if open == character => quote = None,
-            (None, '<') if previous.is_whitespace() => {
-                let rest = instruction[at..].strip_prefix("<<").unwrap_or_default();
-                let name = first_word(rest.trim_start_matches('-')).0.trim_matches(['"', '\'']);
-                if name.starts_with(|c: char| c.is_ascii_alphabetic() || c == '_') {
-                    delimiters.push(name);
-                }
-            }
-            _ => {}
-        }
-        previous = character;
-    }
-    delimiters
+    leading_signs(instruction, '<')
+        .filter_map(|at| instruction[at..].strip_prefix("<<"))
+        .map(|rest| first_word(rest.trim_start_matches('-')).0.trim_matches(['"', '\'']))
+        .filter(|name| name.starts_with(|it: char| it.is_ascii_alphabetic() || it == '_'))
+        .collect()
 }
 
 #[cfg(test)]
@@ -311,6 +307,9 @@ mod tests {
             "RUN apt-get install -y $PACKAGES",
             "RUN xargs apt-get install -y < packages.txt",
             "RUN cd /app && ./setup",
+            "RUN --network=host timeout 60 ./setup",
+            "RUN if true; then ./setup; fi",
+            "RUN cat setup | bash",
             "RUN <<EOF\napt-get install -y curl\nEOF",
             "COPY --from=tools /usr/bin/ /usr/bin/",
             "ADD root.tar.gz /",

@@ -1,5 +1,7 @@
 //! Splits shell scripts into commands and words, keeping the source offset of each byte.
 
+use crate::shell::{PieceKind, Pieces};
+
 /// A shell word with its quotes and escapes removed.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Word {
@@ -24,97 +26,36 @@ impl Word {
     }
 }
 
-/// Splits a script into commands, each a list of words.
+/// Splits a script into commands, each a list of words. Its grammar is ignored, so that the lines of a here-document and
+/// of an invalid script are searched too.
 pub(super) fn commands(script: &Word) -> Vec<Vec<Word>> {
-    let mut it = Reader { script, commands: Vec::new(), command: Vec::new(), word: None };
-    it.read();
-    it.end_command();
-    it.commands
-}
+    let mut commands = Vec::new();
+    let mut command = Vec::new();
+    let mut word: Option<Word> = None;
 
-struct Reader<'a> {
-    script: &'a Word,
-    commands: Vec<Vec<Word>>,
-    command: Vec<Word>,
-    word: Option<Word>,
-}
-
-impl Reader<'_> {
-    fn read(&mut self) {
-        let script = self.script;
-        let mut letters = script.text.char_indices().peekable();
-        let mut quote: Option<char> = None;
-        // The number of unclosed `$(`. Everything inside them belongs to the current word.
-        let mut open = 0_usize;
-        while let Some((at, letter)) = letters.next() {
-            match letter {
-                '\\' if quote != Some('\'') => {
-                    let Some(&(next, escaped)) = letters.peek() else { break };
-                    letters.next();
-                    if escaped != '\n' {
-                        self.push(next, escaped);
-                    }
-                }
-                '\'' | '"' if quote == Some(letter) && open == 0 => quote = None,
-                '\'' | '"' if quote.is_none() && open == 0 => {
-                    quote = Some(letter);
-                    self.begin();
-                }
-                '$' if quote != Some('\'') => {
-                    self.push(at, letter);
-                    if letters.peek().is_some_and(|it| it.1 == '(') {
-                        open += 1;
-                        letters.next();
-                        self.push(at + 1, '(');
-                    }
-                }
-                '`' if quote != Some('\'') && script.text[at + 1..].contains('`') => {
-                    self.push(at, letter);
-                    for (at, letter) in letters.by_ref() {
-                        self.push(at, letter);
-                        if letter == '`' {
-                            break;
-                        }
-                    }
-                }
-                ')' if open > 0 => {
-                    open -= 1;
-                    self.push(at, letter);
-                }
-                // Skip a comment.
-                '#' if quote.is_none() && open == 0 && self.word.is_none() => {
-                    while letters.next_if(|it| it.1 != '\n').is_some() {}
-                }
-                _ if quote.is_some() || open > 0 => self.push(at, letter),
-                ';' | '|' | '&' | '\n' | '(' | ')' => self.end_command(),
-                _ if letter.is_whitespace() => self.end_word(),
-                _ => self.push(at, letter),
+    let mut pieces = Pieces::of(&script.text);
+    while let Some(piece) = pieces.next() {
+        match piece.kind {
+            PieceKind::Bare('#') if word.is_none() => pieces.skip_comment(),
+            PieceKind::Bare(';' | '|' | '&' | '\n' | '(' | ')') => {
+                command.extend(word.take());
+                commands.push(std::mem::take(&mut command));
+            }
+            PieceKind::Bare(space) if space.is_whitespace() => command.extend(word.take()),
+            _ => {
+                let offsets = script.at.get(piece.at..piece.at + piece.text.len());
+                let word =
+                    word.get_or_insert_with(|| Word { item: script.item, ..Word::default() });
+                word.text.push_str(piece.text);
+                word.at.extend_from_slice(offsets.unwrap_or_default());
             }
         }
     }
 
-    fn begin(&mut self) -> &mut Word {
-        let item = self.script.item;
-        self.word.get_or_insert_with(|| Word { item, ..Word::default() })
-    }
-
-    fn push(&mut self, at: usize, letter: char) {
-        let places = self.script.at.get(at..at + letter.len_utf8()).unwrap_or_default();
-        let word = self.begin();
-        word.text.push(letter);
-        word.at.extend_from_slice(places);
-    }
-
-    fn end_word(&mut self) {
-        self.command.extend(self.word.take());
-    }
-
-    fn end_command(&mut self) {
-        self.end_word();
-        if !self.command.is_empty() {
-            self.commands.push(std::mem::take(&mut self.command));
-        }
-    }
+    command.extend(word);
+    commands.push(command);
+    commands.retain(|it| !it.is_empty());
+    commands
 }
 
 #[cfg(test)]

@@ -4,7 +4,9 @@ use std::sync::{Arc, LazyLock};
 
 use crate::memo::Memo;
 use crate::shell::command::{Command, Redirect, Simple};
-use crate::shell::{Target, is_assignment, parse, program_name, quote, without_wrappers};
+use crate::shell::{
+    PieceKind, Pieces, Target, is_assignment, parse, program_name, without_wrappers,
+};
 use crate::value::shell::is_shell;
 
 /// The most scripts within the words of each other.
@@ -251,32 +253,15 @@ impl Reader {
     /// Removes the quotes of a word, and adds the commands of its substitutions.
     fn word(&mut self, written: &str, at: Position) -> Word {
         let mut word = Word { text: String::new(), item: at.item, expansion: None };
-        let mut is_quoted = false;
-        let mut rest = written;
 
-        while let Some(first) = rest.chars().next() {
-            let is_single = first == '"' || first == '\'' && is_quoted;
-            let (piece, after) = rest.split_at(if is_single { 1 } else { quote::step(rest) });
-            rest = after;
-
-            match first {
-                '"' => is_quoted = !is_quoted,
-                '\'' if !is_quoted => word.text.push_str(piece.trim_matches('\'')),
-                '\\' if !is_quoted || piece.ends_with(['$', '`', '"', '\\', '\n']) => {
-                    word.text.push_str(piece[1..].trim_start_matches('\n'));
+        for piece in Pieces::of(written) {
+            if matches!(piece.kind, PieceKind::Expansion { .. }) {
+                word.expansion.get_or_insert(word.text.len());
+                if let Some(script) = substituted_script(piece.text) {
+                    self.script(script, Position { is_substitution: true, pipeline: None, ..at });
                 }
-                '$' | '`' => {
-                    word.expansion.get_or_insert(word.text.len());
-                    word.text.push_str(piece);
-                    if let Some(script) = substituted_script(piece) {
-                        self.script(
-                            script,
-                            Position { is_substitution: true, pipeline: None, ..at },
-                        );
-                    }
-                }
-                _ => word.text.push_str(piece),
             }
+            word.text.push_str(piece.text);
         }
         word
     }

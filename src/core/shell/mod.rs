@@ -4,6 +4,7 @@ pub mod command;
 mod compound;
 mod line;
 mod parse;
+mod pieces;
 pub mod quote;
 #[cfg(test)]
 mod tests;
@@ -11,6 +12,7 @@ mod wrappers;
 
 pub use line::{CommandLine, Invocation, Word};
 pub use parse::{Script, parse};
+pub use pieces::{Piece, PieceKind, Pieces, leading_signs, without_comment};
 pub use wrappers::{Target, Unwrapped, Variables, Wrapper, without_wrappers};
 
 /// Returns the name of a program without its directory.

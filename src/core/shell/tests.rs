@@ -97,3 +97,10 @@ fn what_bash_accepts_is_no_error() {
         assert_eq!(parse(script).error, None, "{script}");
     }
 }
+
+#[test]
+fn a_comment_starts_only_at_an_unquoted_word() {
+    for code in ["", r#"A="x\" #y""#, r"A=x\ #y", "A='x #y'", "A=${B:-x #y}", "A=x#y"] {
+        assert_eq!(super::without_comment(&format!("{code} # it's a note")), code);
+    }
+}

@@ -4,8 +4,9 @@ use std::collections::BTreeSet;
 use std::sync::{Mutex, OnceLock};
 
 use rustc_hash::FxHashMap;
+use swarm_plan_core::shell::without_comment;
 
-use crate::deploy::reach::outline::{Outline, without_comment};
+use crate::deploy::reach::outline::Outline;
 use crate::deploy::reach::purpose::is_script;
 use crate::deploy::reach::remembered;
 

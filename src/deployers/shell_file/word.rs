@@ -1,5 +1,7 @@
 //! The exact value that a shell gives to the word after `NAME=`.
 
+use swarm_plan_core::shell::{PieceKind, Pieces, is_name};
+
 use crate::deployers::compose::template::{self, Part};
 use crate::deployers::env_file::MAX_VALUE;
 
@@ -16,29 +18,27 @@ impl Formula {
     /// Reads a word with quotes, escapes and simple references. Returns `None` for anything else, such as a
     /// command substitution, `~` or `${NAME%suffix}`.
     pub(crate) fn of_word(word: &str) -> Option<Self> {
-        let (mut text, mut rest, mut is_quoted) = (String::new(), word.chars(), false);
-        while let Some(character) = rest.next() {
-            match character {
-                '"' => is_quoted = !is_quoted,
-                '\'' if !is_quoted => {
-                    let (inner, after) = rest.as_str().split_once('\'')?;
-                    text.push_str(&template::escape(inner));
-                    rest = after.chars();
+        let mut text = String::new();
+        let mut pieces = Pieces::of(word);
+
+        for piece in pieces.by_ref() {
+            match piece.kind {
+                PieceKind::Bare('(') => return None,
+                PieceKind::Bare('~') if text.is_empty() || text.ends_with(':') => return None,
+                PieceKind::Expansion { is_quoted }
+                    if is_plain_dollar(piece.text, &word[piece.at + 1..], is_quoted) =>
+                {
+                    text.push_str("$$");
                 }
-                '\\' => match rest.next()? {
-                    '\n' => {}
-                    '$' => text.push_str("$$"),
-                    it if is_quoted && !matches!(it, '`' | '"' | '\\') => text.extend(['\\', it]),
-                    it => text.push(it),
-                },
-                '$' => rest = reference(rest.as_str(), is_quoted, &mut text)?.chars(),
-                '`' => return None,
-                '(' if !is_quoted => return None,
-                '~' if !is_quoted && (text.is_empty() || text.ends_with(':')) => return None,
-                it => text.push(it),
+                PieceKind::Expansion { .. } => text += &reference(piece.text)?,
+                PieceKind::Literal if piece.text.contains('$') => {
+                    text += &template::escape(piece.text)
+                }
+                PieceKind::Bare(_) | PieceKind::Literal => text += piece.text,
             }
         }
-        (!is_quoted && template::parse(&text).is_some()).then_some(Self(text))
+
+        (pieces.is_closed() && template::parse(&text).is_some()).then_some(Self(text))
     }
 
     /// Fills in the variables that `lookup` knows. Returns `None` if the result is too long or cannot be written.
@@ -53,28 +53,26 @@ impl Formula {
     }
 }
 
-/// Appends the reference whose `$` precedes `text`, and returns what follows it.
-fn reference<'t>(text: &'t str, is_quoted: bool, out: &mut String) -> Option<&'t str> {
-    let (inner, rest) = match text.chars().next() {
-        Some('{') => text[1..].split_once('}')?,
-        Some(it) if it.is_ascii_alphabetic() || it == '_' => {
-            let end = text.find(|it: char| !it.is_ascii_alphanumeric() && it != '_');
-            text.split_at(end.unwrap_or(text.len()))
-        }
-        Some(it) if it.is_ascii_digit() || "([@*#?$!-".contains(it) => return None,
-        Some('\'' | '"') if !is_quoted => return None,
-        _ => {
-            out.push_str("$$");
-            return Some(text);
-        }
+/// Whether an expansion is only a dollar sign that stands for itself, given the text `after` that sign.
+fn is_plain_dollar(expansion: &str, after: &str, is_quoted: bool) -> bool {
+    let is_parameter = after.starts_with(|it: char| it.is_ascii_digit() || "[@*#?$!-".contains(it));
+    let starts_string = !is_quoted && after.starts_with(['\'', '"']);
+    expansion == "$" && !is_parameter && !starts_string
+}
+
+/// Writes an expansion of the shell in the syntax of a Compose file, if it refers to a variable.
+fn reference(expansion: &str) -> Option<String> {
+    let inner = match expansion.strip_prefix('$')? {
+        name if is_name(name) => name,
+        braced => braced.strip_prefix('{')?.strip_suffix('}')?,
     };
+
     let (name, argument) =
         inner.split_at(inner.find(['-', '+', '?']).map_or(inner.len(), |it| it + 1));
-    if argument.contains(['\'', '\\', '{']) {
+    if argument.contains(['\'', '\\', '{', '}']) {
         return None;
     }
-    out.extend(["${", name, &Formula::of_word(argument)?.0, "}"]);
-    Some(rest)
+    Some(format!("${{{name}{}}}", Formula::of_word(argument)?.0))
 }
 
 fn fill(parts: &[Part], lookup: &dyn Fn(&str) -> Option<String>) -> Option<String> {

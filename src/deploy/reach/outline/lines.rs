@@ -1,6 +1,6 @@
 //! Finds the lines that give a value to a name, in a file of any language.
 
-use swarm_plan_core::shell::quote;
+use swarm_plan_core::shell::{quote, without_comment};
 
 use crate::deploy::reach::names::words;
 use crate::deploy::reach::outline::{Outline, Scope};
@@ -107,24 +107,4 @@ fn continued(value: &str, depth: usize, following: &[&str]) -> String {
 
 fn indentation(line: &str) -> usize {
     line.len() - line.trim_ascii_start().len()
-}
-
-/// Returns a line without its comment and the white space at its end.
-pub(in crate::deploy::reach) fn without_comment(line: &str) -> &str {
-    let (mut quote, mut previous) = (None, b' ');
-    for (at, byte) in line.bytes().enumerate() {
-        if previous == b'\\' && quote != Some(b'\'') {
-            // The escaped byte has no special meaning, not even for the next one.
-            previous = b'_';
-            continue;
-        }
-        match (quote, byte) {
-            (None, b'#') if previous.is_ascii_whitespace() => return line[..at].trim_end(),
-            (None, b'"' | b'\'') => quote = Some(byte),
-            (Some(open), _) if open == byte => quote = None,
-            _ => {}
-        }
-        previous = byte;
-    }
-    line.trim_end()
 }

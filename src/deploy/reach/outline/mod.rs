@@ -9,8 +9,6 @@ use std::sync::{Arc, OnceLock};
 
 use rustc_hash::{FxBuildHasher, FxHashMap};
 
-pub(super) use lines::without_comment;
-
 use swarm_plan_core::shell::without_wrappers;
 
 use crate::deploy::reach::names::{paths, words};
