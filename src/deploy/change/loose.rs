@@ -85,8 +85,11 @@ impl Change {
             .filter(|(kind, _)| *kind == Kind::ChangedFiles)
             .flat_map(|(_, gaps)| gaps)
         {
-            let diagnostic = rules::unknown_effect(gap.name.clone());
-            drafts.push(Draft { diagnostic, stack: None, file: PathBuf::from(&gap.name), line: 1 });
+            let file = PathBuf::from(&gap.name);
+            let inside = project.relative(&full_path(&file));
+            let refused_line = self.paths.reach.as_ref().and_then(|it| it.refused_line(&inside));
+            let diagnostic = rules::unknown_effect(gap.name.clone(), refused_line);
+            drafts.push(Draft { diagnostic, stack: None, file, line: refused_line.unwrap_or(1) });
         }
         drafts.into_iter().filter_map(|it| it.decide(request, project)).collect()
     }

@@ -129,7 +129,7 @@ impl Change {
             let revision = earlier::revision(&request.searched.checkout, &project.root, source)?;
             revisions.push(Arc::new(revision.with_unversioned(unversioned.clone())));
         }
-        let paths = ChangedPaths::new(request, &project.root, revisions.first().cloned());
+        let mut paths = ChangedPaths::new(request, &project.root, revisions.first().cloned());
         let mut unread = paths.trace(project, &mut today.chosen);
         unread.retain(|file| request.directory.as_ref().is_some_and(|it| file.starts_with(it)));
         today.workspace.memory = Arc::new(Memory::of_whole_stacks());

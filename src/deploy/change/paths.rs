@@ -24,6 +24,8 @@ pub(super) struct ChangedPaths {
     pub is_commit: bool,
     /// The files through which today's stacks were found.
     pub searched: Arc<ReadAhead>,
+    /// Set by [`Self::trace`], if a changed file can reach a deploy.
+    pub reach: Option<Arc<Reach>>,
     given: Option<BTreeSet<PathBuf>>,
     counts_scripts: bool,
     is_merge: bool,
@@ -71,6 +73,7 @@ impl ChangedPaths {
             base,
             given,
             is_merge,
+            reach: None,
             compared: Mutex::default(),
         }
     }
@@ -100,7 +103,7 @@ impl ChangedPaths {
     /// Tells the deploys which changed files may reach them. Returns the absolute paths of those that reach a deploy
     /// that is no stack.
     pub(super) fn trace(
-        &self,
+        &mut self,
         project: &Project,
         deploys: &mut [StackDeploy],
     ) -> BTreeSet<PathBuf> {
@@ -116,11 +119,11 @@ impl ChangedPaths {
             _ => changed.extend(base.unstaged(&project.overview.files)),
         }
         changed.retain(|it| self.given.is_none() || self.has(&project.path(it)));
-        let reach = Reach::new(project, deploys, base, changed).map(Arc::new);
+        self.reach = Reach::new(project, deploys, base, changed).map(Arc::new);
         for deploy in deploys {
-            deploy.reach.clone_from(&reach);
+            deploy.reach.clone_from(&self.reach);
         }
-        reach.map(|it| it.of_gaps(project)).unwrap_or_default()
+        self.reach.as_ref().map(|it| it.of_gaps(project)).unwrap_or_default()
     }
 
     fn is_only_prose(&self) -> bool {

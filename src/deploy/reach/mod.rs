@@ -6,7 +6,7 @@
 mod names;
 mod outline;
 mod purpose;
-pub(super) mod refused;
+mod refused;
 pub(super) mod required;
 mod trace;
 mod versions;
@@ -165,7 +165,8 @@ impl Reach {
 
         let mut found: BTreeSet<_> = read.map(|it| self.root.join(it)).collect();
         found.extend(gaps.iter().flat_map(|it| self.of_deploy(&self.unknowns_of(it))));
-        found.extend(self.refused_scripts());
+        let refused = self.changed.iter().filter(|it| self.refused_line(it).is_some());
+        found.extend(refused.map(|it| self.root.join(it)));
 
         let excluded = project.left_out.iter().filter(|it| it.reason == Reason::Excluded);
         let excluded: BTreeSet<_> = excluded.map(|it| &it.path).collect();

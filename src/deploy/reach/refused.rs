@@ -1,7 +1,6 @@
 //! Finds the changed scripts of a deploy that a shell refuses. What they deploy is then not known.
 
 use std::collections::BTreeSet;
-use std::path::PathBuf;
 
 use swarm_plan_core::shell::parse;
 use swarm_plan_core::source::conflict;
@@ -9,50 +8,49 @@ use swarm_plan_core::value::shell::is_shell;
 
 use crate::deploy::reach::Reach;
 use crate::deploy::reach::outline::Outline;
+use crate::deploy::reach::outline::syntax_error::{SyntaxError, line_index};
 use crate::repository::project::kind::{Kind, kind};
 use crate::repository::project::{mentions_deploy, path};
 
 impl Reach {
-    /// Returns the absolute paths of the scripts on the way to a deploy in which the change leaves a syntax error.
-    pub(in crate::deploy) fn refused_scripts(&self) -> impl Iterator<Item = PathBuf> {
-        let files =
-            self.changed.iter().filter(|it| kind(it).is_some() || self.sourced.contains(*it));
-        let refused = files.filter(|it| self.is_refused(it) && self.leads_to_deploy(it));
-        refused.map(|it| self.root.join(it))
+    /// Returns the line, counted from 1, of the syntax error that the change leaves in a script on the way to a deploy.
+    pub(in crate::deploy) fn refused_line(&self, file: &str) -> Option<usize> {
+        if kind(file).is_none() && !self.sourced.contains(file) {
+            return None;
+        }
+        let line = self.first_error(file)?;
+        self.leads_to_deploy(file).then_some(line)
     }
 
-    fn is_refused(&self, file: &str) -> bool {
+    fn first_error(&self, file: &str) -> Option<usize> {
         let versions = self.versions(file);
         let text = versions.text();
         if !versions.differ() {
-            return false;
+            return None;
         }
-        if conflict::first_line(text).is_some() {
+        if let Some(index) = conflict::first_line(text) {
             // The stacks that it still deploys have a finding for that.
-            return !self.deploying.contains(file)
-                && !self.runs.contains(file)
-                && !self.sourced.contains(file);
+            return (!self.is_of_known_deploy(file)).then_some(index + 1);
         }
         if self.sourced.contains(file) || kind(file) == Some(Kind::Shell) {
-            return syntax_error(file, text).is_some();
+            return syntax_error(file, text);
         }
         if !versions.is_script || !versions.any(mentions_deploy) || text.contains("pwsh") {
-            return false;
+            return None;
         }
 
         // The commands of a pipeline or a target may be for another shell, so only more errors count.
-        let count = |outline: &Outline| {
-            let deploying = outline.statements.iter().filter(|it| mentions_deploy(&it.text));
-            let parts: BTreeSet<_> = deploying.map(|it| &it.scope.part).collect();
-            outline.refused.iter().filter(|it| parts.contains(it)).count()
-        };
-        let errors = count(versions.outline());
-        errors > 0 && errors > count(&versions.outlines()[0])
+        let errors = errors_near_deploys(versions.outline());
+        let old_errors = errors_near_deploys(&versions.outlines()[0]);
+        errors.get(old_errors.len()).map(|it| it.line(text))
+    }
+
+    fn is_of_known_deploy(&self, file: &str) -> bool {
+        self.deploying.contains(file) || self.runs.contains(file) || self.sourced.contains(file)
     }
 
     fn leads_to_deploy(&self, file: &str) -> bool {
-        if self.deploying.contains(file) || self.runs.contains(file) || self.sourced.contains(file)
-        {
+        if self.is_of_known_deploy(file) {
             return true;
         }
 
@@ -69,8 +67,15 @@ impl Reach {
     }
 }
 
+/// Returns the syntax errors of the jobs or targets that deploy.
+fn errors_near_deploys(outline: &Outline) -> Vec<&SyntaxError> {
+    let deploying = outline.statements.iter().filter(|it| mentions_deploy(&it.text));
+    let parts: BTreeSet<_> = deploying.map(|it| &it.scope.part).collect();
+    outline.refused.iter().filter(|it| parts.contains(&it.part)).collect()
+}
+
 /// Returns the line, counted from 1, of the first syntax error in a file for a POSIX shell or Bash.
-pub(in crate::deploy) fn syntax_error(file: &str, text: &str) -> Option<usize> {
+fn syntax_error(file: &str, text: &str) -> Option<usize> {
     let interpreter = text.lines().next().and_then(|it| it.strip_prefix("#!"));
     let is_for_shell = match interpreter {
         Some(line) => line.split_whitespace().any(|it| is_shell(it) && !it.ends_with("zsh")),
@@ -80,6 +85,5 @@ pub(in crate::deploy) fn syntax_error(file: &str, text: &str) -> Option<usize> {
         return None;
     }
 
-    let offset = parse(text).error?.min(text.trim_end().len());
-    Some(text[..offset].matches('\n').count() + 1)
+    Some(line_index(text, parse(text).error?) + 1)
 }

@@ -219,9 +219,19 @@ fn shortened(items: IndexSet<String>) -> Vec<String> {
 }
 
 /// Returns the finding for a changed file that may reach a deploy whose stack is not known.
-pub(crate) fn of_file(file: String) -> Diagnostic {
-    let mut finding =
-        Diagnostic::new(RULE.id, RULE.severity, Span::default(), has_changed(&[file]));
-    finding.help("check the file that Docker gets: `swarm-plan check -c FILE`");
+/// `refused_line` is the line of its syntax error, counted from 1.
+pub(crate) fn of_file(file: String, refused_line: Option<usize>) -> Diagnostic {
+    let (message, help) = match refused_line {
+        Some(line) => (
+            format!("{} has a syntax error in line {line}, and was not checked", path(&file)),
+            "correct that line, or close the block or the quote that starts there",
+        ),
+        None => {
+            (has_changed(&[file]), "check the file that Docker gets: `swarm-plan check -c FILE`")
+        }
+    };
+
+    let mut finding = Diagnostic::new(RULE.id, RULE.severity, Span::default(), message);
+    finding.help(help);
     finding
 }

@@ -2,6 +2,7 @@
 
 mod lines;
 mod shell;
+pub(super) mod syntax_error;
 mod yaml;
 
 use std::hash::{BuildHasher, Hash};
@@ -12,6 +13,7 @@ use rustc_hash::{FxBuildHasher, FxHashMap};
 use swarm_plan_core::shell::without_wrappers;
 
 use crate::deploy::reach::names::{paths, words};
+use crate::deploy::reach::outline::syntax_error::{Position, SyntaxError};
 use crate::repository::project::kind::{Kind, kind};
 use crate::repository::project::programs::Action;
 use crate::repository::project::{path, recipes};
@@ -103,8 +105,9 @@ pub(super) struct Outline {
     pub commands: FxHashMap<String, Vec<usize>>,
     /// The indexes of the commands that are seen to write each path.
     pub writers: FxHashMap<String, Vec<usize>>,
-    /// The job or target of each script that has a syntax error.
-    pub refused: Vec<Option<Arc<str>>>,
+    pub refused: Vec<SyntaxError>,
+    /// The offset in bytes of the YAML document that is being read.
+    document_start: usize,
     /// The only variable whose values are kept, if not all are.
     wanted: Option<String>,
     is_script: bool,
@@ -189,7 +192,11 @@ impl Outline {
             if kind == Kind::Make && target.len() < 256 {
                 script = script.replace("$@", target).replace("$$", "$");
             }
-            self.run(&yaml::with_uniform_expressions(&script), &scope);
+            self.run(&yaml::with_uniform_expressions(&script), &scope, |index| {
+                let commands = recipe.commands.iter();
+                let mut lines = commands.flat_map(|(first, it)| *first..first + it.lines().count());
+                Position::Line(lines.nth(index).unwrap_or(1))
+            });
             scopes.insert(target.to_owned(), scope);
         }
         // The line of a target can set variables for it alone.

@@ -5,6 +5,7 @@ use std::slice::from_ref;
 use swarm_plan_core::shell::command::{Command, Redirect, Simple};
 use swarm_plan_core::shell::{Target, parse, without_wrappers};
 
+use crate::deploy::reach::outline::syntax_error::{Position, SyntaxError, line_index};
 use crate::deploy::reach::outline::{Effect, Outline, Scope};
 use crate::repository::project::path;
 use crate::repository::project::programs::{Action, only_reads};
@@ -16,10 +17,16 @@ const MAX_DEPTH: usize = 4;
 const MAX_REDIRECTIONS: usize = 256;
 
 impl Outline {
-    /// Adds a text that a shell certainly runs.
-    pub(super) fn run(&mut self, text: &str, scope: &Scope) {
-        if self.add_parsed(text, scope).is_some() {
-            self.refused.push(scope.part.clone());
+    /// Adds a text that a shell certainly runs. `locate` takes the zero-based line of its syntax error, if it has one.
+    pub(super) fn run(
+        &mut self,
+        text: &str,
+        scope: &Scope,
+        locate: impl FnOnce(usize) -> Position,
+    ) {
+        if let Some(offset) = self.add_parsed(text, scope) {
+            let position = locate(line_index(text, offset));
+            self.refused.push(SyntaxError { part: scope.part.clone(), position });
         }
     }
 

@@ -3,6 +3,7 @@
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::yaml::{self, Map, Node, Value};
 
+use crate::deploy::reach::outline::syntax_error::Position;
 use crate::deploy::reach::outline::{Effect, Outline, Scope};
 use crate::repository::project::programs::only_reads;
 
@@ -31,6 +32,7 @@ impl Outline {
         let (mut rest, mut first_line, all) = (text, 1, Scope::default());
         // A pipeline of GitLab can have a header.
         for _ in 0..2 {
+            self.document_start = text.len() - rest.len();
             let mut sources = Sources::default();
             let id = sources.add(file, rest);
             let document = yaml::parse(id, rest);
@@ -84,7 +86,11 @@ impl Outline {
         }
         match &node.value {
             Value::Text(text) if matches!(key, "run" | "script" | "shell" | "cmds") => {
-                self.run(&with_uniform_expressions(text), scope);
+                let start = self.document_start + node.span().start();
+                self.run(&with_uniform_expressions(text), scope, |line| Position::InString {
+                    start,
+                    line,
+                });
             }
             Value::Text(text) => self.script(&with_uniform_expressions(text), scope),
             Value::List(items) => items.iter().for_each(|it| self.node(it, key, scope, depth + 1)),
