@@ -2,6 +2,7 @@
 //! never run, so the way back is the repair.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 use std::path::PathBuf;
 use std::sync::Arc;
 
@@ -10,12 +11,12 @@ use swarm_plan_core::swarm::spec::Specs;
 
 use crate::analysis::{Depth, Judgment, Rules, Scope};
 use crate::deploy::compare::judge_after;
-use crate::deploy::earlier::{self, EarlierProject};
+use crate::deploy::earlier::EarlierProject;
 use crate::deploy::footprint::Loaded;
 use crate::deploy::old_state::OldState;
 use crate::deploy::{Inputs, StackDeploy, Texts, Workspace, full_path};
 use crate::repository::disk::history::{self, Step};
-use crate::repository::disk::revision::{Revision, TreeSource};
+use crate::repository::disk::revision::Revision;
 use crate::rules::framework::acceptance;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::{Finding, Origin};
@@ -171,20 +172,22 @@ impl Version {
 struct Timeline<'a> {
     history: &'a History,
     versions: Vec<Version>,
-    /// The commits that have not been read yet, newest first.
-    steps: std::vec::IntoIter<Step>,
+    /// The commits up to the base, newest first.
+    steps: Vec<Step>,
+    /// The indexes of those that have not been read yet.
+    unread: Range<usize>,
     /// The failures of each pair that was judged, by the indexes of its old and its new version.
     failures: BTreeMap<(usize, usize), BTreeSet<Failure>>,
 }
 
 impl<'a> Timeline<'a> {
     fn new(new: &Inputs, history: &'a History) -> Option<Self> {
-        let steps = history::steps_to(&history.root, history.base.commit()?).into_iter();
+        let steps = history::steps_to(&history.root, history.base.commit()?);
         let versions = vec![
             Version::read(&new.deploy, Arc::clone(&new.disk.0))?,
             Version::read(&comparable(history.deploy.clone(), new), history.base.clone())?,
         ];
-        Some(Self { history, versions, steps, failures: BTreeMap::new() })
+        Some(Self { history, versions, unread: 0..steps.len(), steps, failures: BTreeMap::new() })
     }
 
     /// Returns the index of the version to which the one at `index` returns, if all between them have this `failure`.
@@ -208,7 +211,7 @@ impl<'a> Timeline<'a> {
     /// Whether deploying one version after another has a failure. Returns `None` if there is no version that old.
     fn fails(&mut self, old: usize, new: usize, failure: &Failure) -> Option<bool> {
         while self.versions.len() <= old {
-            let step = self.steps.next()?;
+            let step = self.unread.next()?;
             let version = self.before(step);
             self.versions.extend(version);
         }
@@ -219,18 +222,19 @@ impl<'a> Timeline<'a> {
 
     /// Reads the version before a commit. Returns `None` if the commit does not touch the stack, or if that version
     /// cannot have run because Docker refuses its files.
-    fn before(&self, step: Step) -> Option<Version> {
+    fn before(&self, index: usize) -> Option<Version> {
+        let step = &self.steps[index];
         let History { root, base, settings, .. } = self.history;
         let later = self.versions.last()?;
-        let touches =
-            |files: &BTreeSet<PathBuf>| step.paths.iter().any(|it| files.contains(&root.join(it)));
+        let touches = |files: &BTreeSet<PathBuf>| {
+            step.difference.changed.iter().any(|it| files.contains(&root.join(it)))
+        };
         let touches_deploy = touches(&later.deploy_files());
         if !touches_deploy && !touches(&later.files) {
             return None;
         }
 
-        let tree =
-            Arc::new(earlier::revision(base.later(), root, &TreeSource::Commit(step.parent)).ok()?);
+        let tree = Arc::new(base.before_steps(&self.steps[..=index])?);
         let mut deploy = later.inputs.deploy.clone();
         // The search for stacks is slow, and most commits leave its result alone.
         if touches_deploy {
@@ -245,7 +249,7 @@ impl<'a> Timeline<'a> {
 
         let version = Version::read(&deploy, tree)?;
         let is_refused = version.state.stack.as_ref()?.is_refused;
-        (!is_refused).then_some(Version { replaced_by: step.commit, ..version })
+        (!is_refused).then_some(Version { replaced_by: step.commit.clone(), ..version })
     }
 }
 

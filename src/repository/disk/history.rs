@@ -7,6 +7,7 @@ use std::process::Stdio;
 use swarm_plan_core::value::shell;
 
 use crate::repository::disk::git::{answer, command, folder};
+use crate::repository::disk::listing::Staged;
 use crate::repository::disk::read_regular;
 use crate::rules;
 
@@ -18,23 +19,24 @@ pub(crate) struct Step {
     /// The full hashes of the commit and of its first parent.
     pub commit: String,
     pub parent: String,
-    /// The changed paths, from the root.
-    pub paths: Vec<String>,
+    pub difference: Staged,
 }
 
 /// Returns the last [`MAX_LOOK_BACK`] commits of a branch up to `tip`, newest first, as far as the clone has their parents.
 pub(crate) fn steps_to(root: &Path, tip: &str) -> Vec<Step> {
-    const LOG: &str = "log --first-parent -m --no-renames --no-show-signature --name-only -z --format=%x01%H%x20%P";
+    const LOG: &str = "-c log.diffMerges=separate log --first-parent -m --no-renames --no-show-signature \
+        --ignore-submodules=none --raw --no-abbrev -z --format=/commit//%H%x20%P";
 
     let most = format!("--max-count={MAX_LOOK_BACK}");
     let args: Vec<_> = LOG.split(' ').chain([&most, tip, "--"]).collect();
     let log = answer(root, &args).unwrap_or_default();
 
-    let steps = log.split('\x01').filter_map(|entry| {
-        let (hashes, paths) = entry.split_once('\0')?;
+    // No path has two slashes in a row.
+    let steps = log.split("/commit//").skip(1).map_while(|entry| {
+        let (hashes, changes) = entry.split_once('\0')?;
         let mut hashes = hashes.split_whitespace().map(str::to_owned);
-        let paths = paths.trim_start_matches('\n').split_terminator('\0').map(str::to_owned);
-        Some(Step { commit: hashes.next()?, parent: hashes.next()?, paths: paths.collect() })
+        let difference = Staged::parse(changes.trim_start_matches('\n'))?;
+        Some(Step { commit: hashes.next()?, parent: hashes.next()?, difference })
     });
     steps.collect()
 }

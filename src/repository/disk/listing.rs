@@ -97,7 +97,8 @@ impl Staged {
         output.and_then(|it| Self::parse(&it)).unwrap_or_default()
     }
 
-    fn parse(output: &str) -> Option<Self> {
+    /// Reads the raw format of a diff, with NUL after each field.
+    pub(super) fn parse(output: &str) -> Option<Self> {
         let mut staged = Self::default();
         let mut replaced = Listing::new();
 
@@ -155,13 +156,11 @@ impl Staged {
     }
 
     /// Derives the listing of the earlier tree from that of the `later` one, which saves a run of Git.
-    pub(super) fn undo(&self, later: &Listing) -> Option<Listing> {
-        let replaced = self.replaced.clone()?;
-        let mut listing = later.clone();
+    pub(super) fn undo(&self, mut later: Listing) -> Option<Listing> {
         for path in &self.changed {
-            listing.remove(path);
+            later.remove(path);
         }
-        listing.extend(replaced);
-        Some(listing)
+        later.extend(self.replaced.clone()?);
+        Some(later)
     }
 }

@@ -11,6 +11,7 @@ use rustc_hash::FxHashMap;
 use swarm_plan_core::source::Files;
 
 use crate::repository::disk::git::{self, command as git};
+use crate::repository::disk::history::Step;
 use crate::repository::disk::listing::{self, Entry, EntryKind, Listing, Staged};
 use crate::repository::disk::objects::{Conversion, Objects, has_hash, locked};
 use crate::repository::disk::{Checkout, Disk, Overlay, clean, ignores, read_regular, touched};
@@ -110,7 +111,30 @@ impl Revision {
             Some(tree) => Arc::clone(&tree.objects),
             None => Arc::new(Objects::new(root)),
         };
-        let mut revision = Self {
+        let mut revision = Self::new(later, root, source, objects);
+
+        if let TreeSource::Commit(name) = &mut revision.source {
+            let Some(hash) = revision.objects.commit(name)? else { return Ok(None) };
+            *name = hash;
+        }
+        Ok(Some(revision))
+    }
+
+    /// Returns the tree before some `steps`, newest first, that lead to this commit. No further process of Git starts.
+    pub(crate) fn before_steps(&self, steps: &[Step]) -> Option<Self> {
+        let mut listing = self.entries().ok()?.clone();
+        for step in steps {
+            listing = step.difference.undo(listing)?;
+        }
+
+        let source = TreeSource::Commit(steps.last()?.parent.clone());
+        let mut earlier = Self::new(&self.later, &self.root, source, Arc::clone(&self.objects));
+        earlier.entries = listing.into();
+        Some(earlier)
+    }
+
+    fn new(later: &Checkout, root: &Path, source: TreeSource, objects: Arc<Objects>) -> Self {
+        Self {
             root: root.to_owned(),
             source,
             is_shown: false,
@@ -126,13 +150,7 @@ impl Revision {
             staged: OnceLock::new(),
             differences: Mutex::default(),
             unversioned: BTreeSet::new(),
-        };
-
-        if let TreeSource::Commit(name) = &mut revision.source {
-            let Some(hash) = revision.objects.commit(name)? else { return Ok(None) };
-            *name = hash;
         }
-        Ok(Some(revision))
     }
 
     /// Prepares the tree for a [`Checkout`] to show. Fails if it cannot be listed.
@@ -324,7 +342,8 @@ impl Revision {
         let entries = match &self.source {
             TreeSource::Commit(hash) => {
                 let later = self.later.tree_of(&self.root);
-                let derived = later.and_then(|tree| tree.since(hash).undo(tree.entries().ok()?));
+                let derived =
+                    later.and_then(|tree| tree.since(hash).undo(tree.entries().ok()?.clone()));
                 derived.or_else(|| listing::of_commit(&self.root, hash))
             }
             TreeSource::Index => listing::of_index(&self.root),
