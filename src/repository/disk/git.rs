@@ -4,7 +4,7 @@ use std::ffi::OsString;
 use std::io::Read;
 use std::path::{Component, Path, PathBuf};
 use std::process::{Command, Stdio};
-use std::sync::{LazyLock, Mutex, PoisonError};
+use std::sync::{Arc, LazyLock, Mutex, PoisonError};
 use std::time::SystemTime;
 use std::{env, fs};
 
@@ -28,6 +28,8 @@ struct Tracked {
     stamp: Stamp,
     /// Sorted paths relative to the root, with `/` as the separator.
     paths: Vec<Vec<u8>>,
+    /// What Git has printed, unless it has failed.
+    output: Option<Arc<Vec<u8>>>,
 }
 
 type Stamp = Option<(SystemTime, u64)>;
@@ -95,14 +97,26 @@ pub(super) fn with_tracked<T: Default>(root: &Path, read: impl FnOnce(&[Vec<u8>]
 
 fn with_part<T: Default>(root: &Path, part: Part, read: impl FnOnce(&[Vec<u8>]) -> T) -> T {
     let Some(index) = index(root) else { return T::default() };
-    let stamp = fs::metadata(&index).and_then(|it| Ok((it.modified()?, it.len()))).ok();
-    let list = || Tracked { stamp, paths: ls_files(root, part) };
+    let stamp = stamp_of(&index);
+    let list = || ls_files(root, part, stamp);
     let mut repositories = TRACKED.lock().unwrap_or_else(PoisonError::into_inner);
     let tracked = repositories.entry((root.into(), part)).or_insert_with(list);
     if tracked.stamp != stamp {
         *tracked = list();
     }
     read(&tracked.paths)
+}
+
+/// Returns the output of `git ls-files --stage -z`, if that has already run for the present index.
+pub(super) fn listed_index(root: &Path) -> Option<Arc<Vec<u8>>> {
+    let stamp = stamp_of(&index(root)?);
+    let repositories = TRACKED.lock().unwrap_or_else(PoisonError::into_inner);
+    let tracked = repositories.get(&(root.into(), Part::All))?;
+    if tracked.stamp == stamp { tracked.output.clone() } else { None }
+}
+
+fn stamp_of(index: &Path) -> Stamp {
+    fs::metadata(index).and_then(|it| Ok((it.modified()?, it.len()))).ok()
 }
 
 /// Returns the path of the index. In a hook of `git commit -a`, that is a temporary file which
@@ -253,19 +267,27 @@ pub(super) fn is_of_linked_work_tree(git: &Path) -> bool {
     git.join("commondir").exists()
 }
 
-fn ls_files(root: &Path, part: Part) -> Vec<Vec<u8>> {
+fn ls_files(root: &Path, part: Part, stamp: Stamp) -> Tracked {
     const UNFILTERED: [&str; 3] =
         [":(exclude,attr:!filter)", ":(exclude,attr:-filter)", ":(exclude,attr:filter=lfs)"];
-    let (args, tag): (&[&str], &[u8]) = match part {
-        Part::All => (&[], b""),
-        Part::Filtered => (&UNFILTERED, b""),
-        Part::Skipped => (&["-t"], b"S "),
+    let args: &[&str] = match part {
+        Part::All => &["--stage"],
+        Part::Filtered => &UNFILTERED,
+        Part::Skipped => &["-t"],
     };
-    let output = command(root).args(["ls-files", "-z"]).args(args).output();
+    let output = command(root).args(["ls-files", "-z"]).args(args).output().ok();
+
     let lines = output.iter().flat_map(|it| it.stdout.split(|it| *it == 0));
-    let mut paths: Vec<_> = lines.filter_map(|it| Some(it.strip_prefix(tag)?.to_vec())).collect();
+    let paths = lines.filter_map(|line| match part {
+        Part::All => line.splitn(2, |it| *it == b'\t').nth(1),
+        Part::Filtered => Some(line),
+        Part::Skipped => line.strip_prefix(b"S "),
+    });
+    let mut paths: Vec<_> = paths.map(<[u8]>::to_vec).collect();
     paths.sort_unstable();
-    paths
+
+    let output = output.filter(|it| it.status.success()).map(|it| Arc::new(it.stdout));
+    Tracked { stamp, paths, output }
 }
 
 /// Returns a relative path as Git prints it.

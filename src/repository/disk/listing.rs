@@ -55,13 +55,23 @@ pub(super) fn of_index(root: &Path) -> Option<Listing> {
     Some(listing)
 }
 
+/// Reads the output of `git ls-files --stage -z`. Returns `None` if it has a conflict.
+pub(super) fn of_merged_index(output: &[u8]) -> Option<Listing> {
+    let is_merged = memchr::memchr_iter(b'\t', output).all(|at| output[..at].ends_with(b" 0"));
+    is_merged.then(|| parse(output, 1))
+}
+
 fn list(root: &Path, args: &[&str], hash_column: usize) -> Option<Listing> {
     let output = git::command(root).args(args).output().ok().filter(|it| it.status.success())?;
-    let entries = output.stdout.split(|byte| *byte == 0).filter_map(|line| {
+    Some(parse(&output.stdout, hash_column))
+}
+
+fn parse(output: &[u8], hash_column: usize) -> Listing {
+    let entries = output.split(|byte| *byte == 0).filter_map(|line| {
         let (head, path) = str::from_utf8(line).ok()?.split_once('\t')?;
         Some((path.to_owned(), Entry::new(head, head.split(' ').nth(hash_column)?)?))
     });
-    Some(entries.collect())
+    entries.collect()
 }
 
 /// The differences between a tree and a later one, such as the index. Paths start at the root of the repository.

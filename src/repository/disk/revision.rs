@@ -58,6 +58,8 @@ pub struct Revision {
     kept_bytes: AtomicUsize,
     /// The differences to `later`, listed on first use.
     staged: OnceLock<Arc<Staged>>,
+    /// The listing of the index that `staged` leads to, as Git has printed it, if that was at hand.
+    compared_index: OnceLock<Arc<Vec<u8>>>,
     /// The differences since earlier commits, by their hashes.
     differences: Mutex<FxHashMap<String, Arc<Staged>>>,
     /// The absolute paths of the untracked files that count as they are today, like ignored ones.
@@ -148,6 +150,7 @@ impl Revision {
             changed: Mutex::default(),
             kept_bytes: AtomicUsize::new(0),
             staged: OnceLock::new(),
+            compared_index: OnceLock::new(),
             differences: Mutex::default(),
             unversioned: BTreeSet::new(),
         }
@@ -292,7 +295,16 @@ impl Revision {
             if let Some(commit) = self.commit()
                 && self.is_compared_by_git()
             {
-                return self.later.since(&self.root, commit);
+                let index = git::listed_index(&self.root);
+                let staged = self.later.since(&self.root, commit);
+
+                // Another process can write the index in between.
+                if let Some(index) = index
+                    && git::listed_index(&self.root).is_some_and(|it| Arc::ptr_eq(&it, &index))
+                {
+                    self.compared_index.get_or_init(|| index);
+                }
+                return staged;
             }
 
             let (later_paths, _) = self.later.files(&self.root);
@@ -341,10 +353,7 @@ impl Revision {
 
         let entries = match &self.source {
             TreeSource::Commit(hash) => {
-                let later = self.later.tree_of(&self.root);
-                let derived =
-                    later.and_then(|tree| tree.since(hash).undo(tree.entries().ok()?.clone()));
-                derived.or_else(|| listing::of_commit(&self.root, hash))
+                self.derived_entries(hash).or_else(|| listing::of_commit(&self.root, hash))
             }
             TreeSource::Index => listing::of_index(&self.root),
             TreeSource::Directory(overlay) => {
@@ -358,6 +367,14 @@ impl Revision {
         };
         let entries = entries.ok_or_else(|| self.lacks("the list of files"))?;
         Ok(self.entries.get_or_init(|| entries))
+    }
+
+    /// Derives the entries of this `commit` from a later listing, which saves a run of Git.
+    fn derived_entries(&self, commit: &str) -> Option<Listing> {
+        match self.later.tree_of(&self.root) {
+            Some(tree) => tree.since(commit).undo(tree.entries().ok()?.clone()),
+            None => self.staged.get()?.undo(listing::of_merged_index(self.compared_index.get()?)?),
+        }
     }
 
     /// Returns the error for something that the tree has, and that Git cannot give.
@@ -507,7 +524,9 @@ impl Revision {
         let is_normalized = |content: &Vec<u8>| {
             let kept =
                 content.iter().enumerate().filter(|(at, _)| !content[*at..].starts_with(b"\r\n"));
-            kept.map(|it| it.1).eq(&blob) && self.objects.normalizes(conversion)
+            content.contains(&b'\r')
+                && kept.map(|it| it.1).eq(&blob)
+                && self.objects.normalizes(conversion)
         };
         if conversion.is_filtered || today.as_ref().is_ok_and(is_normalized) {
             return today;
