@@ -59,7 +59,7 @@ pub(crate) fn enforce(named: fn() -> NamedPaths) {
 /// followed. `.git` counts as outside, because CI systems store their token there.
 pub(crate) fn is_outside(path: &Path) -> bool {
     let Some(boundary) = BOUNDARY.get() else { return false };
-    if boundary.has_plainly(path) {
+    if boundary.has_entry(path) && fs::symlink_metadata(path).is_ok_and(|it| it.is_file()) {
         return false;
     }
     let Ok(path) = fs::canonicalize(path) else { return false };
@@ -67,8 +67,10 @@ pub(crate) fn is_outside(path: &Path) -> bool {
 }
 
 /// Keeps the content of a file out of the output if the file is outside the repository.
-pub(super) fn observe(path: &Path, content: &[u8]) {
-    if is_outside(path) {
+/// It `is_regular` if it is known to be no link.
+pub(super) fn observe(path: &Path, is_regular: bool, content: &[u8]) {
+    let is_inside = is_regular && BOUNDARY.get().is_some_and(|it| it.has_entry(path));
+    if !is_inside && is_outside(path) {
         let lossy = |_| String::from_utf8_lossy(content).into_owned();
         stream::add_outside_file(path, &decode(content.to_vec()).unwrap_or_else(lossy));
     }
@@ -80,20 +82,28 @@ fn contains(top: &Path, path: &Path) -> bool {
 }
 
 impl Boundary {
-    /// Returns whether a path is a regular file in a directory of the repository. This resolves each directory only
-    /// once, which takes a system call for each of its components.
-    fn has_plainly(&self, path: &Path) -> bool {
+    /// Returns whether a path is an entry of a directory of the repository. It can still be a link to elsewhere.
+    fn has_entry(&self, path: &Path) -> bool {
         let (Some(directory), Some(name)) = (path.parent(), path.file_name()) else { return false };
+        !name.eq_ignore_ascii_case(".git") && self.has_directory(directory)
+    }
+
+    /// Resolves a directory only once, because that takes a system call for each of its components.
+    fn has_directory(&self, directory: &Path) -> bool {
         let directories = || self.directories.lock().unwrap_or_else(PoisonError::into_inner);
-        let known = directories().get(directory.as_os_str()).copied();
-        let is_inside = known.unwrap_or_else(|| {
-            let is_inside = fs::canonicalize(directory).is_ok_and(|it| contains(&self.root, &it));
-            directories().insert(directory.into(), is_inside);
-            is_inside
-        });
+        if let Some(known) = directories().get(directory.as_os_str()) {
+            return *known;
+        }
+
+        // Other systems have further names for `.git`, such as `GIT~1`.
+        let is_plain_subdirectory = cfg!(target_os = "linux")
+            && directory != self.root
+            && fs::symlink_metadata(directory).is_ok_and(|it| it.is_dir())
+            && self.has_entry(directory);
+        let is_inside = is_plain_subdirectory
+            || fs::canonicalize(directory).is_ok_and(|it| contains(&self.root, &it));
+        directories().insert(directory.into(), is_inside);
         is_inside
-            && !name.eq_ignore_ascii_case(".git")
-            && fs::symlink_metadata(path).is_ok_and(|it| it.is_file())
     }
 
     fn allowed(&self) -> &[PathBuf] {

@@ -18,7 +18,7 @@ use crate::repository::disk::{absolute, clean, git, read_regular};
 pub(super) fn walker(directory: &Path) -> WalkBuilder {
     let cache = Cache::default();
     let top = absolute(directory).map(|it| clean(&it)).unwrap_or_default();
-    let global = GitignoreBuilder::new(git::root_of(&top).unwrap_or(&top)).build_global().0;
+    let global = global_list(&top);
     let start = directory.to_owned();
     let mut walk = WalkBuilder::new(directory);
     walk.standard_filters(false).follow_links(false).filter_entry(move |entry| {
@@ -30,6 +30,11 @@ pub(super) fn walker(directory: &Path) -> WalkBuilder {
             && !(is_directory && cache.lists(&path).is_linked_work_tree)
     });
     walk
+}
+
+/// Returns the patterns of the user's own list, for the repository around an absolute directory.
+pub(super) fn global_list(directory: &Path) -> Gitignore {
+    GitignoreBuilder::new(git::root_of(directory).unwrap_or(directory)).build_global().0
 }
 
 /// Returns whether the repository around a file ignores it. The nearest matching `.gitignore` decides.
@@ -102,13 +107,45 @@ fn verdict<T>(found: &Match<T>) -> Option<bool> {
 
 /// The non-empty lists that apply in a directory, nearest first.
 #[derive(Clone, Default)]
-struct Lists {
+pub(super) struct Lists {
     /// From `.ignore` files, which take precedence.
     own: Vec<Arc<Gitignore>>,
     /// From `.gitignore` files up to the root of the repository, and from `info/exclude`.
     git: Vec<Arc<Gitignore>>,
     /// Whether the directory is the root of a further work tree, all of which is skipped.
-    is_linked_work_tree: bool,
+    pub is_linked_work_tree: bool,
+}
+
+impl Lists {
+    /// Returns the lists that an absolute directory inherits.
+    pub(super) fn above(directory: &Path) -> Arc<Self> {
+        directory.parent().map(|it| Cache::default().lists(it)).unwrap_or_default()
+    }
+
+    /// Returns the lists of an absolute subdirectory. A name is looked up there only if it `may_exist`.
+    pub(super) fn enter(&self, directory: &Path, may_exist: impl Fn(&str) -> bool) -> Self {
+        let mut lists = Self { is_linked_work_tree: false, ..self.clone() };
+        if may_exist(".git")
+            && let Some(git) = git::folder(directory)
+        {
+            lists.is_linked_work_tree = git::is_of_linked_work_tree(&git);
+            lists.git = vec![read(directory, &exclude_file(&git))];
+        }
+
+        for (name, patterns) in [(".gitignore", &mut lists.git), (".ignore", &mut lists.own)] {
+            if may_exist(name) {
+                patterns.insert(0, read(directory, &directory.join(name)));
+            }
+            patterns.retain(|it| !it.is_empty());
+        }
+        lists
+    }
+
+    /// Whether an entry of the directory is skipped, given its absolute path.
+    pub(super) fn exclude(&self, path: &Path, is_directory: bool, global: &Gitignore) -> bool {
+        let mut lists = self.own.iter().chain(&self.git).map(|it| &**it).chain([global]);
+        lists.find_map(|it| verdict(&it.matched(path, is_directory))).unwrap_or(false)
+    }
 }
 
 /// The lists of each directory, by its absolute path.
@@ -118,8 +155,7 @@ struct Cache(RwLock<FxHashMap<OsString, Arc<Lists>>>);
 impl Cache {
     fn excludes(&self, path: &Path, is_directory: bool, global: &Gitignore) -> bool {
         let lists = path.parent().map(|it| self.lists(it)).unwrap_or_default();
-        let mut lists = lists.own.iter().chain(&lists.git).map(|it| &**it).chain([global]);
-        lists.find_map(|it| verdict(&it.matched(path, is_directory))).unwrap_or(false)
+        lists.exclude(path, is_directory, global)
     }
 
     fn lists(&self, directory: &Path) -> Arc<Lists> {
@@ -128,22 +164,7 @@ impl Cache {
             return lists.clone();
         }
         let inherited = directory.parent().map(|it| self.lists(it)).unwrap_or_default();
-        let mut lists = Arc::unwrap_or_clone(inherited);
-        let add = |lists: &mut Vec<Arc<Gitignore>>, file: &Path| {
-            let list = read(directory, file);
-            if !list.is_empty() {
-                lists.insert(0, list);
-            }
-        };
-        let git = git::folder(directory);
-        lists.is_linked_work_tree = git.as_deref().is_some_and(git::is_of_linked_work_tree);
-        if let Some(git) = git {
-            lists.git.clear();
-            add(&mut lists.git, &exclude_file(&git));
-        }
-        add(&mut lists.git, &directory.join(".gitignore"));
-        add(&mut lists.own, &directory.join(".ignore"));
-        let lists = Arc::new(lists);
+        let lists = Arc::new(inherited.enter(directory, |_| true));
         self.0.write().unwrap_or_else(PoisonError::into_inner).insert(key.into(), lists.clone());
         lists
     }

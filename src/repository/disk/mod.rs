@@ -74,12 +74,18 @@ impl Files for Disk {
     }
 
     fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
-        let content = read_regular(path)?;
+        // One system call gives the size of most files, and shows that they are no links.
+        let regular = fs::symlink_metadata(path).ok().filter(fs::Metadata::is_file);
+        let content = match &regular {
+            Some(file) => read_all(File::open(path)?, file.len())?,
+            None => read_regular(path)?,
+        };
+
         if content.starts_with(git::LOCKED) {
             let text = "git-crypt has locked it; run `git-crypt unlock`";
             return Err(io::Error::new(ErrorKind::NotFound, text));
         }
-        boundary::observe(path, &content);
+        boundary::observe(path, regular.is_some(), &content);
         Ok(content)
     }
 

@@ -1,52 +1,125 @@
 //! Lists the files of a repository, or of a directory outside any repository.
 
-use std::fs::{self, DirEntry};
+use std::fs::{self, DirEntry, FileType};
 use std::io::{self, ErrorKind};
-use std::path::Path;
-use std::sync::mpsc;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
-use ignore::WalkState;
 use ignore::gitignore::Gitignore;
+use swarm_plan_core::parallel::in_parallel;
 use swarm_plan_core::source::without_number;
 
-use crate::repository::disk::{git, ignores};
+use crate::repository::disk::ignores::{self, Lists};
+use crate::repository::disk::{absolute, clean, git};
 
 /// The file with patterns to skip. Unlike `.gitignore`, it also applies outside a repository.
 const IGNORE: &str = ".ignore";
+
+/// The most directories of one depth that are listed without further threads.
+const MAX_IN_SEQUENCE: usize = 128;
 
 /// Returns the sorted paths of the files below a directory, with `/` as the separator, and a message for
 /// each entry that could not be read. Skips untracked files that `.gitignore` matches, symbolic links,
 /// Git's own files, and names that are not UTF-8.
 pub fn files(folder: &Path) -> (Vec<String>, Vec<String>) {
-    let (send, receive) = mpsc::channel();
-    ignores::walker(folder).build_parallel().run(|| {
-        let send = send.clone();
-        Box::new(move |entry| {
-            let seen = match entry {
-                Ok(it) if it.file_type().is_some_and(|it| it.is_file()) => {
-                    it.path().strip_prefix(folder).ok().and_then(slashed).map(Ok)
-                }
-                Ok(_) => None,
-                Err(error) => Some(Err(reason(&error.to_string()))),
-            };
-            // The receiver outlives the walk.
-            let _ = seen.map(|it| send.send(it));
-            WalkState::Continue
-        })
-    });
-    drop(send);
-    let (mut found, mut unreadable) = (Vec::new(), Vec::new());
-    for it in receive {
-        match it {
-            Ok(path) => found.push(path),
-            Err(error) => unreadable.push(error),
+    let top = absolute(folder).map(|it| clean(&it)).unwrap_or_default();
+    let mut pending = vec![Directory { prefix: String::new(), inherited: Lists::above(&top) }];
+    let walk = Walk { start: folder, global: ignores::global_list(&top), top };
+
+    let mut found = Vec::new();
+    let mut unreadable = Vec::new();
+    while !pending.is_empty() {
+        let directories = std::mem::take(&mut pending);
+        let contents = if directories.len() > MAX_IN_SEQUENCE {
+            in_parallel(directories, |it| walk.list(&it))
+        } else {
+            directories.iter().map(|it| walk.list(it)).collect()
+        };
+
+        for content in contents {
+            found.extend(content.files);
+            pending.extend(content.directories);
+            unreadable.extend(content.unreadable);
         }
     }
+
     found.sort_unstable();
     found.extend(committed_but_ignored(folder, &found));
     found.sort_unstable();
     unreadable.sort_unstable();
     (found, unreadable)
+}
+
+/// A search for all files. The walker of `ignore` does not show a directory's entries together, so each directory would
+/// have to be probed for `.git` and for lists of patterns.
+struct Walk<'a> {
+    /// The directory as the caller names it, and its absolute path.
+    start: &'a Path,
+    top: PathBuf,
+    global: Gitignore,
+}
+
+/// A directory that is still to be listed.
+struct Directory {
+    /// Its path from the start with a slash at the end, or nothing for the start itself.
+    prefix: String,
+    inherited: Arc<Lists>,
+}
+
+/// The entries of one directory that are not skipped.
+#[derive(Default)]
+struct Content {
+    files: Vec<String>,
+    directories: Vec<Directory>,
+    unreadable: Vec<String>,
+}
+
+impl Walk<'_> {
+    fn list(&self, Directory { prefix, inherited }: &Directory) -> Content {
+        let below = |start: &Path| match prefix.strip_suffix('/') {
+            Some(path) => start.join(path),
+            None => start.to_owned(),
+        };
+        let mut content = Content::default();
+        let entries = entries(&below(self.start), &mut content.unreadable);
+
+        // The disk may ignore letter case.
+        let has = |wanted: &str| entries.iter().any(|(name, _)| name.eq_ignore_ascii_case(wanted));
+        let directory = below(&self.top);
+        let lists = Arc::new(inherited.enter(&directory, has));
+        if lists.is_linked_work_tree && !prefix.is_empty() {
+            return content;
+        }
+
+        for (name, kind) in &entries {
+            if name == ".git" || lists.exclude(&directory.join(name), kind.is_dir(), &self.global) {
+                continue;
+            }
+            if kind.is_file() {
+                content.files.push([prefix.as_str(), name].concat());
+            } else if kind.is_dir() {
+                let prefix = format!("{prefix}{name}/");
+                content.directories.push(Directory { prefix, inherited: Arc::clone(&lists) });
+            }
+        }
+        content
+    }
+}
+
+/// Returns the entries of a directory whose names are UTF-8, and adds a message for each failure to `unreadable`.
+fn entries(directory: &Path, unreadable: &mut Vec<String>) -> Vec<(String, FileType)> {
+    let mut report =
+        |error: io::Error| unreadable.push(reason(&format!("{}: {error}", directory.display())));
+    let Ok(listing) = fs::read_dir(directory).map_err(&mut report) else { return Vec::new() };
+
+    let mut found = Vec::new();
+    for entry in listing {
+        match entry.and_then(|it| Ok((it.file_name(), it.file_type()?))) {
+            Ok((name, kind)) => found.extend(name.into_string().map(|name| (name, kind))),
+            Err(error) => report(error),
+        }
+    }
+    found
 }
 
 /// Returns the regular files that Git tracks although `.gitignore` matches them. `listed` is sorted.
