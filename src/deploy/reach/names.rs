@@ -54,8 +54,13 @@ pub(super) fn paths(text: &str) -> Vec<String> {
     static VARIABLE: LazyLock<Option<Regex>> = LazyLock::new(|| {
         Regex::new(r"\$?\{\{[^{}(]*\}\}|\$\{[^{}.]*\}|(?-u:\{\w+\}|\$\(\w+\)|\$\w+)").ok()
     });
-    let plain =
-        VARIABLE.as_ref().map_or(text.into(), |it| it.replace_all(text, "*")).replace('"', "");
+    let plain = if text.contains(['$', '{'])
+        && let Some(variable) = &*VARIABLE
+    {
+        variable.replace_all(text, "*").replace('"', "")
+    } else {
+        text.replace('"', "")
+    };
     let words =
         plain.split(|it: char| !it.is_alphanumeric() && !"_./*-".contains(it)).map(|word| {
             ["-", "*/", "./", "../"].iter().fold(word, |rest, it| rest.trim_start_matches(it))

@@ -43,11 +43,17 @@ impl Formula {
 
     /// Fills in the variables that `lookup` knows. Returns `None` if the result is too long or cannot be written.
     pub(crate) fn with(&self, lookup: &dyn Fn(&str) -> Option<String>) -> Option<Self> {
+        if !self.0.contains('$') {
+            return (self.0.len() <= MAX_VALUE).then(|| self.clone());
+        }
         fill(&template::parse(&self.0)?, lookup).map(Self)
     }
 
     /// Returns the value, if no variable is left.
     pub(crate) fn value(&self) -> Option<String> {
+        if !self.0.contains('$') {
+            return Some(self.0.clone());
+        }
         let parts = template::parse(&self.0)?.into_iter();
         parts.map(|it| if let Part::Text(text) = it { Some(text) } else { None }).collect()
     }

@@ -108,7 +108,10 @@ impl<'t> World<'t> {
             }
             Lookup::Script(path) => self.scripts.get(path) == other.scripts.get(path),
             Lookup::Command(word) => self.is_command(word) == other.is_command(word),
-            Lookup::Call(text) => self.has_call(text) == other.has_call(text),
+            Lookup::Call(text) => {
+                let mut differing = self.commands.symmetric_difference(&other.commands);
+                !differing.any(|it| calls(text, it)) || self.has_call(text) == other.has_call(text)
+            }
             Lookup::Missing => {
                 self.missing().map(Regex::as_str) == other.missing().map(Regex::as_str)
             }
@@ -207,16 +210,16 @@ impl<'t> World<'t> {
     /// Returns every directory that contains a file, sorted.
     fn folders(&self) -> &[String] {
         self.folders.get_or_init(|| {
+            let mut seen = FxHashSet::default();
             let mut found: Vec<String> = Vec::new();
             for file in &self.tree.files {
                 let mut folder = path::folder(file);
-                while !folder.is_empty() && found.last().is_none_or(|it| it != folder) {
+                while !folder.is_empty() && seen.insert(folder) {
                     found.push(folder.to_owned());
                     folder = path::folder(folder);
                 }
             }
             found.sort_unstable();
-            found.dedup();
             found
         })
     }

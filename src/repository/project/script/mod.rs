@@ -93,7 +93,9 @@ pub(super) fn command_name(path: &str) -> &str {
 /// Returns whether `text` has `command` as a whole word.
 pub(super) fn calls(text: &str, command: &str) -> bool {
     let is_name = |it: char| it.is_alphanumeric() || matches!(it, '_' | '-');
+    // Most texts lack the word, and `contains` needs no searcher to be built.
     !command.is_empty()
+        && text.contains(command)
         && memmem::find_iter(text.as_bytes(), command).any(|at| {
             !text[..at].ends_with(is_name) && !text[at + command.len()..].starts_with(is_name)
         })

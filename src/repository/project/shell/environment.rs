@@ -1,5 +1,6 @@
 //! Variables that a script sets and exports.
 
+use swarm_plan_core::memo::Memo;
 use swarm_plan_core::shell::{is_name, quote};
 
 use crate::deployers::shell_file::Formula;
@@ -30,11 +31,11 @@ impl Runner<'_, '_> {
             return None;
         }
         // `NAME=${NAME:-value}` expects the variable to be exported already.
-        if !used(right).any(|it| it == name) {
+        if !right.contains(name) || !used(right).any(|it| it == name) {
             state.declare(name);
         }
         let formula =
-            exact(state, &if adds { format!("${{{name}}}{right}") } else { right.to_owned() });
+            if adds { exact(state, &format!("${{{name}}}{right}")) } else { exact(state, right) };
         let formula = formula.filter(|it| key.is_none() && self.facts.budget.spend(it.0.len()));
         let literal = formula.as_ref().and_then(Formula::value);
         if state.exports_all {
@@ -219,6 +220,9 @@ impl Runner<'_, '_> {
 
 /// Returns the exact value of the word after `NAME=`, as far as the state has its variables.
 fn exact(state: &State, word: &str) -> Option<Formula> {
+    /// A function assigns the same words in each call.
+    static FORMULAS: Memo<Option<Formula>> = Memo::new();
+
     // A pipeline fills in its expressions before the shell reads the word.
     let is_of_pipeline = |name: &str| name.starts_with("matrix.") || name.starts_with("inputs.");
     let word = placeholder::resolve(word, |name| {
@@ -226,9 +230,13 @@ fn exact(state: &State, word: &str) -> Option<Formula> {
             state.literal(name).filter(|it| is_of_pipeline(name) && quote::word(it) == it.len());
         value.map(str::to_owned)
     });
-    // The absolute path of the repository is not known.
-    let is_known = placeholder::is_known(&word) && !word.contains(path::ROOTED);
-    state.evaluate(&Formula::of_word(&word).filter(|_| is_known)?)
+
+    let formula = FORMULAS.of(word.as_bytes(), || {
+        // The absolute path of the repository is not known.
+        let is_known = placeholder::is_known(&word) && !word.contains(path::ROOTED);
+        if is_known { Formula::of_word(&word) } else { None }
+    });
+    state.evaluate(&formula?)
 }
 
 /// Sets an element of an associative array, which is stored as a variable of its own.

@@ -59,8 +59,11 @@ impl Table {
         }
         let Content { entries, totals } = Rc::make_mut(&mut self.0);
         totals.add(name, value);
-        if let Some(old) = entries.insert(name.into(), value.into()) {
-            totals.subtract(name, &old);
+        if let Some(old) = entries.get_mut(name) {
+            totals.subtract(name, old);
+            *old = value.into();
+        } else {
+            entries.insert(name.into(), value.into());
         }
     }
 
