@@ -14,6 +14,7 @@ use crate::analysis::not_checked::{Kind, NotChecked};
 use crate::analysis::outcome::starts_tasks;
 use crate::analysis::swarm::StackInSwarm;
 use crate::analysis::{self, Contents, Context, Judgment, PlanRequest, Prepared, Scope};
+use crate::deploy::footprint::Loaded;
 use crate::deploy::old_state::OldStack;
 use crate::deploy::old_state::OldState;
 use crate::deploy::{Inputs, lookups, repair, revert, review};
@@ -88,6 +89,29 @@ pub(crate) fn judge_after<T>(
     findings.extend(reverts.warnings);
     complete(&mut outcome, inputs, old, &prepared, &sources, marks_from);
     Ok(work(&prepared, &outcome, &sources))
+}
+
+/// Judges one version of a stack after another for its verdict alone, and passes the outcome to `work`. Secrets are not
+/// located, so no report may quote it. Returns `None` if Docker refuses the `new` version.
+pub(super) fn judge_versions<T>(
+    old: &OldState,
+    new: &Loaded,
+    work: impl FnOnce(&Judgment) -> T,
+) -> Option<T> {
+    let inputs = &new.inputs;
+    let scope = Scope { rules: Rules::Verdict, simulation: None };
+    let (mut sources, stack) = inputs.to_prepare(Some((new.sources.clone(), new.stack.clone())));
+    let context = Context {
+        loaded: Some(&stack),
+        depth: Depth::Surroundings,
+        ..context_after(inputs, old, None, scope)
+    };
+    let prepared = Refused::unless(analysis::prepare(&mut sources, context), &sources).ok()?;
+
+    let mut outcome =
+        judge_change(&prepared, &sources, scope, &|diff| observe(inputs, old, &prepared, diff));
+    complete(&mut outcome, inputs, old, &prepared, &sources, None);
+    Some(work(&outcome))
 }
 
 /// Returns the context of a deploy after an old state, in which it has the place `in_swarm`.

@@ -106,6 +106,7 @@ pub(super) enum Purpose {
 }
 
 /// A stack as its deploy loads it.
+#[derive(Clone)]
 pub(crate) struct Loaded {
     pub inputs: Inputs,
     /// The sources of `inputs`, followed by the env files of the services.

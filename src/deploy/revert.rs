@@ -9,8 +9,8 @@ use std::sync::Arc;
 use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome};
 use swarm_plan_core::swarm::spec::Specs;
 
-use crate::analysis::{Depth, Judgment, Rules, Scope};
-use crate::deploy::compare::judge_after;
+use crate::analysis::{Depth, Judgment};
+use crate::deploy::compare::judge_versions;
 use crate::deploy::earlier::EarlierProject;
 use crate::deploy::footprint::Loaded;
 use crate::deploy::old_state::OldState;
@@ -136,7 +136,7 @@ fn warning(failure: &Finding, refused: &str) -> Finding {
 
 /// A stack as one tree has it.
 struct Version {
-    inputs: Inputs,
+    loaded: Loaded,
     /// The result of deploying it.
     state: OldState,
     /// The absolute paths of the files that Docker reads for it.
@@ -150,7 +150,7 @@ impl Version {
         let deploy = StackDeploy { reach: None, departed: Vec::new(), ..deploy.without_nodes() };
         let loaded = Loaded::read(deploy, &Workspace::of(files)).ok()?;
         Some(Self {
-            inputs: loaded.inputs.clone(),
+            loaded: loaded.clone(),
             files: loaded.inputs.needed_files(&loaded.stack),
             state: OldState::revision(loaded, "", Depth::Specs),
             replaced_by: String::new(),
@@ -159,7 +159,7 @@ impl Version {
 
     /// Returns the absolute paths of the files that say how it is deployed and judged.
     fn deploy_files(&self) -> BTreeSet<PathBuf> {
-        let deploy = &self.inputs.deploy;
+        let deploy = &self.loaded.inputs.deploy;
         let scripts =
             deploy.script().into_iter().chain(deploy.routes.iter().map(|it| it.run.as_str()));
         let scripts = scripts.map(|it| deploy.root.join(it));
@@ -235,7 +235,7 @@ impl<'a> Timeline<'a> {
         }
 
         let tree = Arc::new(base.before_steps(&self.steps[..=index])?);
-        let mut deploy = later.inputs.deploy.clone();
+        let mut deploy = later.loaded.inputs.deploy.clone();
         // The search for stacks is slow, and most commits leave its result alone.
         if touches_deploy {
             let mut project =
@@ -243,7 +243,7 @@ impl<'a> Timeline<'a> {
             if let Some(index) = project.pair(std::slice::from_ref(&deploy)).pop()? {
                 let found =
                     StackDeploy { env_files: deploy.env_files, ..project.deploy(index).ok()? };
-                deploy = comparable(found, &later.inputs);
+                deploy = comparable(found, &later.loaded.inputs);
             }
         }
 
@@ -260,8 +260,7 @@ fn comparable(deploy: StackDeploy, later: &Inputs) -> StackDeploy {
 
 /// Returns the errors that follow from deploying `new` after `old`.
 fn failures(old: &Version, new: &Version) -> BTreeSet<Failure> {
-    let scope = Scope { rules: Rules::Verdict, simulation: None };
-    let judged = judge_after(&new.inputs, None, &old.state, scope, None, |_, outcome, _| {
+    let judged = judge_versions(&old.state, &new.loaded, |outcome| {
         let findings = outcome.report.findings.iter();
         findings
             .filter(|it| it.origin == Origin::Change && it.severity == Severity::Error)

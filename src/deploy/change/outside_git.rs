@@ -1,6 +1,7 @@
 //! What a comparison with a revision cannot know: the earlier values of the caller's variables, and the earlier
 //! content of filtered files. Today's stand in for both.
 
+use std::cell::LazyCell;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -133,8 +134,9 @@ impl Inputs {
         {
             return;
         }
-        let (before, after) = (self.clone().load(), new.clone().load());
-        let committed = self.committed_variables();
+        let before = self.clone().load();
+        let after = LazyCell::new(|| new.clone().load());
+        let committed = LazyCell::new(|| self.committed_variables());
         let is_hidden = self.deploy.has_hidden_values(&*self.disk.0);
         let earlier_name = |object: &Named<FileObject>| {
             let name = object.value.name.as_ref()?;
@@ -146,13 +148,14 @@ impl Inputs {
                 is_outside.then(|| format!("{start}${{old {}}}{end}", it.name))
             })
         };
-        for (is_secret, objects, olds, news) in [
-            (false, &mut running.configs, &before.configs, &after.configs),
-            (true, &mut running.secrets, &before.secrets, &after.secrets),
+        for (is_secret, objects, olds) in [
+            (false, &mut running.configs, &before.configs),
+            (true, &mut running.secrets, &before.secrets),
         ] {
             for old in olds {
                 let name = text(old.value.name.as_ref());
                 let Some(earlier) = earlier_name(old) else { continue };
+                let news = if is_secret { &after.secrets } else { &after.configs };
                 let is_edited = objects.get(name).is_some_and(|it| {
                     matches!(it.content, Content::Hash(..))
                         && new.content_of(news, name).is_some_and(|new| new != it.content)
