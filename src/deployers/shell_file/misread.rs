@@ -92,11 +92,7 @@ impl MisreadFile {
         text: &str,
         environment: &Environment,
     ) -> impl Iterator<Item = (Line, Misreading)> {
-        // The lines of a here-document or of a function are no settings.
-        let settings = lines(text)
-            .take_while(|it| !it.as_ref().is_err_and(|it| text[it.range.clone()].contains("<<")));
-        let settings = settings.flatten().filter(|it| is_name(text[it.name.clone()].trim_end()));
-        settings.filter_map(move |line| {
+        settings(text).filter_map(move |line| {
             let cause = match self.syntax {
                 Syntax::Shell if self.has_mark && !text[..line.name.start].contains('\n') => {
                     Some(Misreading::ByteOrderMark)
@@ -119,9 +115,20 @@ impl MisreadFile {
 /// Whether a shell reads all lines of a file as they are meant. That is the same for all stacks that source it.
 fn is_plain_for_shell(text: &str) -> bool {
     static ANSWERS: Memo<bool> = Memo::new();
-    ANSWERS.of(text.as_bytes(), || lines(text).flatten().all(|it| it.misreading.is_none()))
+    ANSWERS.of(text.as_bytes(), || {
+        settings(text).all(|it| it.misreading.is_none() || is_indented(&it, text))
+    })
 }
 
+/// Returns the assignments of a file up to its first here-document, whose lines are no settings.
+fn settings(text: &str) -> impl Iterator<Item = Line> {
+    lines(text)
+        .take_while(|it| !it.as_ref().is_err_and(|it| text[it.range.clone()].contains("<<")))
+        .flatten()
+        .filter(|it| is_name(text[it.name.clone()].trim_end()))
+}
+
+/// Whether a line is indented, as those of a function are.
 fn is_indented(line: &Line, text: &str) -> bool {
     text[..line.name.start].rsplit('\n').next().is_some_and(|it| it.starts_with([' ', '\t']))
 }
