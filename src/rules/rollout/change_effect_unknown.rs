@@ -42,7 +42,7 @@
 //! docker stack deploy -c stack.yml shop
 //! ```
 //!
-//! The report has the sign `?`, which fails nothing unless you raise the level of this rule.
+//! The report has the sign `?`, which fails nothing unless you raise the severity of this rule.
 //!
 //! ## Source
 //!
