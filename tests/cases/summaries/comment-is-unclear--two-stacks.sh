@@ -8,6 +8,7 @@ export CI_PROJECT_URL=https://example.org/docs/wiki GITHUB_SERVER_URL=https://ex
 for pair in gitlab:-/blob github:blob; do
     run ci-base "${pair%:*}" --gate="$HOME/reports"
     run check --images=false --gate="$HOME/reports" --gate-base="$(git rev-parse HEAD~1)"
+    # shellcheck disable=SC2034  # The assertions read it.
     out=$(cat "$HOME/reports/comment.md")
     says 'wiki: The deploy stops here. In this stack, nothing'; lacks '\(:[0-9]'
     once "[stack.yml:8]($CI_PROJECT_URL/${pair#*:}/$(git rev-parse HEAD)/stack.yml#L8)"
