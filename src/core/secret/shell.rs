@@ -33,7 +33,7 @@ pub(super) fn commands(script: &Word) -> Vec<Vec<Word>> {
     let mut command = Vec::new();
     let mut word: Option<Word> = None;
 
-    let mut pieces = Pieces::of(&script.text);
+    let mut pieces = Pieces::of_command(&script.text);
     while let Some(piece) = pieces.next() {
         match piece.kind {
             PieceKind::Bare('#') if word.is_none() => pieces.skip_comment(),
@@ -70,6 +70,7 @@ mod tests {
             ("a x=`b c; d` e`f", "a|x=`b c; d`|e`f"),
             ("a && b; c | d", "a/b/c/d"),
             ("a '' b", "a||b"),
+            (r#"sh -c "a \ --b""#, "sh|-c|a  --b"),
             ("(a; b)", "a/b"),
             ("a # don't\nb c#d", "a/b|c#d"),
         ] {

@@ -30,12 +30,19 @@ pub struct Pieces<'t> {
     in_double_quotes: bool,
     /// Whether the text has ended within single quotes, or after a backslash.
     is_cut: bool,
+    /// Whether a backslash escapes any character within double quotes too.
+    escapes_all: bool,
 }
 
 impl<'t> Pieces<'t> {
     /// Starts outside all quotes.
     pub fn of(text: &'t str) -> Self {
-        Self { text, at: 0, in_double_quotes: false, is_cut: false }
+        Self { text, at: 0, in_double_quotes: false, is_cut: false, escapes_all: false }
+    }
+
+    /// Like [`Self::of`], but drops each backslash within double quotes, as Docker does when it splits a `command`.
+    pub fn of_command(text: &'t str) -> Self {
+        Self { escapes_all: true, ..Self::of(text) }
     }
 
     /// Whether the pieces so far leave no quote or escape open.
@@ -92,7 +99,12 @@ impl<'t> Iterator for Pieces<'t> {
                 self.consume(PieceKind::Literal, 0)
             }
             '\'' if !is_quoted => self.single_quoted(),
-            '\\' if !is_quoted || rest[1..].starts_with(['$', '`', '"', '\\']) => self.escaped(),
+            '\\' if self.escapes_all
+                || !is_quoted
+                || rest[1..].starts_with(['$', '`', '"', '\\']) =>
+            {
+                self.escaped()
+            }
             // A stray backtick must not hide the rest of the text.
             '`' if !rest[1..].contains('`') => self.consume(expansion, 1),
             '`' => self.consume(expansion, quote::step(rest)),
