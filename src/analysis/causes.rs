@@ -91,6 +91,14 @@ pub(crate) fn join_routes(
 }
 
 impl Finding {
+    /// Whether it reports a held port that `conflict`, between two services of the same stack, already points at.
+    pub(crate) fn is_other_end_of(&self, conflict: &Self) -> bool {
+        self.rule == id::PORT_HELD_BY_ANOTHER_SERVICE
+            && conflict.rule == id::PORT_CONFLICT
+            && conflict.is_new
+            && conflict.related.iter().any(|it| it.span == self.span)
+    }
+
     /// Whether another analysis of the same files has `other`, a more specific finding about the same fault.
     pub(crate) fn is_covered_by(&self, other: &Diagnostic) -> bool {
         self.span == other.span

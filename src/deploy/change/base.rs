@@ -211,6 +211,14 @@ impl StackDeploy {
             *self = std::mem::take(self).with_known_inputs();
             self.strict |= new.strict;
         }
-        (self.is_named, self.is_stray) = (new.is_named, new.is_stray);
+        self.is_named = new.is_named;
+        self.is_stray = new.is_stray;
+
+        // No command deploys either version, so an edit to some script must not make old faults look new.
+        let stays_guessed =
+            self.evidence == Evidence::Resembles && new.evidence == Evidence::Resembles;
+        if stays_guessed && new.unknown.doubt.is_none() {
+            self.unknown.doubt.take_if(|it| matches!(it, Doubt::UnfollowedDeploy(_)));
+        }
     }
 }

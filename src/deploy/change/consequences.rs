@@ -120,6 +120,7 @@ impl Change {
                     || stack.findings.iter().any(|it| !it.is_new && it.is_at_place_of(own))
             };
             findings.retain(|it| it.origin == Origin::Change || !is_old(it));
+            findings.retain(|it| !stack.findings.iter().any(|own| it.is_other_end_of(own)));
             let specific = || findings.iter().map(|it| &it.diagnostic).chain(&common.accepted);
             stack.findings.retain(|own| !specific().any(|it| own.is_covered_by(it)));
             stack.add(findings);

@@ -45,7 +45,8 @@ impl Change {
         project: &mut Project,
     ) -> Vec<LooseFinding> {
         let mut drafts = Vec::new();
-        for BrokenCommand { script, line, file, new_name, stack, is_certain } in &self.broken {
+        for command in self.broken.iter().filter(|it| !it.is_generated) {
+            let BrokenCommand { script, line, file, new_name, stack, is_certain, .. } = command;
             let mut diagnostic = rules::missing_stack_file(script, file, new_name.as_deref());
             if *is_certain {
                 diagnostic.at_least(Severity::Error);
@@ -71,7 +72,9 @@ impl Change {
                 specs: &specs(old, &self.bases[0].stacks),
                 others: &neighbors(old, &remaining),
             };
-            let diagnostic = rules::orphaned_stack(&old.stack_name(), swarm.as_deref(), &action);
+            // Another file may still deploy a stack of this name, and the label tells the two apart.
+            let name = if may_keep_name { old.label() } else { old.stack_name() };
+            let diagnostic = rules::orphaned_stack(&name, swarm.as_deref(), &action);
             drafts.push(Draft {
                 diagnostic,
                 stack: Some(old.label()),

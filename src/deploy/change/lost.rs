@@ -58,6 +58,8 @@ pub(super) struct BrokenCommand {
     pub stack: Option<String>,
     /// Whether the change removes the file, and the command certainly fails without it.
     pub is_certain: bool,
+    /// Whether the script writes the file first, so that the command can still work.
+    pub is_generated: bool,
 }
 
 /// Returns the commands of `today` that deploy a missing file, unless they did so in vain before.
@@ -74,7 +76,10 @@ pub(super) fn broken_commands(
             stacks.find_map(|(at, it)| Some((at, it.files.iter().find(|it| command.is(it))?)));
         let (stack, file) = match removed {
             Some((at, file)) => (Some(before.label(at)), file.as_str()),
-            None if command.is_needed && !before.absent.iter().any(is_old) => {
+            None if command.is_needed
+                && !before.absent.iter().any(is_old)
+                && !is_in_generated_directory(command, base, today) =>
+            {
                 (None, command.path())
             }
             None => return None,
@@ -84,6 +89,7 @@ pub(super) fn broken_commands(
             script: shown(&today.path(&command.script)),
             line: command.line,
             file: shown(&today.path(file)),
+            is_generated: command.is_generated,
             new_name: renamed().map(|(new, _)| shown(&today.path(new))),
             is_certain: stack.is_some()
                 && command.is_needed
@@ -92,7 +98,29 @@ pub(super) fn broken_commands(
             stack,
         })
     };
-    today.absent.iter().filter_map(broken).collect()
+
+    // Several targets or jobs can reach one command.
+    let mut commands: Vec<_> = today.absent.iter().filter_map(broken).collect();
+    commands.dedup_by(|later, first| {
+        let is_same =
+            later.script == first.script && later.line == first.line && later.file == first.file;
+        first.is_certain |= is_same && later.is_certain;
+        is_same
+    });
+    commands
+}
+
+/// Whether the script already used the directory of the file, although the repository lacks it. Some step must create it.
+fn is_in_generated_directory(command: &AbsentFile, base: &Revision, today: &Project) -> bool {
+    let Some((directory, _)) = command.path().rsplit_once('/') else { return false };
+    if base.later().has(&today.path(directory)) {
+        return false;
+    }
+
+    let script = base.read(&today.path(&command.script)).unwrap_or_default();
+    let script = String::from_utf8_lossy(&script);
+    let mut words = script.split([' ', '\t', '\n', '"', '\'', '=']);
+    words.any(|word| Path::new(word.trim_start_matches("./")).starts_with(directory))
 }
 
 impl NotChecked {

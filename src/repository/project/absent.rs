@@ -15,6 +15,8 @@ pub(crate) struct AbsentFile {
     pub line: usize,
     /// Whether a script runs the command, none generates the file, and discovery has not found it elsewhere.
     pub is_needed: bool,
+    /// Whether its script writes this very file, from others.
+    pub is_generated: bool,
     /// The path from each directory in which the command may run.
     paths: Vec<String>,
 }
@@ -67,10 +69,20 @@ pub(super) fn find(world: &World, facts: &ScriptFacts, stacks: &[Discovered]) ->
         };
         let is_explained =
             |it: &String| !placeholder::is_known(it) || has_glob(it) || is_made(it) || is_found(it);
+        let is_generated = |file: &String| {
+            let is_it = |source: &Source| paths(source).is_some_and(|it| it.contains(file));
+            let mut own = facts.made.iter().filter(|made| made.by == deploy.path);
+            own.any(|made| {
+                is_it(&made.file)
+                    && !made.from.sources.is_empty()
+                    && !made.from.sources.iter().any(is_it)
+            })
+        };
         absent.extend(missing.map(|paths| AbsentFile {
             script: deploy.path.clone(),
             line: deploy.line,
             is_needed: deploy.evidence == Evidence::Deployed && !paths.iter().any(is_explained),
+            is_generated: paths.iter().any(is_generated),
             paths,
         }));
     }

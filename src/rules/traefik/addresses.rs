@@ -106,7 +106,7 @@ pub(super) fn compare(before: &[Route], after: &[Route]) -> Vec<RouteChange> {
     changes
 }
 
-/// Whether a variable that only one side has can make two addresses of a service the same.
+/// Whether a variable or a proxy that only one side has can make two addresses of a service the same.
 fn may_be_respelled(before: &[&Route], after: &[&Route]) -> bool {
     fn variables(route: &Route) -> BTreeSet<&str> {
         route.address.split("${").skip(1).filter_map(|it| it.split('}').next()).collect()
@@ -114,7 +114,13 @@ fn may_be_respelled(before: &[&Route], after: &[&Route]) -> bool {
 
     let old = before[0];
     let new = after[0];
-    let may_be_same = old.has_unknown_rule
+    // The address of a TCP or UDP route has the port of its entry point, which only the proxy knows.
+    let lacks_port = old.proxy.is_some() != new.proxy.is_some()
+        && old.address.contains("://")
+        && old.router == new.router
+        && old.rule == new.rule;
+    let may_be_same = lacks_port
+        || old.has_unknown_rule
         || new.has_unknown_rule
         || may_be_equal(&old.address, &new.address) && variables(old) != variables(new);
 
