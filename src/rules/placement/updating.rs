@@ -74,6 +74,9 @@ fn report<'a>(
         DeadEndKind::StartFirstHostPort => Patch::safe(patch, "use `stop-first`"),
         _ => Patch::risky(patch, "use `stop-first`"),
     };
+    // Free resources do not free a port.
+    let help =
+        if end.kind == DeadEndKind::StartFirstHostPort { "use `order: stop-first`" } else { help };
     let finding = found.report(
         order,
         format!("the next update of {} cannot finish: {why}", code(&service.name.value)),

@@ -44,7 +44,7 @@ use crate::rules::advice::for_call;
 use crate::rules::calls::{Call, Resolution, Role, Source};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::{known, named, program};
+use crate::rules::services::{known, named, networks, program};
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
@@ -82,10 +82,14 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         }
         let Some(server) = stack.services.iter().find(|it| is_server(it)) else { continue };
         let (host, name) = (code(&call.host), named(server));
+        let mut help = format!("replace {host} with {name}");
+        if !networks(service).iter().any(|it| networks(server).contains(it)) {
+            help.push_str(", and give both a common network");
+        }
         found
             .report_call(call, format!("{host} is the container of {}, not {name}", named(service)))
             .related(server.name.span(), "the other service")
-            .help(for_call(call, stack, format!("replace {host} with {name}")));
+            .help(for_call(call, stack, help));
     }
 }
 

@@ -16,7 +16,7 @@
 //!   share:
 //!     driver_opts:
 //!       type: cifs
-//!       o: username=shop,password=Kx9-vTq27LmW
+//!       o: username=shop,password=Rb4-nWc85JhY
 //!       device: //nas/share
 //! ```
 //!

@@ -77,10 +77,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         for mount in service.iter().flat_map(|it| &it.volumes) {
             let target = mount.target.as_ref().map_or("", |it| it.value.as_str());
             let of_mount = |path: &str| path.contains(&format!("[{target}]"));
-            // If the source changed too, a new volume is created with the new options.
-            let is_other =
-                change.fields.iter().any(|it| of_mount(&it.path) && it.path.ends_with(".Source"));
-            let is_changed = !is_other && paths.iter().any(|it| of_mount(it));
+            let is_changed = paths.iter().any(|it| of_mount(it));
             let Some(source) = volume_source(mount).filter(|_| is_changed) else { continue };
             let Some(volume) = volume(deployment.stack, &source.value) else { continue };
             if reported.insert(&source.value) {
