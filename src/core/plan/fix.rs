@@ -87,9 +87,23 @@ impl<'a> PendingFixes<'a> {
         remedies.extend(self.max_replicas(service, reasons));
         remedies.extend(self.add_nodes(service, reasons));
         remedies.retain(|it| it.leaves < before);
-        remedies.extend(fewer_replicas(service));
+        if self.fit_after_update(service) {
+            remedies.extend(fewer_replicas(service));
+        }
         remedies.sort_by_key(|it| it.leaves);
         remedies
+    }
+
+    /// Whether the running tasks of a service would also fit with its new spec. An update can have stalled before them.
+    fn fit_after_update(&self, service: &Service) -> bool {
+        if service.change.is_none() {
+            return true;
+        }
+
+        let mut spec = service.spec.clone();
+        let Mode::Replicated(mode) = &mut spec.mode else { return true };
+        mode.replicas = Some(service.running() as u64);
+        self.count_pending(service.name, Some(&spec), &self.empty) == 0
     }
 
     /// Returns the number of pending tasks of service `name` on this cluster, optionally with a

@@ -201,9 +201,11 @@ fn stalled_specs<'b>(
 ) -> BTreeMap<&'b str, &'b ServiceSpec> {
     let mut old = BTreeMap::new();
     for course in &timeline.services {
-        let current = course.left.iter().filter(|it| it.is_current).count();
+        // A pending task reserves nothing.
+        let assigned = || course.left.iter().filter(|it| it.state >= TaskState::Assigned);
+        let current = assigned().filter(|it| it.is_current).count();
         let Some((name, before)) = existing.get_key_value(&course.service) else { continue };
-        if before.effect == Effect::Replace && current * 2 < course.left.len() {
+        if before.effect == Effect::Replace && current * 2 < assigned().count() {
             old.insert(name.as_str(), &before.spec);
         }
     }

@@ -283,7 +283,8 @@ impl Alike<'_> {
                 }
             } else if it.severity == Severity::Error && !it.breaks {
                 notes.extend(once(
-                    "The deploy still works, so this fails only with `--fail-on error`.".to_owned(),
+                    "This does not stop the deploy, so it fails only with `--fail-on error`."
+                        .to_owned(),
                     said,
                 ));
             }

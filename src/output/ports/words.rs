@@ -241,7 +241,12 @@ pub(super) fn blocked(matrix: &Matrix, group: &Group) -> Option<Blocked> {
         what.push(format!("{} {verb} {ports} from {whom}", named(matrix, at)));
         closed.entry(ports).or_default().extend(at);
     }
-    let allowed = if inner { " from the other nodes" } else { " from clients" };
+    let allowed = match group.ports.split('/').next() {
+        _ if inner => " from the other nodes",
+        Some("80" | "443") => " from clients",
+        // The firewall can be all that protects a database.
+        _ => " from only the clients that need it,",
+    };
     let fix = |(ports, at): (&str, BTreeSet<u32>)| {
         format!("allow {ports}{allowed} on {}", named(matrix, &Vec::from_iter(at)))
     };

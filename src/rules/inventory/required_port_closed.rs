@@ -151,7 +151,7 @@ fn published(service: &Named<Service>, deployment: &Deployment, found: &mut Find
         let severity = if port.is_ingress() { Severity::Info } else { Severity::Warning };
         let finding = found.draft().milder_if(!is_everywhere, severity).report(at, message);
         finding.service = Some(service.name.value.clone());
-        finding.help("open the port to its clients, or do not publish it");
+        finding.help("open the port to only the clients that need it, or do not publish it");
         if nodes.iter().filter(is_shut).flat_map(|it| &it.firewall).any(|it| it.opens(&ports)) {
             finding.note("The port is open only to nodes of the swarm.");
         }

@@ -1,6 +1,6 @@
 //! The services that a deploy restarts, for the rules about the order across services.
 
-use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome};
+use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome, ServiceNote};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
@@ -17,10 +17,13 @@ pub(super) struct Restart<'a> {
 
 impl<'a> Restart<'a> {
     /// Returns all restarts, also those that happen only once another fault is repaired.
+    ///
+    /// A service that the script removes first is left out: no order helps it, and the removal has its own finding.
     pub(super) fn all(diff: &'a Diff, stack: &'a Stack) -> Vec<Self> {
         let changes = diff
             .changes()
-            .filter(|it| it.object == Object::Service && it.outcome == Outcome::Restart);
+            .filter(|it| it.object == Object::Service && it.outcome == Outcome::Restart)
+            .filter(|it| !it.service_notes.contains(&ServiceNote::RemovedFirst));
         changes
             .filter_map(|change| {
                 Some(Self { service: stack.service(change.key.as_ref()?)?, change })

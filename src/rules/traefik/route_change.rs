@@ -170,7 +170,8 @@ pub(crate) fn between<'a>(
 
         // What can no longer be read has not gone away.
         let is_out_of_sight = edited.is_none() && is_unread && (*uses_file || !change.certain);
-        !is_out_of_sight || change.change == RouteEvent::Goes && !faults.is_empty()
+        let is_disabled = faults.iter().any(|it| !was_replaced || *it != RouteFault::NoProvider);
+        !is_out_of_sight || change.change == RouteEvent::Goes && is_disabled
     });
 
     let gone = changes.iter().filter(|it| it.change == RouteEvent::Goes);
