@@ -145,7 +145,7 @@ pub use analysis::{fix, settings};
 
 mod repository;
 #[doc(inline)]
-pub use repository::{disk, project};
+pub use repository::{discovery as project, disk};
 
 #[expect(clippy::disallowed_methods, reason = "requests have a time limit, and need logins")]
 mod remote;

@@ -11,8 +11,8 @@ use crate::cli::error::{Error, shown};
 use crate::cli::project::{Projects, Reach, indexes_below};
 use crate::deploy::{self, StackDeploy};
 use crate::output::shortened;
+use crate::repository::discovery::{Deployment, Inventories, Origin, is_in_label, name_of};
 use crate::repository::disk::{self, history};
-use crate::repository::project::{Deployment, Inventories, Origin, is_in_label, name_of};
 use crate::rules::near;
 
 /// The most stacks that a message names.

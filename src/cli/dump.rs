@@ -7,8 +7,8 @@ use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::terminal::Terminal;
 use crate::deploy::StackDeploy;
+use crate::repository::discovery::{self, Tree};
 use crate::repository::disk::{self, Disk};
-use crate::repository::project::{self, Tree};
 use clap::{Args, ValueEnum};
 use std::path::PathBuf;
 
@@ -30,7 +30,7 @@ pub(super) fn run(args: &Arguments, _: &Global, terminal: &mut Terminal) -> Resu
     if let Stage::Project = args.stage {
         let root = std::path::absolute(&args.file)?;
         let (files, _) = disk::walk::files(&root);
-        writeln!(terminal.out(), "{:#?}", project::find(&Tree::new(root, files, &Disk)))?;
+        writeln!(terminal.out(), "{:#?}", discovery::find(&Tree::new(root, files, &Disk)))?;
         return Ok(Outcome::Clean);
     }
     let mut inputs =

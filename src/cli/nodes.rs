@@ -18,7 +18,7 @@ use crate::cli::write;
 use crate::deploy::{self, StackDeploy};
 use crate::deployers::command::Command;
 use crate::output::{self, About, CheckFormat, CheckView, Checked};
-use crate::repository::project::SkippedInventory;
+use crate::repository::discovery::SkippedInventory;
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::rule::Group;

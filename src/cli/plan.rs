@@ -29,7 +29,7 @@ use crate::output::views::pages::Pages;
 use crate::output::views::planned::Planned;
 use crate::output::{PlanExtras, PlanFormat, PlanSection, PlanView, few};
 use crate::remote::progress::Bar;
-use crate::repository::project::SkippedInventory;
+use crate::repository::discovery::SkippedInventory;
 use crate::rules;
 
 #[derive(Debug, Args)]

@@ -17,11 +17,11 @@ use crate::cli::error::Error;
 use crate::cli::terminal;
 use crate::deploy::{self, StackDeploy};
 use crate::output::{CheckFormat, CheckView, Checked};
-use crate::repository::disk::{Checkout, ReadAhead, Remembered};
-use crate::repository::project::{
+use crate::repository::discovery::{
     self, Configuration, DeployId, Deployment, Failure, Inventories, Origin, Project,
     SettingsCache, SettingsFile, SkippedFile, SkippedInventory, Tree, is_repository,
 };
+use crate::repository::disk::{Checkout, ReadAhead, Remembered};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::invisible;
 
@@ -107,12 +107,12 @@ impl<'a> Projects<'a> {
     /// Returns whether a Git repository contains a file.
     pub(super) fn is_in_repository(&self, file: &Path) -> bool {
         deploy::directory_of(Some(file))
-            .is_ok_and(|it| is_repository(&project::root_of(&it, &self.disk), &self.disk))
+            .is_ok_and(|it| is_repository(&discovery::root_of(&it, &self.disk), &self.disk))
     }
 
     /// Returns the repository that contains an absolute directory.
     pub(super) fn around(&mut self, folder: &Path, reach: Reach) -> Result<&mut Project, Error> {
-        let root = project::root_of(folder, &self.disk);
+        let root = discovery::root_of(folder, &self.disk);
         let known = self.by_root.get(root.as_os_str());
         if known.is_none_or(|it| !it.covers(folder) || reach == Reach::Whole && !it.is_whole()) {
             // Limit the first search to its directory. A second directory suggests that more

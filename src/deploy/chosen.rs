@@ -12,7 +12,7 @@ use crate::analysis::{self, Context, Judgment, Prepared, Scope};
 use crate::deploy::compare::Refused;
 use crate::deploy::together::member_of;
 use crate::deploy::{Error, Inputs, StackDeploy, Workspace};
-use crate::repository::project::Evidence;
+use crate::repository::discovery::Evidence;
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;

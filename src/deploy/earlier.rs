@@ -11,10 +11,12 @@ use swarm_plan_core::stack::unknown::Unknown;
 
 use crate::analysis::settings::Levels;
 use crate::deploy::{Error, StackDeploy, Texts, Workspace, neighbors};
+use crate::repository::discovery::Origin;
+use crate::repository::discovery::{
+    Deployment, Inventories, Project, SettingsCache, Tree, name_of,
+};
 use crate::repository::disk::revision::{Revision, TreeSource};
 use crate::repository::disk::{Checkout, history};
-use crate::repository::project::Origin;
-use crate::repository::project::{Deployment, Inventories, Project, SettingsCache, Tree, name_of};
 
 /// A repository at a revision. Each of its stacks is matched with at most one of today's.
 pub(crate) struct EarlierProject {

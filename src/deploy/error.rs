@@ -3,8 +3,8 @@
 use std::io;
 use std::path::PathBuf;
 
+use crate::repository::discovery::{Failure, Unreadable};
 use crate::repository::disk::decode::Undecodable;
-use crate::repository::project::{Failure, Unreadable};
 
 /// An input that cannot be read. Mistakes in a stack are findings, not errors.
 #[derive(Debug)]

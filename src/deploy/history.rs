@@ -11,10 +11,10 @@ use crate::analysis::{Context, Depth, prepare};
 use crate::deploy::drift::{self, Differences};
 use crate::deploy::earlier::EarlierProject;
 use crate::deploy::{Inputs, StackDeploy, Workspace};
+use crate::repository::discovery;
 use crate::repository::disk::history::is_shallow;
 use crate::repository::disk::revision::recent;
 use crate::repository::disk::{Disk, is_in_index};
-use crate::repository::project;
 
 /// The maximum number of revisions to search, of the files of a stack and of the whole repository.
 const MAX_REVISIONS: usize = 30;
@@ -63,7 +63,7 @@ impl Revisions {
         names: &[&str],
     ) -> BTreeMap<String, Provenance> {
         let Ok(folder) = deploy.directory() else { return BTreeMap::new() };
-        let root = project::root_of(&folder, &Disk);
+        let root = discovery::root_of(&folder, &Disk);
         let Candidates { revisions, unmatched } = Candidates::of(deploy, &root);
 
         let start = Provenance { origin: unmatched, other_keys: None };

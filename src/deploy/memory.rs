@@ -12,8 +12,8 @@ use swarm_plan_core::value::shared_paths::SharedPaths;
 use crate::analysis;
 use crate::deploy::footprint::{Created, Footprint, MAX_KEPT_BYTES, Purpose};
 use crate::deploy::{Inputs, StackDeploy, Workspace};
+use crate::repository::discovery::DeployId;
 use crate::repository::disk::{Record, Recorded};
-use crate::repository::project::DeployId;
 
 /// A parsed inventory or swarm.
 pub(super) struct ParsedNodes {

@@ -62,11 +62,11 @@ use crate::deploy::footprint::Created;
 use crate::deploy::lookups::Lookups;
 use crate::deployers::command::SwarmSelection;
 use crate::deployers::{Flags, Method};
-use crate::repository::disk;
-use crate::repository::project::{
+use crate::repository::discovery::{
     Configuration, DeployId, Deployment, Evidence, Origin, Project, Route, SettingsFile,
     SkippedInventory, deployed_by, label,
 };
+use crate::repository::disk;
 
 /// The deploy of one stack. Paths are as the user sees them, and `-` is standard input.
 #[derive(Clone, Debug, Default)]

@@ -8,9 +8,9 @@ use swarm_plan_core::parallel::in_parallel;
 
 use crate::deploy::footprint::{Created, Footprint, Loaded, Purpose};
 use crate::deploy::{StackDeploy, Workspace, together};
+use crate::repository::discovery::Origin;
+use crate::repository::discovery::{Home, Member, Site, related_stacks};
 use crate::repository::disk::{absolute, is_handed_over};
-use crate::repository::project::Origin;
-use crate::repository::project::{Home, Member, Site, related_stacks};
 
 /// Gives each deploy its neighbors among `deploys` and `others`, which are the stacks of the repository
 /// that the user has not chosen.

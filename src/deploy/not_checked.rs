@@ -8,7 +8,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::analysis::not_checked::{Gap, GivenUp, Kind, NotChecked};
 use crate::deploy::lookups;
 use crate::deploy::{Inputs, relative};
-use crate::repository::project::SkippedInventory;
+use crate::repository::discovery::SkippedInventory;
 use crate::rules::traefik;
 use crate::rules::{calls, engines};
 use std::path::PathBuf;

@@ -5,8 +5,8 @@ use std::sync::OnceLock;
 
 use swarm_plan_core::source::Sources;
 
+use crate::repository::discovery::root_of;
 use crate::repository::disk::{self, Disk};
-use crate::repository::project::root_of;
 
 /// An absolute path as seen from the current directory, if it is below that directory or in the
 /// same repository.

@@ -12,8 +12,8 @@ use crate::analysis::inventory::{Inventory, assume, keep_on_managers};
 use crate::analysis::swarm::{Entry, Member, StackInSwarm, Swarm};
 use crate::analysis::{Context, Prepared, prepare};
 use crate::deploy::{StackDeploy, Workspace, is_stdin};
+use crate::repository::discovery::Evidence;
 use crate::repository::disk::is_handed_over;
-use crate::repository::project::Evidence;
 
 impl StackDeploy {
     /// Whether its files can be read more than once, unlike a pipe.

@@ -13,9 +13,9 @@ use swarm_plan_core::stack::unknown::Partial;
 use crate::analysis::not_checked::GivenUp;
 use crate::deploy::Inputs;
 use crate::deploy::reach::Unknowns;
+use crate::repository::discovery::{Evidence, Origin, path};
 use crate::repository::disk;
 use crate::repository::disk::changes::changes_below;
-use crate::repository::project::{Evidence, Origin, path};
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::{MountedFile, Uptake};
 

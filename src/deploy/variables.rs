@@ -19,9 +19,9 @@ use crate::deploy::{Error, StackDeploy, Workspace, relative};
 use crate::deployers::loaded::{LoadedFile, Syntax};
 use crate::deployers::shell_file::misread::MisreadFile;
 use crate::deployers::{env_file, shell_file};
+use crate::repository::discovery::{Origin, is_template, template_marks};
 use crate::repository::disk::decode::{Undecodable, decode};
 use crate::repository::disk::{self, Disk, shown};
-use crate::repository::project::{Origin, is_template, template_marks};
 use crate::secrecy::mask::stream;
 
 /// The most variables of env files that refer to each other in a chain.

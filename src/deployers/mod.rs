@@ -1,6 +1,6 @@
 //! The tools that deploy stacks, and how each differs from a plain `docker stack deploy`.
 //!
-//! [`table`] has one row for each tool. `repository/project/script/` recognizes the tools and records a [`Method`]
+//! [`table`] has one row for each tool. `repository/discovery/script/` recognizes the tools and records a [`Method`]
 //! for each stack. No tool is ever run.
 
 mod additions;

@@ -18,8 +18,8 @@ use crate::deploy::{Error, StackDeploy, Texts};
 use crate::lsp::check::Snapshot;
 use crate::lsp::lock;
 use crate::lsp::project::{Key, Projects};
+use crate::repository::discovery::{Project, is_repository, root_of};
 use crate::repository::disk::{Disk, Head, Question, Record, Recorded};
-use crate::repository::project::{Project, is_repository, root_of};
 use crate::rules::framework::finding::{Finding, Origin};
 use crate::rules::traefik::route_change::OtherStacks;
 

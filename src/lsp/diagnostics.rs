@@ -17,7 +17,7 @@ use crate::lsp::convert::Lines;
 use crate::lsp::files::Overlay;
 use crate::lsp::project::missing;
 use crate::output;
-use crate::repository::project::{Project, SettingsFile};
+use crate::repository::discovery::{Project, SettingsFile};
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::Finding;

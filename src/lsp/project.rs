@@ -16,14 +16,14 @@ use crate::lsp::commit::{Commits, OldStates};
 use crate::lsp::convert::clean;
 use crate::lsp::files::{Document, Overlay, SeenDisk};
 use crate::lsp::{lock, neighbors};
-use crate::repository::disk::discover::{self, Kind};
-use crate::repository::disk::{self, Disk, Head, Question};
-use crate::repository::project::{
+use crate::repository::discovery::{
     Configuration, DeployId, Deployment, Inventories, Project, SettingsFile, Tree,
     is_named_inventory, is_repository, root_of,
 };
+use crate::repository::disk::discover::{self, Kind};
+use crate::repository::disk::{self, Disk, Head, Question};
 
-pub(super) use crate::repository::project::NAME as SETTINGS;
+pub(super) use crate::repository::discovery::NAME as SETTINGS;
 
 /// A stack to check, or an inventory to check without a stack.
 #[derive(Clone, Debug)]

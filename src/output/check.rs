@@ -16,7 +16,7 @@ use crate::output::{
     pull_request, sarif, short,
 };
 use crate::output::{Corrections, Novelty, Quoted};
-use crate::repository::project::Evidence;
+use crate::repository::discovery::Evidence;
 use crate::rules::framework::diagnostic::Severity;
 
 /// The results and display options that a format needs to write a report.

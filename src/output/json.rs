@@ -20,7 +20,7 @@ use swarm_plan_core::sentence::Sentence;
 use swarm_plan_core::source::{Sources, Span};
 
 use crate::output::{About, CheckView, Checked, place};
-use crate::repository::project::Evidence;
+use crate::repository::discovery::Evidence;
 use crate::secrecy::escape::write_json;
 
 const SCHEMA: &str = "swarm-plan/check/1";

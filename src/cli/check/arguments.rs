@@ -13,8 +13,8 @@ use crate::cli::project::Projects;
 use crate::cli::rule_selection::RuleOptions;
 use crate::cli::swarm_args::Live;
 use crate::deploy;
+use crate::repository::discovery::root_of;
 use crate::repository::disk::{Checkout, Disk, history};
-use crate::repository::project::root_of;
 
 #[derive(Clone, Debug, Args)]
 #[command(group = clap::ArgGroup::new("fixing").multiple(true))]

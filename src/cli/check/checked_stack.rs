@@ -4,8 +4,8 @@ use crate::deploy::StackDeploy;
 use crate::deploy::report::StackReport;
 use crate::deployers::Tool;
 use crate::output::{About, Checked, Mark};
+use crate::repository::discovery::{Evidence, is_repository};
 use crate::repository::disk::Disk;
-use crate::repository::project::{Evidence, is_repository};
 use crate::rules::framework::diagnostic::Diagnostic;
 use crate::rules::id;
 

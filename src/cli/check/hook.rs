@@ -12,9 +12,9 @@ use crate::cli::check::push::{Push, PushHook, variable};
 use crate::cli::error::Error;
 use crate::deploy::change::prose;
 use crate::deploy::{self, earlier, full_path};
+use crate::repository::discovery::root_of;
 use crate::repository::disk::revision::TreeSource;
 use crate::repository::disk::{Checkout, Disk, ask_git, has_many_files, history, touched};
-use crate::repository::project::root_of;
 
 fn is_run_by_pre_commit() -> bool {
     variable("PRE_COMMIT").is_some()

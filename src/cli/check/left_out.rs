@@ -13,7 +13,7 @@ use crate::cli::error::Error;
 use crate::cli::project::{Projects, Reach};
 use crate::cli::{choose, terminal};
 use crate::output::{About, escaped, few};
-use crate::repository::project::{Reason, SkippedFile, is_retired, resembles_stack};
+use crate::repository::discovery::{Reason, SkippedFile, is_retired, resembles_stack};
 
 /// The maximum number of skipped files listed in the error "no stack files found".
 const MAX_LISTED_FILES: usize = 5;

@@ -39,8 +39,8 @@ use crate::deploy;
 use crate::output::Novelty;
 use crate::output::{CheckExtras, CheckFormat, CheckView, Checked, Show};
 use crate::output::{Mark, Quoted};
+use crate::repository::discovery::root_of;
 use crate::repository::disk::Disk;
-use crate::repository::project::root_of;
 use crate::rules::framework::diagnostic::Severity;
 
 pub(super) fn run(

@@ -16,9 +16,9 @@ use crate::deploy::change::{Change, Consequences, Relation, Request};
 use crate::deploy::report::{Report, StackReport, Stacks};
 use crate::output::views::concerns::located;
 use crate::output::{Checked, Novelty, OldFailure, masked, place};
+use crate::repository::discovery::root_of;
 use crate::repository::disk::revision::TreeSource;
 use crate::repository::disk::{Disk, history};
-use crate::repository::project::root_of;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::Stops;
 

@@ -22,7 +22,7 @@ use crate::deploy::report::{Baseline, Options, Report, Stacks};
 use crate::deploy::{self, StackDeploy, Workspace, lookups};
 use crate::output::About;
 use crate::remote::progress::Bar;
-use crate::repository::project::{DeployId, SkippedFile};
+use crate::repository::discovery::{DeployId, SkippedFile};
 use crate::rules::framework::diagnostic::Severity;
 
 /// Identifies a stack by the root of its repository and its identity there.

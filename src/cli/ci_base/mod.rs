@@ -16,8 +16,8 @@ use crate::cli::outcome::Outcome;
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::write;
 use crate::deploy;
+use crate::repository::discovery::root_of;
 use crate::repository::disk::{Disk, ask_git, history, run_git};
-use crate::repository::project::root_of;
 
 /// The file among the reports of a job that says why there is no base.
 pub(super) const WHY_NO_BASE: &str = "why-no-base.txt";

@@ -16,9 +16,9 @@ use crate::cli::{check, choose, terminal};
 use crate::deploy::StackDeploy;
 use crate::deploy::change::{Change, Effect, Relation, Request};
 use crate::deploy::report::{Options, Stacks};
+use crate::repository::discovery::{Reason, SkippedFile, root_of};
 use crate::repository::disk::revision::{Revision, TreeSource};
 use crate::repository::disk::{Checkout, Disk, history};
-use crate::repository::project::{Reason, SkippedFile, root_of};
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::diagnostic::Severity;
 

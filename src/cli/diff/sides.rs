@@ -17,10 +17,10 @@ use crate::cli::{check, choose, live};
 use crate::deploy::lookups;
 use crate::deploy::report::{Baseline, Stacks};
 use crate::deploy::{self, LiveSwarm, StackDeploy, Workspace, neighbors};
+use crate::repository::discovery::root_of;
 use crate::repository::disk::Disk;
 use crate::repository::disk::revision::TreeSource;
 use crate::repository::disk::shown;
-use crate::repository::project::root_of;
 
 /// The stacks to compare.
 pub(super) struct Sides {

@@ -11,9 +11,9 @@ use crate::cli::diff::arguments::{Arguments, PathSide};
 use crate::cli::error::Error;
 use crate::cli::project::{Projects, Reach};
 use crate::deploy::{self, earlier, full_path};
+use crate::repository::discovery::{is_repository, root_of};
 use crate::repository::disk::revision::TreeSource;
 use crate::repository::disk::{Checkout, Disk, Overlay, history};
-use crate::repository::project::{is_repository, root_of};
 
 /// What one argument names. Paths are as the user typed them.
 enum Word {

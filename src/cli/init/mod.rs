@@ -22,8 +22,8 @@ use crate::deploy::together::assumed_nodes;
 use crate::deploy::{self, StackDeploy, Workspace, neighbors};
 use crate::deployers::shell_file;
 use crate::output::{escaped, few};
+use crate::repository::discovery::{Project, mark_as_assumed};
 use crate::repository::disk::Disk;
-use crate::repository::project::{Project, mark_as_assumed};
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {

@@ -7,7 +7,7 @@ use crate::cli::project::indexes_below;
 use crate::deploy::StackDeploy;
 use crate::deployers::{Method, ResolveImage, Tool};
 use crate::output::escaped;
-use crate::repository::project::{Deployment, Origin, Project, looks_like_mark, name_of};
+use crate::repository::discovery::{Deployment, Origin, Project, looks_like_mark, name_of};
 
 const HEAD: &str =
     "# To say which stacks you deploy, correct this list and remove the first `# ` of its lines.\n";

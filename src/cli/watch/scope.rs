@@ -10,9 +10,9 @@ use crate::cli::choose;
 use crate::cli::project::Projects;
 use crate::cli::watch::versions::Versions;
 use crate::deploy::StackDeploy;
-use crate::repository::project::kind::is_program;
-use crate::repository::project::mentions_rollout;
-use crate::repository::project::programs::Action;
+use crate::repository::discovery::kind::is_program;
+use crate::repository::discovery::mentions_rollout;
+use crate::repository::discovery::programs::Action;
 
 /// The size in bytes above which a file is not taken for a script.
 const MAX_SCRIPT: u64 = 256 * 1024;

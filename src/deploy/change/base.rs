@@ -10,7 +10,7 @@ use crate::deploy::change::{Relation, Request, destination};
 use crate::deploy::earlier::EarlierProject;
 use crate::deploy::report::{Baseline, Stacks};
 use crate::deploy::{Error, Memory, StackDeploy, Workspace, full_path, relative};
-use crate::repository::project::{Evidence, Inventories, Project, Reason};
+use crate::repository::discovery::{Evidence, Inventories, Project, Reason};
 
 /// One base of a change.
 pub(super) struct Base {

@@ -7,7 +7,7 @@ use crate::deploy::change::base::{Base, Past};
 use crate::deploy::footprint::{Footprint, Purpose};
 use crate::deploy::report::{Report, Stacks};
 use crate::deploy::{StackDeploy, Workspace};
-use crate::repository::project::ingress_ports;
+use crate::repository::discovery::ingress_ports;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;

@@ -13,7 +13,7 @@ use crate::deploy::change::lost::BrokenCommand;
 use crate::deploy::change::{Change, Request};
 use crate::deploy::report::{StackReport, Stacks};
 use crate::deploy::{StackDeploy, full_path, relative};
-use crate::repository::project::{Inventories, Project};
+use crate::repository::discovery::{Inventories, Project};
 use crate::rules;
 use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};

@@ -13,9 +13,9 @@ use crate::deploy::earlier::EarlierProject;
 use crate::deploy::reach::required::is_required;
 use crate::deploy::report::StackReport;
 use crate::deploy::{StackDeploy, full_path, relative};
+use crate::repository::discovery::{AbsentFile, Evidence, Project};
 use crate::repository::disk::revision::Revision;
 use crate::repository::disk::{Checkout, ReadAhead};
-use crate::repository::project::{AbsentFile, Evidence, Project};
 use crate::rules::framework::change::LostInput;
 
 fn shown(path: &Path) -> String {

@@ -33,9 +33,9 @@ use crate::deploy::earlier::{self, EarlierProject};
 use crate::deploy::report::Stacks;
 use crate::deploy::revert::History;
 use crate::deploy::{Error, Memory, StackDeploy, Texts, relative};
+use crate::repository::discovery::Project;
 use crate::repository::disk::ReadAhead;
 use crate::repository::disk::revision::TreeSource;
-use crate::repository::project::Project;
 
 /// What a command wants to compare. All paths are absolute, unless they are as the user typed them.
 pub(crate) struct Request<'a> {

@@ -12,9 +12,9 @@ use crate::deploy::change::{Relation, Request, prose};
 use crate::deploy::reach::Reach;
 use crate::deploy::report::{Reads, Stacks};
 use crate::deploy::{Inputs, StackDeploy, Workspace, full_path};
+use crate::repository::discovery::{Origin, Project};
 use crate::repository::disk::revision::Revision;
 use crate::repository::disk::{Question, ReadAhead};
-use crate::repository::project::{Origin, Project};
 
 /// The paths that differ from a base, or those that the user gives in their place.
 pub(super) struct ChangedPaths {

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use crate::repository::project::{Origin, deployed_by};
+use crate::repository::discovery::{Origin, deployed_by};
 
 /// Whether the commands in a file are only examples.
 pub(crate) fn is_document(path: &Path) -> bool {

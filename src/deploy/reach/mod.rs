@@ -25,11 +25,11 @@ use crate::deploy::reach::names::references;
 use crate::deploy::reach::purpose::is_content;
 use crate::deploy::reach::versions::Versions;
 use crate::deploy::reach::way::{Call, Way};
-use crate::repository::disk::revision::Revision;
-use crate::repository::project::kind::{Kind, kind};
-use crate::repository::project::{
+use crate::repository::discovery::kind::{Kind, kind};
+use crate::repository::discovery::{
     DeployGap, Overview, Project, Reason, deployed_by, is_stack_template, path,
 };
+use crate::repository::disk::revision::Revision;
 
 /// The size in bytes of the largest file whose lines are searched.
 const MAX_BYTES: u64 = 1 << 20;

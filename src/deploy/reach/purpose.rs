@@ -1,7 +1,7 @@
 //! Tells scripts and the content of images from the files that can have settings.
 
-use crate::repository::project::kind::{Kind, kind};
-use crate::repository::project::path;
+use crate::repository::discovery::kind::{Kind, kind};
+use crate::repository::discovery::path;
 
 /// The endings of source code and media. An image contains them, and a name in them is no variable of a deploy.
 const CONTENT: &str = "c cc cjs cpp cs css dart ex exs gif go h html ico ipynb java jpeg jpg js jsx kt lock \

@@ -9,8 +9,8 @@ use swarm_plan_core::value::shell::is_shell;
 use crate::deploy::reach::Reach;
 use crate::deploy::reach::outline::Outline;
 use crate::deploy::reach::outline::syntax_error::{SyntaxError, line_index};
-use crate::repository::project::kind::{Kind, kind};
-use crate::repository::project::{mentions_deploy, path};
+use crate::repository::discovery::kind::{Kind, kind};
+use crate::repository::discovery::{mentions_deploy, path};
 
 impl Reach {
     /// Returns the line, counted from 1, of the syntax error that the change leaves in a script on the way to a deploy.

@@ -6,7 +6,7 @@ use std::path::Path;
 use swarm_plan_core::source::{Files, decode};
 
 use crate::deploy::reach::outline::{Effect, Outline, Statement};
-use crate::repository::project::path;
+use crate::repository::discovery::path;
 
 /// Texts in a line with which a script allows for a missing file.
 const GUARDS: [&str; 8] =

@@ -13,8 +13,8 @@ use crate::deploy::reach::purpose::is_content;
 use crate::deploy::reach::versions::Versions;
 use crate::deploy::reach::way::{Station, Way};
 use crate::deploy::reach::{Reach, Unknowns};
-use crate::repository::project::kind::{Kind, kind};
-use crate::repository::project::{EnvironmentSet, mentions_deploy, path};
+use crate::repository::discovery::kind::{Kind, kind};
+use crate::repository::discovery::{EnvironmentSet, mentions_deploy, path};
 
 /// Something that a deploy depends on, and that statements on its way may decide.
 #[derive(Clone, PartialEq, Eq, Hash)]

@@ -9,9 +9,9 @@ use crate::deploy::reach::outline::{Effect, Named, Outline, Statement};
 use crate::deploy::reach::purpose::is_content;
 use crate::deploy::reach::versions::Versions;
 use crate::deploy::reach::{Reach, Unknowns, remembered};
-use crate::repository::project::kind::{Kind, kind};
-use crate::repository::project::programs::Action;
-use crate::repository::project::{is_match, is_specific, path};
+use crate::repository::discovery::kind::{Kind, kind};
+use crate::repository::discovery::programs::Action;
+use crate::repository::discovery::{is_match, is_specific, path};
 
 /// The most files that one computed name stands for, besides the changed ones.
 const MAX_MATCHES: usize = 256;

@@ -1,6 +1,6 @@
 //! The `NAME=value` lines of a file that is written for a shell, and the ways in which a shell misreads them.
 //!
-//! This module looks at single lines. `repository/project/shell/` runs the files that a deploy sources.
+//! This module looks at single lines. `repository/discovery/shell/` runs the files that a deploy sources.
 
 pub(crate) mod misread;
 mod word;

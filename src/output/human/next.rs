@@ -10,7 +10,7 @@ use crate::deployers::command::Command;
 use crate::output::human::files;
 use crate::output::style::Style;
 use crate::output::{Again, CheckExtras, CheckView, Checked, escaped};
-use crate::repository::project::Evidence;
+use crate::repository::discovery::Evidence;
 use crate::rules::framework::diagnostic::{Diagnostic, Safety, Severity};
 use crate::rules::{self, id};
 

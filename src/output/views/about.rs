@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use crate::deploy::StackDeploy;
 use crate::output::About;
-use crate::repository::project::{Evidence, Origin};
+use crate::repository::discovery::{Evidence, Origin};
 
 impl StackDeploy {
     /// The description of the stack in reports.

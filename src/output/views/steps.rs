@@ -13,8 +13,8 @@ use crate::deployers::{Flags, Tool};
 use crate::output::few;
 use crate::output::views::order::Listing;
 use crate::output::views::step_hazards::share_storage;
+use crate::repository::discovery::Origin;
 use crate::repository::disk::is_handed_over;
-use crate::repository::project::Origin;
 use crate::rules::advice::Action;
 use crate::rules::order::Dependencies;
 

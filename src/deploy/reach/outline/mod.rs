@@ -14,9 +14,9 @@ use swarm_plan_core::shell::without_wrappers;
 
 use crate::deploy::reach::names::{paths, words};
 use crate::deploy::reach::outline::syntax_error::{Position, SyntaxError};
-use crate::repository::project::kind::{Kind, kind};
-use crate::repository::project::programs::Action;
-use crate::repository::project::{path, recipes};
+use crate::repository::discovery::kind::{Kind, kind};
+use crate::repository::discovery::programs::Action;
+use crate::repository::discovery::{path, recipes};
 
 /// The most bytes in the statements of a script. One that grows beyond them is read line by line.
 const MAX_SIZE: usize = 8 << 20;

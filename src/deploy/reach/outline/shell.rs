@@ -7,8 +7,8 @@ use swarm_plan_core::shell::{Target, parse, without_wrappers};
 
 use crate::deploy::reach::outline::syntax_error::{Position, SyntaxError, line_index};
 use crate::deploy::reach::outline::{Effect, Outline, Scope};
-use crate::repository::project::path;
-use crate::repository::project::programs::{Action, only_reads};
+use crate::repository::discovery::path;
+use crate::repository::discovery::programs::{Action, only_reads};
 
 /// The most scripts within the strings of each other.
 const MAX_DEPTH: usize = 4;

@@ -5,7 +5,7 @@ use swarm_plan_core::yaml::{self, Map, Node, Value};
 
 use crate::deploy::reach::outline::syntax_error::Position;
 use crate::deploy::reach::outline::{Effect, Outline, Scope};
-use crate::repository::project::programs::only_reads;
+use crate::repository::discovery::programs::only_reads;
 
 /// The most levels of a file that are read.
 const MAX_DEPTH: usize = 32;

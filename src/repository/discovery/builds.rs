@@ -1,0 +1,184 @@
+//! Collects the builds and pushes of images in scripts and workflows, and the secrets and configs that they create.
+
+use std::sync::Arc;
+
+use swarm_plan_core::image::build::{Builds, ImageBuild, Recipe, may_equal};
+use swarm_plan_core::image::repository;
+
+use crate::deployers::Tool;
+use crate::repository::discovery::facts::DeployFacts;
+use crate::repository::discovery::world::World;
+use crate::repository::discovery::{path, placeholder};
+
+/// The most builds, pushes and updates that are kept of each.
+const MOST: usize = 2_000;
+
+/// What all scripts do with images. Names have `*` for each unknown part.
+#[derive(Debug, Default)]
+pub(super) struct BuildFacts {
+    all: Arc<Vec<ImageBuild>>,
+    /// The runs that build an image under a fixed tag without pushing it, each with that image.
+    local: Vec<(String, String)>,
+    pushed: Vec<String>,
+    created: Arc<Vec<(&'static str, String)>>,
+    rewritten: Arc<Vec<String>>,
+    /// The runs that update or remove a service by command, each with that service.
+    updated: Vec<(String, String)>,
+    /// The images of the last steps that computed tags, for each turn of the matrix.
+    tagged: Vec<Vec<Vec<String>>>,
+    /// Whether a build has followed those steps.
+    has_used_tags: bool,
+}
+
+/// The arguments of a build, with placeholders for what is unknown.
+#[derive(Debug)]
+pub(super) struct BuildCommand {
+    pub(super) images: Vec<String>,
+    pub(super) context: String,
+    /// The path of the Dockerfile from the working directory.
+    pub(super) file: Option<String>,
+    pub(super) target: Option<String>,
+    /// Each is `NAME=value` or `NAME`.
+    pub(super) arguments: Vec<String>,
+    pub(super) pushes: bool,
+}
+
+/// Whether a text has a command that builds or pushes an image, or creates a secret or a config.
+pub(super) fn mentions_build(text: &str) -> bool {
+    const DOCKER: &str = "docker ";
+    let starts = memchr::memmem::find_iter(text.as_bytes(), DOCKER);
+    let mut commands = starts.map(|at| &text[at + DOCKER.len()..]);
+    commands.any(|it| {
+        let it = it.trim_start_matches("image ");
+        ["build", "config create", "push", "secret create"].iter().any(|word| it.starts_with(word))
+    })
+}
+
+impl BuildCommand {
+    /// Returns `None` unless the command names the same Dockerfile from all of `folders` that have one.
+    fn recipe(&self, world: &World, folders: &[String]) -> Option<Recipe> {
+        let written = self.file.clone().unwrap_or_else(|| format!("{}/Dockerfile", self.context));
+        let written = placeholder::settled(&written)?;
+        let mut paths =
+            folders.iter().map(|it| path::join(it, &written)).filter(|it| world.has_file(it));
+        let first = paths.next()?;
+        if paths.any(|it| it != first) {
+            return None;
+        }
+        let target = match &self.target {
+            Some(target) => Some(placeholder::settled(target)?.into_owned()),
+            None => None,
+        };
+        let arguments = self.arguments.iter().map(|it| match it.split_once('=') {
+            Some((name, value)) => (name.to_owned(), placeholder::settled(value).map(Into::into)),
+            None => (it.clone(), None),
+        });
+        Some(Recipe { dockerfile: world.tree.path(&first), target, arguments: arguments.collect() })
+    }
+}
+
+impl BuildFacts {
+    pub(super) fn is_empty(&self) -> bool {
+        self.all.is_empty()
+    }
+
+    /// Adds the facts of another script.
+    pub(super) fn extend(&mut self, other: &Self) {
+        other.all.iter().for_each(|it| add(Arc::make_mut(&mut self.all), it.clone()));
+        other.local.iter().for_each(|it| add(&mut self.local, it.clone()));
+        other.created.iter().for_each(|it| add(Arc::make_mut(&mut self.created), it.clone()));
+        other.rewritten.iter().for_each(|it| add(Arc::make_mut(&mut self.rewritten), it.clone()));
+        other.pushed.iter().for_each(|it| add(&mut self.pushed, it.clone()));
+        other.updated.iter().for_each(|it| add(&mut self.updated, it.clone()));
+    }
+
+    /// Records a build that starts in one of `folders`. `run` is `None` for an example in a document.
+    pub(super) fn build(
+        &mut self,
+        command: &BuildCommand,
+        world: &World,
+        folders: &[String],
+        run: Option<&str>,
+    ) {
+        let recipe = command.recipe(world, folders);
+        for image in command.images.iter().map(|it| placeholder::shown(it)) {
+            if command.pushes {
+                self.push(&image);
+            } else if let Some(run) = run.filter(|_| !image.contains('*')) {
+                add(&mut self.local, (run.to_owned(), image.clone()));
+            }
+            add(Arc::make_mut(&mut self.all), ImageBuild { image, recipe: recipe.clone() });
+        }
+    }
+
+    /// Records that a run builds an image whose recipe is in a stack file, and does not push it.
+    pub(super) fn build_locally(&mut self, run: &str, image: &str) {
+        add(&mut self.local, (run.to_owned(), image.to_owned()));
+    }
+
+    pub(super) fn push(&mut self, image: &str) {
+        add(&mut self.pushed, repository(&placeholder::shown(image)).to_owned());
+    }
+
+    pub(super) fn update(&mut self, run: &str, service: &str) {
+        add(&mut self.updated, (run.to_owned(), placeholder::shown(service)));
+    }
+
+    pub(super) fn create(&mut self, object: &'static str, name: &str) {
+        add(Arc::make_mut(&mut self.created), (object, placeholder::shown(name)));
+    }
+
+    /// Records that a command may write the file at a path, if that is in YAML or TOML.
+    pub(super) fn rewrite(&mut self, file: &str) {
+        if [".toml", ".yaml", ".yml"].iter().any(|it| file.ends_with(it)) {
+            add(Arc::make_mut(&mut self.rewritten), placeholder::shown(path::name(file)));
+        }
+    }
+
+    /// Records a step that computes tags. It has a list of images for each turn of its matrix.
+    pub(super) fn tag(&mut self, turns: Vec<Vec<String>>) {
+        if std::mem::take(&mut self.has_used_tags) {
+            self.tagged.clear();
+        }
+        for image in turns.iter().flatten() {
+            add(Arc::make_mut(&mut self.all), ImageBuild { image: image.clone(), recipe: None });
+        }
+        self.tagged.push(turns);
+    }
+
+    /// Returns the images whose tags an earlier step has computed, or none if several steps can be meant.
+    pub(super) fn tagged(&mut self, turn: usize) -> Vec<String> {
+        self.has_used_tags = true;
+        match self.tagged.as_slice() {
+            [turns] => turns.get(turn).cloned().unwrap_or_default(),
+            _ => Vec::new(),
+        }
+    }
+
+    /// Returns the facts for one stack.
+    pub(super) fn of_stack(&self, stack: &DeployFacts) -> Builds {
+        let of_deploy = |all: &[(String, String)]| -> Vec<String> {
+            let own = all.iter().filter(|(run, _)| stack.routes.iter().any(|it| it.run == *run));
+            own.map(|it| it.1.clone()).collect()
+        };
+        let mut unpushed = of_deploy(&self.local);
+        unpushed.retain(|image| !self.pushed.iter().any(|it| may_equal(it, repository(image))));
+        Builds {
+            all: Arc::clone(&self.all),
+            unpushed,
+            updated_services: of_deploy(&self.updated),
+            created: Arc::clone(&self.created),
+            // A playbook can treat any file as a template.
+            rewritten: match stack.method.tool {
+                Some(Tool::Ansible) => Arc::new(vec!["*".to_owned()]),
+                _ => Arc::clone(&self.rewritten),
+            },
+        }
+    }
+}
+
+fn add<T: PartialEq>(list: &mut Vec<T>, item: T) {
+    if list.len() < MOST && !list.contains(&item) {
+        list.push(item);
+    }
+}

@@ -1,0 +1,281 @@
+//! What the settings files of a repository say about its stacks: the entries, and where discovery applies.
+
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use globset::GlobSet;
+use rustc_hash::{FxHashMap, FxHashSet};
+use swarm_plan_core::source::Spanned;
+
+use crate::analysis::settings::{Placeholder, WILDCARD};
+use crate::repository::discovery::facts::{Discovered, ListedEntry};
+use crate::repository::discovery::open::{Failure, relative_to};
+use crate::repository::discovery::settings::{Configuration, NAME, SettingsCache};
+use crate::repository::discovery::{Deployment, Evidence, Origin, Tree, path};
+
+/// The settings files that decide the stacks of a tree. Paths are relative to its root.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Declarations {
+    own: Vec<Scope>,
+    /// The settings of the later state that the tree is compared with. Settings only describe a deploy, so what
+    /// these add was true before.
+    later: Option<Vec<Scope>>,
+}
+
+/// A settings file, and the part of a tree that it applies to.
+#[derive(Clone, Debug)]
+struct Scope {
+    /// The absolute path of the tree.
+    root: PathBuf,
+    configuration: Arc<Configuration>,
+    /// Whether it applies to the whole tree, wherever the file is.
+    is_top: bool,
+}
+
+impl Declarations {
+    /// Reads the settings files of a tree. Fails if one exists, but cannot be read.
+    pub(super) fn read(
+        tree: &Tree,
+        cache: &mut SettingsCache,
+        later: Option<&Self>,
+    ) -> Result<Self, Failure> {
+        let files = tree.files.iter().filter(|it| path::name(it) == NAME);
+        let folders = files.filter_map(|it| tree.path(it).parent().map(Path::to_owned));
+
+        let mut own: Vec<Scope> = Vec::new();
+        for folder in std::iter::once(tree.root.clone()).chain(folders) {
+            let Some(configuration) = cache.configuration(&folder, tree.texts)? else { continue };
+            if own.iter().all(|it| it.configuration.file.path != configuration.file.path) {
+                let is_top = folder == tree.root;
+                own.push(Scope { root: tree.root.clone(), configuration, is_top });
+            }
+        }
+        Ok(Self { own, later: later.map(|it| it.own.clone()) })
+    }
+
+    /// Whether these were read for a comparison with exactly the settings of `later`.
+    pub(crate) fn precede(&self, later: &Self) -> bool {
+        let known = self.later.as_deref().unwrap_or_default();
+        let is_same = |(one, other): (&Scope, &Scope)| {
+            one.configuration.file.is_same_as(&other.configuration.file)
+        };
+        known.len() == later.own.len() && known.iter().zip(&later.own).all(is_same)
+    }
+
+    fn all(&self) -> impl Iterator<Item = &Scope> {
+        self.own.iter().chain(self.later.iter().flatten())
+    }
+
+    /// Whether `discover = false` applies to a path. The empty path stands for the whole tree.
+    pub(crate) fn are_complete_at(&self, path: &str) -> bool {
+        self.later.as_ref().unwrap_or(&self.own).iter().any(|it| it.is_complete_at(path))
+    }
+
+    /// Whether `exclude` matches a file.
+    pub(crate) fn exclude(&self, file: &str) -> bool {
+        self.all().any(|it| it.matches(&it.configuration.file.settings.exclude, file))
+    }
+
+    /// Whether `include` matches a file.
+    pub(super) fn include(&self, file: &str) -> bool {
+        self.all().any(|it| it.matches(&it.configuration.file.settings.include, file))
+    }
+
+    /// Returns the placeholders that the later settings have for a file.
+    pub(crate) fn later_placeholders(&self, file: &str) -> Vec<Placeholder> {
+        let scopes = self.later.iter().flatten().filter(|it| it.covers(file));
+        let nearest = scopes.max_by_key(|it| it.configuration.file.folder.as_os_str().len());
+        nearest.map(|it| it.configuration.deploys.placeholders.clone()).unwrap_or_default()
+    }
+
+    /// Returns the paths that the words of all `rewritten-by` can stand for.
+    pub(crate) fn rewriters(&self) -> FxHashSet<String> {
+        let mut paths = FxHashSet::default();
+        for scope in &self.own {
+            let entries = scope.configuration.deploys.stacks.iter();
+            for program in entries.filter_map(|it| it.rewritten_by.as_deref()) {
+                paths.extend(program.split(' ').chain([program]).map(|it| scope.path(it)));
+            }
+        }
+        paths
+    }
+
+    /// Returns a deploy for each stack that is listed.
+    pub(super) fn entries(&self, tree: &Tree) -> Vec<Discovered> {
+        let mut entries = self.expand(&self.own, tree);
+        if let Some(later) = &self.later {
+            self.correct(&mut entries, self.expand(later, tree), tree);
+        }
+        entries
+    }
+
+    /// Returns the entries of some settings, with one for each file that a pattern matches.
+    fn expand(&self, scopes: &[Scope], tree: &Tree) -> Vec<Discovered> {
+        let written: Vec<_> = scopes.iter().flat_map(Scope::entries).collect();
+        let named: FxHashSet<_> = written.iter().flat_map(|it| &it.stack.files).collect();
+
+        let mut entries = Vec::new();
+        for entry in &written {
+            let Some(pattern) = pattern_of(&entry.stack) else {
+                entries.push(entry.clone());
+                continue;
+            };
+            let matches: Vec<_> =
+                tree.files.iter().filter_map(|it| Some((it, matched(pattern, it)?))).collect();
+
+            // The pattern stays as a missing file, which the commands and the editor report.
+            if matches.is_empty() && self.later.is_none() {
+                entries.push(entry.clone());
+            }
+            for (file, text) in matches {
+                if !named.contains(file) && !self.exclude(file) {
+                    entries.push(filled(entry.clone(), text));
+                }
+            }
+        }
+        entries
+    }
+
+    /// Adds the `later` entries that are new to the earlier `entries`. An entry that was edited stays as it was.
+    fn correct(&self, entries: &mut Vec<Discovered>, later: Vec<Discovered>, tree: &Tree) {
+        let versions = earlier_versions(entries, &later);
+        let mut is_kept: Vec<bool> = entries
+            .iter()
+            .map(|entry| !entry.stack.files.iter().any(|it| self.exclude(it)))
+            .collect();
+
+        let mut added = Vec::new();
+        for (entry, version) in later.into_iter().zip(versions) {
+            let Some(index) = version else {
+                added.extend(self.as_it_was(entry, tree));
+                continue;
+            };
+            is_kept[index] = true;
+            if let (Some(old), Some(new)) = (&mut entries[index].facts.entry, entry.facts.entry) {
+                old.deploy.rewritten_by =
+                    old.deploy.rewritten_by.take().or(new.deploy.rewritten_by);
+            }
+        }
+
+        let mut is_kept = is_kept.into_iter();
+        entries.retain(|_| is_kept.next() == Some(true));
+        entries.append(&mut added);
+    }
+
+    /// Returns a new entry with the files that the earlier `tree` has, or `None` if its stack is new too.
+    fn as_it_was(&self, mut entry: Discovered, tree: &Tree) -> Option<Discovered> {
+        let exists = |it: &String| tree.has(it) || tree.texts.size(&tree.path(it)).is_ok();
+        let first = entry.stack.files.first().filter(|it| exists(it))?;
+
+        // The first list replaces discovery, so nothing else can find the past of a stack that gains a file.
+        let is_first_list =
+            self.are_complete_at(first) && !self.own.iter().any(|it| it.is_complete_at(first));
+        if !is_first_list && !entry.stack.files.iter().all(exists) {
+            return None;
+        }
+
+        entry.stack.files.retain(exists);
+        entry.stack.env_files.retain(exists);
+        Some(entry)
+    }
+}
+
+impl Scope {
+    fn covers(&self, path: &str) -> bool {
+        self.is_top || self.root.join(path).starts_with(&self.configuration.file.folder)
+    }
+
+    fn is_complete_at(&self, path: &str) -> bool {
+        let Configuration { file, deploys } = &*self.configuration;
+        // Mistakes are reported for the stacks that the file applies to, so those must still be found.
+        deploys.lists_all_stacks && file.mistakes.is_empty() && self.covers(path)
+    }
+
+    fn matches(&self, globs: &GlobSet, file: &str) -> bool {
+        let folder = &self.configuration.file.folder;
+        !globs.is_empty()
+            && self.root.join(file).strip_prefix(folder).is_ok_and(|it| globs.is_match(it))
+    }
+
+    /// Converts a path in the settings to one from the root.
+    fn path(&self, written: &str) -> String {
+        relative_to(&self.root, &self.configuration.file.path(written))
+    }
+
+    /// Returns the entries as they are written.
+    fn entries(&self) -> impl Iterator<Item = Discovered> {
+        let Configuration { file, deploys } = &*self.configuration;
+        let paths = |all: &[Spanned<String>]| all.iter().map(|it| self.path(&it.value)).collect();
+
+        file.settings.stacks.iter().zip(&deploys.stacks).map(move |(stack, deploy)| {
+            let span = stack.name.span();
+            let line = file.sources.get(span.source).line_of(span.start()) + 1;
+            let mut entry = Discovered::from(Deployment {
+                name: Some(stack.name.value.clone()),
+                files: paths(&stack.files),
+                env_files: paths(&stack.env_files),
+                from: Origin::Settings { path: relative_to(&self.root, &file.path), line },
+                ..Deployment::default()
+            });
+            entry.facts.evidence = Evidence::Deployed;
+            entry.facts.entry =
+                Some(ListedEntry { folder: file.folder.clone(), deploy: deploy.clone() });
+            entry
+        })
+    }
+}
+
+/// Returns the path that selects the stacks of an entry, if its name has a `*`.
+fn pattern_of(entry: &Deployment) -> Option<&String> {
+    if !entry.name.as_ref()?.contains(WILDCARD) {
+        return None;
+    }
+    entry.files.iter().find(|it| it.contains(WILDCARD))
+}
+
+/// Returns the part of `file` that the `*` of a pattern matches. As in a shell, it matches no `/` and no hidden name.
+fn matched<'f>(pattern: &str, file: &'f str) -> Option<&'f str> {
+    let (before, after) = pattern.split_once(WILDCARD)?;
+    let text = file.strip_prefix(before)?.strip_suffix(after)?;
+    (!text.is_empty() && !text.starts_with('.') && !text.contains('/')).then_some(text)
+}
+
+/// Replaces the `*` in the name and the paths of an entry.
+fn filled(mut entry: Discovered, text: &str) -> Discovered {
+    let Deployment { name, files, env_files, .. } = &mut entry.stack;
+    let nodes = entry.facts.entry.iter_mut().flat_map(|it| &mut it.deploy.nodes);
+    for value in name.iter_mut().chain(files).chain(env_files).chain(nodes) {
+        *value = value.replace(WILDCARD, text);
+    }
+    entry
+}
+
+/// The parts of an entry that two of its versions have in common.
+type Likeness = fn(&Deployment) -> Vec<&String>;
+
+/// Returns for each of the `later` entries the index of the earlier one that it was edited from, or is equal to.
+fn earlier_versions(earlier: &[Discovered], later: &[Discovered]) -> Vec<Option<usize>> {
+    const CLOSEST_FIRST: [Likeness; 5] = [
+        |it| it.name.iter().chain(&it.files).chain(&it.env_files).collect(),
+        |it| it.name.iter().chain(&it.files).collect(),
+        |it| it.name.iter().collect(),
+        |it| it.files.iter().collect(),
+        |it| it.files.iter().take(1).collect(),
+    ];
+
+    let mut versions = vec![None; later.len()];
+    for key in CLOSEST_FIRST {
+        let taken: FxHashSet<usize> = versions.iter().flatten().copied().collect();
+        let mut free: FxHashMap<_, Vec<usize>> = FxHashMap::default();
+        for index in (0..earlier.len()).rev().filter(|it| !taken.contains(it)) {
+            free.entry(key(&earlier[index].stack)).or_default().push(index);
+        }
+
+        for (entry, version) in later.iter().zip(&mut versions) {
+            if version.is_none() {
+                *version = free.get_mut(&key(&entry.stack)).and_then(Vec::pop);
+            }
+        }
+    }
+    versions
+}

@@ -1,0 +1,64 @@
+//! Decides for which stacks it is not known what Docker really gets.
+
+use swarm_plan_core::stack::unknown::Doubt;
+
+use crate::analysis::not_checked::GivenUp;
+use crate::repository::discovery::facts::Discovered;
+use crate::repository::discovery::resolve::is_arbitrary;
+use crate::repository::discovery::script_facts::{DeployCommand, Wanted};
+use crate::repository::discovery::{DeployGap, Evidence, Origin, Route};
+
+/// The endings of programs of which only the deploy command is read. The strings of a `package.json` or a
+/// `Jenkinsfile` are whole steps instead.
+const PROGRAMS: [&str; 12] =
+    ["cjs", "cs", "exs", "go", "js", "mjs", "php", "pl", "py", "rake", "rb", "ts"];
+
+/// Records the doubt about each stack. The `commands` are those of the `gaps`.
+///
+/// A command can be reached in several ways. It casts doubt only if it was `given_up`, because none leads to a file.
+pub(super) fn record(
+    commands: &[&DeployCommand],
+    gaps: &[DeployGap],
+    given_up: &[GivenUp],
+    stacks: &mut [Discovered],
+) {
+    let lacks_source = |command: &DeployCommand| {
+        let mut own = gaps.iter().filter(|it| it.script == command.path && it.line == command.line);
+        given_up.iter().any(|it| it.path == command.path && it.line == Some(command.line))
+            && own.all(|it| it.reads.is_empty())
+    };
+    let unfollowed = commands.iter().find(|it| !passes_any_file(it) && lacks_source(it));
+
+    for Discovered { stack, facts, .. } in stacks {
+        facts.unknown.doubt = match (&stack.from, facts.evidence) {
+            (Origin::Look, Evidence::Resembles) if stack.files.len() > 1 => {
+                Some(Doubt::GuessedMerge)
+            }
+            (Origin::Look, Evidence::Resembles) => {
+                unfollowed.map(|it| Doubt::UnfollowedDeploy(it.path.clone()))
+            }
+            // If a script deploys the files too, Docker gets them as they are.
+            (Origin::Deployed { path, .. }, _)
+                if is_program(path) && facts.routes.iter().all(starts_in_program) =>
+            {
+                Some(Doubt::UnfollowedDeploy(path.clone()))
+            }
+            _ => None,
+        };
+    }
+}
+
+fn is_program(file: &str) -> bool {
+    file.rsplit_once('.').is_some_and(|(_, ending)| PROGRAMS.contains(&ending))
+}
+
+fn starts_in_program(route: &Route) -> bool {
+    route.run.rsplit_once(':').is_some_and(|(file, _)| is_program(file))
+}
+
+/// Whether a script gives Docker whichever file its caller names, as with `-c "$1"`.
+fn passes_any_file(command: &DeployCommand) -> bool {
+    let is_argument =
+        |wanted: &Wanted| matches!(wanted, Wanted::File(it) if is_arbitrary(&it.path));
+    !is_program(&command.path) && !command.files.is_empty() && command.files.iter().all(is_argument)
+}

@@ -1,0 +1,180 @@
+//! How sure it is that a stack exists, and the one function that chooses the stacks from all candidates.
+
+use rustc_hash::FxHashSet;
+
+use crate::repository::discovery::deployment::Deployment;
+use crate::repository::discovery::facts::Discovered;
+use crate::repository::discovery::world::World;
+
+/// The evidence for a stack, from the weakest to the strongest.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, serde::Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(rename_all = "lowercase")]
+pub(crate) enum Evidence {
+    /// The file has the name of a stack file, or a key that only Swarm reads.
+    #[default]
+    Resembles,
+    /// A document or a comment has a command with its files and its name.
+    Described,
+    /// The settings list it, or a deploy tool, script, workflow, Makefile or playbook deploys it.
+    Deployed,
+}
+
+/// The files and names of the stacks that stronger evidence has established.
+#[derive(Debug, Default)]
+struct Explained {
+    files: FxHashSet<String>,
+    names: FxHashSet<String>,
+}
+
+impl Explained {
+    fn add(&mut self, stack: &Deployment) {
+        self.files.extend(stack.files.iter().cloned());
+        self.names.extend(stack.name.clone());
+    }
+
+    /// Whether a candidate with weaker evidence would be a second stack for these files or names.
+    fn covers(&self, stack: &Deployment) -> bool {
+        stack.files.iter().all(|it| self.files.contains(it))
+            || stack.name.as_ref().is_some_and(|it| self.names.contains(it))
+    }
+}
+
+/// Chooses the stacks, sorted by their files.
+///
+/// Candidates for the same stack are merged. Weaker evidence adds no second stack for a file or a name that
+/// stronger evidence explains, but it can supply a name or variables. `resembling` returns the candidates
+/// among the files that the stacks of the `commands` leave.
+pub(super) fn choose(
+    world: &mut World,
+    mut commands: Vec<Discovered>,
+    resembling: impl FnOnce(&mut World, &mut Vec<Discovered>) -> Vec<Discovered>,
+) -> Vec<Discovered> {
+    let mut chosen = Vec::new();
+    drop_failing_alternatives(world, &mut commands);
+    add(world, &mut chosen, commands);
+    let candidates = resembling(world, &mut chosen);
+    add(world, &mut chosen, candidates);
+    chosen.sort_by(|Discovered { stack: a, .. }, Discovered { stack: b, .. }| {
+        (&a.files, &a.name, &a.env_files).cmp(&(&b.files, &b.name, &b.env_files))
+    });
+    chosen
+}
+
+/// Keys of a stack file that Docker refuses, unless Compose renders the file first.
+const COMPOSE_KEYS: [&str; 4] = ["extends:", "\ninclude:", "profiles:", "condition: service_"];
+
+/// Drops the commands of documents that are unlikely to work, if another one deploys their files. A reader
+/// chooses one of them, so a failing one is no fault of the stack.
+fn drop_failing_alternatives(world: &World, commands: &mut Vec<Discovered>) {
+    let is_described = |it: &Discovered| it.facts.evidence == Evidence::Described;
+    let is_rendered = |it: &Discovered| it.facts.method.pipeline.is_some();
+    let lacks_images = |it: &Discovered| {
+        let mut files = it.stack.files.iter().map(|it| world.stack_files.get(it));
+        files.all(|it| it.is_some_and(|it| it.lacks_images))
+    };
+    let (mut ways, mut whole) = (FxHashSet::default(), FxHashSet::default());
+    for it in commands.iter().filter(|it| is_described(it) && !lacks_images(it)) {
+        ways.insert((it.stack.files.clone(), is_rendered(it)));
+        whole.extend(it.stack.files.iter().cloned());
+    }
+    let needs_compose = |file: &String| {
+        let text = world.stack_text(file);
+        COMPOSE_KEYS.iter().any(|it| text.contains(it))
+    };
+    commands.retain(|it| {
+        let files = &it.stack.files;
+        let is_part = || lacks_images(it) && files.iter().all(|it| whole.contains(it));
+        let is_worse = || {
+            ways.contains(&(files.clone(), !is_rendered(it)))
+                && is_rendered(it) != files.iter().any(needs_compose)
+        };
+        !(is_described(it) && (is_part() || is_worse()))
+    });
+}
+
+fn add(world: &World, chosen: &mut Vec<Discovered>, mut candidates: Vec<Discovered>) {
+    let mut explained = Explained::default();
+    for evidence in [Evidence::Deployed, Evidence::Described, Evidence::Resembles] {
+        for it in &*chosen {
+            explained.add(&it.stack);
+        }
+        let first = chosen.len();
+        for mut new in candidates.extract_if(.., |it| it.facts.evidence == evidence) {
+            let has_command = !new.facts.routes.is_empty();
+            if !has_command {
+                // A file is worth checking for its own signs, even if it cannot have the name.
+                new.stack.name.take_if(|it| explained.names.contains(it));
+            }
+            if explained.covers(&new.stack) {
+                supply(&mut chosen[..first], &new.stack, &mut explained);
+                continue;
+            }
+            let peers = if has_command { &mut chosen[first..] } else { &mut [] };
+            match peers.iter_mut().find(|old| is_same(world, old, &new)) {
+                Some(old) => merge(old, new),
+                None => chosen.push(new),
+            }
+        }
+    }
+}
+
+/// Gives a stack without a name the name and the variables of weaker evidence for the same files.
+fn supply(chosen: &mut [Discovered], weaker: &Deployment, explained: &mut Explained) {
+    let Some(name) = weaker.name.as_ref().filter(|it| !explained.names.contains(*it)) else {
+        return;
+    };
+    let mut stacks = chosen.iter_mut().map(|it| &mut it.stack);
+    if let Some(stack) = stacks.find(|it| it.name.is_none() && it.files == weaker.files) {
+        stack.name = Some(name.clone());
+        stack.given.names.extend(weaker.given.names.iter().cloned());
+        explained.add(stack);
+    }
+}
+
+/// Returns whether two commands deploy the same stack, although one may show less of the deploy.
+fn is_same(world: &World, one: &Discovered, other: &Discovered) -> bool {
+    let (a, b) = (&one.stack, &other.stack);
+    let is_subset = |a: &[String], b: &[String]| a.iter().all(|it| b.contains(it));
+    let target = |it: &Discovered| {
+        let mut targets = it.facts.routes.iter().map(|it| &it.target);
+        targets.find(|it| it.is_given()).cloned().unwrap_or_default()
+    };
+    let is_used = |name: &String| {
+        let mut files = a.files.iter().map(|it| world.stack_files.get(it));
+        files.any(|it| it.is_none_or(|it| it.is_unread || it.variables.contains(name)))
+    };
+    let differs = |(name, value): (&String, &String)| {
+        other.facts.method.variables.get(name).is_some_and(|it| it != value) && is_used(name)
+    };
+    a.files == b.files
+        && (a.name == b.name || a.name.is_none() || b.name.is_none())
+        && (is_subset(&a.env_files, &b.env_files) || is_subset(&b.env_files, &a.env_files))
+        && !target(one).differs_from(&target(other))
+        && !one.facts.method.variables.iter().any(differs)
+}
+
+fn merge(kept: &mut Discovered, other: Discovered) {
+    let Discovered { stack: new, facts, processing, mut commands } = other;
+    commands.retain(|it| !kept.commands.contains(it));
+    kept.commands.append(&mut commands);
+    kept.processing.then(&processing);
+    let old = &mut kept.stack;
+    // A command that gets the files as they are is refused for certain.
+    if (old.from == new.from) != facts.unknown.steps.is_empty() {
+        kept.facts.unknown.steps = facts.unknown.steps;
+    }
+    old.given.names.extend(new.given.names);
+    old.given.others |= new.given.others;
+    if old.name.is_none() {
+        old.name = new.name;
+        old.from = new.from;
+    }
+    if old.env_files.len() < new.env_files.len() {
+        old.env_files = new.env_files;
+    }
+    kept.facts.method.merge(facts.method);
+    kept.facts.routes.extend(facts.routes);
+    // If one command deploys just these files, they are a whole stack.
+    kept.facts.unknown.partial = facts.unknown.partial.and(kept.facts.unknown.partial.take());
+}

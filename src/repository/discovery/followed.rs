@@ -1,0 +1,217 @@
+//! Follows the scripts of a repository, and keeps the result for each. The search in another revision, or after an
+//! edit, follows only those whose inputs differ.
+
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+use std::path::PathBuf;
+use std::rc::Rc;
+use std::sync::Mutex;
+
+use rustc_hash::{FxHashMap, FxHashSet};
+
+use crate::repository::discovery::Tree;
+use crate::repository::discovery::script::budget::Budget;
+use crate::repository::discovery::script::{self, Script};
+use crate::repository::discovery::script_facts::ScriptFacts;
+use crate::repository::discovery::shell::ParsedScripts;
+use crate::repository::discovery::stack_file::StackFile;
+use crate::repository::discovery::world::{Lookup, World};
+use crate::repository::disk::{Record, Recorded};
+
+/// The scripts of the last search, and the world that they were followed in.
+#[derive(Default)]
+struct Search {
+    root: PathBuf,
+    files: Vec<String>,
+    stack_files: BTreeMap<String, StackFile>,
+    callable: BTreeMap<String, String>,
+    answers: Record,
+    scripts: Vec<Rc<Followed>>,
+    /// The facts of all `scripts` together.
+    facts: Rc<ScriptFacts>,
+}
+
+/// The facts in one script, and all that they depend on.
+struct Followed {
+    script: Script,
+    is_auxiliary: bool,
+    /// The units of the budget that it could spend.
+    share: usize,
+    /// The units that it has spent.
+    spent: usize,
+    questions: Record,
+    lookups: FxHashSet<Lookup>,
+    facts: ScriptFacts,
+}
+
+impl Search {
+    /// Returns the scripts that would find the same in `world`, by their paths, and drops the outdated answers.
+    fn unaffected(&mut self, world: &World) -> FxHashMap<String, Rc<Followed>> {
+        let tree = Tree::new(self.root.clone(), std::mem::take(&mut self.files), world.tree.texts);
+        let (stack_files, callable) = (&mut self.stack_files, &mut self.callable);
+        let old = World::new(&tree, std::mem::take(stack_files), std::mem::take(callable));
+        let without_files = |(path, it): (&'_ String, &StackFile)| {
+            (path.clone(), StackFile { files: Vec::new(), ..it.clone() })
+        };
+        if tree.root != world.tree.root
+            || old.search_cost() != world.search_cost()
+            || !old
+                .stack_files
+                .iter()
+                .map(without_files)
+                .eq(world.stack_files.iter().map(without_files))
+        {
+            self.answers = Record::default();
+            return FxHashMap::default();
+        }
+        self.answers.keep_those_of(world.tree.texts);
+        let has_same_files = tree.files == world.tree.files
+            && old.stack_files == world.stack_files
+            && old.scripts.keys().eq(world.scripts.keys());
+        let agrees = |it: &Lookup| {
+            has_same_files && !matches!(it, Lookup::Script(_)) || old.agrees_with(world, it)
+        };
+        let holds = |it: &&Rc<Followed>| {
+            self.answers.covers(&it.questions) && it.lookups.iter().all(agrees)
+        };
+        self.scripts
+            .iter()
+            .filter(holds)
+            .map(|it| (it.script.path.clone(), Rc::clone(it)))
+            .collect()
+    }
+}
+
+/// Returns the stack files without the details that scripts do not need, and that most edits change.
+fn outlines(world: &World) -> BTreeMap<String, StackFile> {
+    let outline = |it: &StackFile| StackFile {
+        has_services: it.has_services,
+        is_template: it.is_template,
+        is_unread: it.is_unread,
+        signs: it.signs.min(1),
+        files: it.files.clone(),
+        ..StackFile::default()
+    };
+    world.stack_files.iter().map(|(path, it)| (path.clone(), outline(it))).collect()
+}
+
+thread_local!(static LAST: RefCell<Search> = RefCell::default());
+
+/// Returns the facts in the scripts. Only those that `may_deploy` are followed with every combination of values.
+pub(super) fn follow(
+    world: &World,
+    scripts: &[&Script],
+    may_deploy: impl Fn(&Script) -> bool,
+) -> Rc<ScriptFacts> {
+    if scripts.is_empty() {
+        return Rc::default();
+    }
+    let mut last = LAST.take();
+    let unaffected =
+        last.unaffected(&World::new(world.tree, outlines(world), world.scripts.clone()));
+    let recording = Recorded::new(world.tree.texts, last.answers);
+    let tree = Tree::new(world.tree.root.clone(), world.tree.files.clone(), &recording);
+    let mut own = World::new(&tree, outlines(world), world.scripts.clone());
+
+    let (mut parsed, mut spent) = (ParsedScripts::default(), 0);
+    let mut all = Vec::with_capacity(scripts.len());
+    for &script in scripts {
+        let share = Budget::share_after(spent);
+        let is_auxiliary = !may_deploy(script);
+        let known = unaffected.get(&script.path);
+        let known = known
+            .filter(|it| {
+                it.script == *script && it.share == share && it.is_auxiliary == is_auxiliary
+            })
+            .cloned();
+        let followed = known.unwrap_or_else(|| {
+            own.lookups = Some(Mutex::default());
+            let mut facts = ScriptFacts::with_budget(Rc::new(Budget::after(spent)));
+            facts.is_auxiliary = is_auxiliary;
+            std::mem::swap(&mut facts.parsed, &mut parsed);
+            script::find_deploys(&own, script, &mut facts);
+            std::mem::swap(&mut facts.parsed, &mut parsed);
+            Rc::new(Followed {
+                script: script.clone(),
+                is_auxiliary,
+                share,
+                spent: facts.budget.spent(),
+                questions: recording.take_record(),
+                lookups: own.lookups.take().and_then(|it| it.into_inner().ok()).unwrap_or_default(),
+                facts: facts.without_repetitions(),
+            })
+        });
+        spent += followed.spent;
+        all.push(followed);
+    }
+
+    let is_same = all.iter().map(Rc::as_ptr).eq(last.scripts.iter().map(Rc::as_ptr));
+    let facts = if is_same {
+        last.facts
+    } else {
+        Rc::new(ScriptFacts::of_all(all.iter().map(|it| &it.facts)))
+    };
+    let World { stack_files, scripts: callable, .. } = own;
+    let Tree { root, files, .. } = tree;
+    let answers = recording.into_known();
+    LAST.set(Search {
+        root,
+        files,
+        stack_files,
+        callable,
+        answers,
+        scripts: all,
+        facts: Rc::clone(&facts),
+    });
+    facts
+}
+
+#[cfg(test)]
+mod tests {
+    use std::rc::Rc;
+
+    use super::{Followed, LAST};
+    use crate::repository::discovery::tests::deployed;
+
+    const FILES: [(&str, &str); 7] = [
+        ("LICENSE", ""),
+        ("all.sh", "for it in apps/*.txt; do docker stack deploy -c a.yml $(cat $it); done\n"),
+        ("apps/shop.txt", "shop\n"),
+        ("caller.sh", "./named.sh blog\n"),
+        ("named.sh", "docker stack deploy -c b.yml $1\n"),
+        ("size.env", "TAG=1\n"),
+        ("sized.sh", ". ./size.env\ndocker stack deploy -c b.yml v$TAG\n"),
+    ];
+
+    /// Returns the scripts that are followed again after a file is written, and the names of the stacks.
+    fn after_writing(path: &str, text: &str) -> (Vec<String>, Vec<String>) {
+        let scripts = || LAST.with_borrow(|it| it.scripts.clone());
+        deployed(&FILES);
+        let before = scripts();
+        let mut files: Vec<_> = FILES.into_iter().filter(|it| it.0 != path).collect();
+        files.push((path, text));
+        let mut names: Vec<_> =
+            deployed(&files).into_iter().filter_map(|it| it.stack.name).collect();
+        names.sort();
+        let is_new = |it: &Rc<Followed>| !before.iter().any(|old| Rc::ptr_eq(old, it));
+        let mut again: Vec<_> =
+            scripts().into_iter().filter(is_new).map(|it| it.script.path.clone()).collect();
+        again.sort();
+        (again, names)
+    }
+
+    #[test]
+    fn a_script_is_followed_again_only_if_its_inputs_change() {
+        assert!(after_writing("notes.txt", "").0.is_empty());
+        assert_eq!(after_writing("apps/wiki.txt", "wiki\n").0, ["all.sh"]);
+        assert_eq!(after_writing("new.sh", "docker stack deploy -c a.yml new\n").0, ["new.sh"]);
+
+        let (again, names) = after_writing("size.env", "TAG=2\n");
+        assert_eq!(again, ["sized.sh"]);
+        assert!(names.contains(&"v2".to_owned()) && !names.contains(&"v1".to_owned()), "{names:?}");
+
+        let (again, names) = after_writing("named.sh", "docker stack deploy -c b.yml my-$1\n");
+        assert_eq!(again, ["caller.sh", "named.sh"]);
+        assert!(names.contains(&"my-blog".to_owned()), "{names:?}");
+    }
+}

@@ -1,0 +1,124 @@
+//! Finds the variables that one deploy gets from an env file, and that a similar one forgets.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use swarm_plan_core::stack::environment::Given;
+use swarm_plan_core::stack::loader::{Loss, LostVariable};
+
+use crate::deployers::shell_file;
+use crate::repository::discovery::facts::Discovered;
+use crate::repository::discovery::gather::is_always_set;
+use crate::repository::discovery::world::World;
+use crate::repository::discovery::{DeployFacts, Deployment, Evidence, Tree};
+
+/// The most deploys, or commands of one deploy, that are compared with each other.
+const MAX_COMPARED: usize = 32;
+
+/// The file and the one-based line in which each variable is assigned.
+type Assignments = BTreeMap<String, (String, usize)>;
+
+/// The variables that one way to a deploy command gives it.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct CommandVariables {
+    pub(super) path: String,
+    /// The one-based line of the command.
+    pub(super) line: usize,
+    pub(super) env_files: Vec<String>,
+    pub(super) given: Given,
+    /// Whether a command that was not understood may give it more.
+    pub(super) is_opaque: bool,
+}
+
+/// Records what each command for a stack loses by not loading the env file that another one loads.
+pub(super) fn record_commands(world: &World, stacks: &mut [Discovered]) {
+    for found in stacks.iter_mut().filter(|it| (2..=MAX_COMPARED).contains(&it.commands.len())) {
+        let Discovered { stack, facts, commands, .. } = found;
+        let files = stack.files.iter().filter_map(|it| world.stack_files.get(it));
+        let used: BTreeSet<&String> = files.flat_map(|it| &it.variables).collect();
+        let loaded = assignments(world.tree, commands.iter().flat_map(|it| &it.env_files));
+        let has_hidden_file = commands.iter().any(|it| it.given.others);
+        let is_set_by_hand = |name: &str| commands.iter().any(|it| it.given.names.contains(name));
+        let places: BTreeSet<_> = commands.iter().map(|it| (&it.path, it.line)).collect();
+        for (path, line) in places {
+            // A command has a variable if any way to it does, as after `[ -f .env ] && . .env`.
+            let ways = commands.iter().filter(|it| (&it.path, it.line) == (path, line));
+            let is_loaded = |way: &CommandVariables, name: &str| {
+                loaded.get(name).is_some_and(|it| way.env_files.contains(&it.0))
+            };
+            let lost = used.iter().filter_map(|name| {
+                let is_certain = loaded.contains_key(*name);
+                let has_it = is_always_set(name, path)
+                    || ways
+                        .clone()
+                        .any(|it| it.is_opaque || it.given.holds(name) || is_loaded(it, name));
+                (!has_it && (is_certain || has_hidden_file && !is_set_by_hand(name))).then(|| {
+                    let cause = Loss::NotLoaded { is_certain };
+                    LostVariable { name: (*name).clone(), path: path.clone(), line, cause }
+                })
+            });
+            facts.method.lost_variables.extend(lost);
+        }
+    }
+}
+
+/// Records the variables that the env files of one environment set, and those of another do not. Deploys are
+/// environments of one stack if they have the same name or the same first file.
+pub(super) fn record_environments(tree: &Tree, stacks: &[Deployment], facts: &mut [DeployFacts]) {
+    let mut groups: BTreeMap<_, Vec<usize>> = BTreeMap::new();
+    for (at, (stack, facts)) in stacks.iter().zip(&*facts).enumerate() {
+        let has_env_file = !(stack.env_files.is_empty() && facts.sourced.is_empty());
+        if has_env_file && facts.evidence == Evidence::Deployed {
+            groups.entry((stack.files.first(), None)).or_default().push(at);
+            groups.entry((None, stack.name.as_ref())).or_default().push(at);
+        }
+    }
+    groups.remove(&(None, None));
+    for ((file, _), group) in groups.iter().filter(|it| (2..=MAX_COMPARED).contains(&it.1.len())) {
+        let of =
+            |at: &usize| assignments(tree, facts[*at].sourced.iter().chain(&stacks[*at].env_files));
+        let set: Vec<_> = group.iter().map(of).collect();
+        let mut all: BTreeMap<_, _> = set.iter().flatten().collect();
+        // Different programs can share a base file. Only its own variables are common to them.
+        if group.iter().any(|at| stacks[*at].files != stacks[group[0]].files)
+            && let Some(text) = file.and_then(|it| tree.text_to_guess(it))
+        {
+            all.retain(|name, _| text.contains(name.as_str()));
+        }
+        for (at, own) in group.iter().zip(&set) {
+            // If all variables of a deploy are known, one that is not set is reported anyway.
+            if !facts[*at].unknown.variables {
+                continue;
+            }
+            if facts[*at].method.loaded.files.iter().any(|it| it.unread_line.is_some()) {
+                continue;
+            }
+            let lost = &mut facts[*at].method.lost_variables;
+            let known: BTreeSet<String> = lost.iter().map(|it| it.name.clone()).collect();
+            let forgotten = all.iter().filter(|(name, _)| {
+                !own.contains_key(**name)
+                    && !stacks[*at].given.holds(name)
+                    && !known.contains(**name)
+            });
+            lost.extend(forgotten.map(|(name, (path, line))| LostVariable {
+                name: (*name).clone(),
+                path: path.clone(),
+                line: *line,
+                cause: Loss::Forgotten,
+            }));
+        }
+    }
+}
+
+/// Returns the variables that some env files assign.
+pub(super) fn assignments<'a>(
+    tree: &Tree,
+    files: impl IntoIterator<Item = &'a String>,
+) -> Assignments {
+    let mut found = BTreeMap::new();
+    for file in files {
+        let text = tree.text(file).unwrap_or_default();
+        let assignments = shell_file::as_meant(&text).assignments;
+        found.extend(assignments.into_iter().map(|it| (it.name, (file.clone(), it.line))));
+    }
+    found
+}

@@ -1,0 +1,226 @@
+//! Heuristics for files that no deploy command names: which are stacks anyway, and why the others
+//! are skipped.
+
+use rustc_hash::FxHashSet;
+use std::cell::OnceCell;
+use std::collections::{BTreeMap, BTreeSet};
+use swarm_plan_core::source::SourceId;
+use swarm_plan_core::stack::loader::ComposeUse;
+use swarm_plan_core::yaml::{self, Node};
+
+use crate::repository::discovery::deployment::{Deployment, LeftOut, Origin, Reason};
+use crate::repository::discovery::marks::without_template_ending;
+use crate::repository::discovery::path;
+use crate::repository::discovery::purpose::{Meaning, Purposes, is_vendored, means};
+use crate::repository::discovery::role::{Role, needs_swarm};
+use crate::repository::discovery::stack_file::StackFile;
+use crate::repository::discovery::world::World;
+use crate::repository::disk::discover::{Kind, kind_of};
+
+/// The facts about the repository that the heuristics use.
+#[derive(Default)]
+pub(super) struct RepositoryContext {
+    /// The directories that contain a deployed stack file.
+    pub(super) folders: BTreeSet<String>,
+    /// The directories named `stacks` in which most files have a sign of Swarm.
+    pub(super) collections: BTreeSet<String>,
+    /// Files that Compose starts.
+    pub(super) started: BTreeSet<String>,
+    /// Files that a document or a comment starts with Compose.
+    pub(super) instructed: BTreeSet<String>,
+    /// Whether the path of a stack file names production or staging.
+    pub(super) has_production: bool,
+    pub(super) purposes: Purposes,
+    /// Whether no deploy command was resolved to a stack.
+    pub(super) nothing_deployed: bool,
+}
+
+/// Returns the reason to skip a file, or `None` if it looks like a stack.
+pub(super) fn skip_reason(
+    world: &World,
+    file: &str,
+    stack_file: &StackFile,
+    context: &RepositoryContext,
+) -> Option<Reason> {
+    let folder = path::folder(file);
+    let is_near = context.folders.contains(folder);
+    // A template that nothing deploys is checked only if it is clearly a stack.
+    let is_unclear = || {
+        !(stack_file.is_for_swarm || is_called_stack(file)) || is_sample(file, stack_file, context)
+    };
+    if stack_file.is_template
+        || (stack_file.needs_marks || without_template_ending(file) != file) && is_unclear()
+    {
+        return Some(Reason::Template);
+    }
+    let name = path::name(file).to_ascii_lowercase();
+    let words: Vec<&str> = name.split(|it: char| !it.is_alphanumeric()).collect();
+    if is_sample(file, stack_file, context) {
+        return Some(Reason::Sample);
+    }
+    match Role::of_file(world, file, stack_file, context) {
+        Role::Retired => return Some(Reason::Sample),
+        Role::Compose => return Some(Reason::Development),
+        Role::Deployed | Role::Development => {}
+    }
+    if stack_file.is_partial || words.contains(&"override") {
+        return Some(Reason::Override);
+    }
+    // Require more evidence if the repository has deployed stacks but none in this directory.
+    let enough =
+        if is_near || context.folders.is_empty() || path::name(folder) == "stacks" { 1 } else { 2 };
+    if stack_file.is_for_swarm
+        || stack_file.signs >= enough
+        || is_called_stack(file)
+        || context.collections.contains(folder) && !stack_file.is_unreadable
+    {
+        return None;
+    }
+    Some(if stack_file.is_unreadable { Reason::Unreadable } else { Reason::NoSign })
+}
+
+/// Returns the directories for [`RepositoryContext::collections`].
+pub(super) fn collections(world: &World) -> BTreeSet<String> {
+    let mut balances: BTreeMap<&str, isize> = BTreeMap::new();
+    for (file, it) in world.stack_files.iter().filter(|it| it.1.has_services) {
+        if path::name(path::folder(file)) == "stacks" {
+            *balances.entry(path::folder(file)).or_default() += if it.signs > 0 { 1 } else { -1 };
+        }
+    }
+    balances.into_iter().filter(|it| it.1 > 0).map(|it| it.0.to_owned()).collect()
+}
+
+/// Returns whether the path of a file shows that it is a sample, a test or a copy.
+pub(super) fn is_sample(file: &str, stack_file: &StackFile, context: &RepositoryContext) -> bool {
+    let (folder, name) = (path::folder(file), path::name(file).to_ascii_lowercase());
+    let is_near = context.folders.contains(folder);
+    let is_among_stacks = folder.split('/').any(|it| it == "stacks");
+    // Under `stacks`, these are names of stacks.
+    let is_stack_name = |it: &str| is_among_stacks && matches!(it, "docs" | "backup");
+    let is_sample = |it: &str| {
+        context.purposes.shows(it, Meaning::SampleDirectory) && !is_stack_name(it)
+            || it.starts_with("legacy")
+    };
+    // A hidden directory such as `.deploy` can have real stacks, but not one such as `.stack_tests`.
+    let is_hidden = |it: &str| {
+        it.starts_with('.')
+            && (!stack_file.is_for_swarm || it.split(['.', '_', '-']).any(is_sample))
+    };
+    is_vendored(file)
+        || file.split('/').any(is_hidden)
+        || !is_near && folder.split('/').any(|it| is_sample(&it.to_ascii_lowercase()))
+        || name.split(|it: char| !it.is_alphanumeric()).any(|it| means(it, Meaning::SampleFile))
+}
+
+/// Returns whether Compose runs the files of a stack too.
+pub(super) fn compose_use(stack: &Deployment, context: &RepositoryContext) -> ComposeUse {
+    if stack.files.iter().any(|it| context.started.contains(it)) {
+        ComposeUse::Known
+    } else if stack.from == Origin::Look && !stack.files.iter().any(|it| is_called_stack(it)) {
+        ComposeUse::Possible
+    } else {
+        ComposeUse::No
+    }
+}
+
+/// Returns whether a file builds unnamed images and its path suggests local use.
+pub(super) fn is_only_local(world: &World, file: &str) -> bool {
+    let mut words = file.split(|it: char| !it.is_alphanumeric());
+    world.stack_files.get(file).is_some_and(|it| it.builds)
+        && words.any(|it| means(it, Meaning::Local))
+}
+
+/// Returns whether a file's name suggests that it is a Swarm stack.
+pub(super) fn is_called_stack(file: &str) -> bool {
+    kind_of(path::name(without_template_ending(file)).as_ref()) == Some(Kind::Stack)
+}
+
+/// Splits `files` into stacks and skipped files. An overlay is combined with the base that its name
+/// suggests.
+///
+/// If no command names a file for Swarm or for Compose, and every file would be skipped, weaker evidence is
+/// accepted.
+pub(super) fn stacks(
+    world: &World,
+    files: Vec<(&String, Option<Reason>)>,
+    context: &RepositoryContext,
+) -> (Vec<Deployment>, Vec<LeftOut>) {
+    let mut found = Vec::new();
+    let mut left_out = Vec::new();
+    let is_last_resort = context.nothing_deployed
+        && context.instructed.is_empty()
+        && files.iter().all(|it| it.1.is_some());
+    let certain: Vec<&String> = files.iter().filter(|it| it.1.is_none()).map(|it| it.0).collect();
+    let networks = OnceCell::new();
+    let joins_a_stack = |file: &str| {
+        let all =
+            || certain.iter().flat_map(|it| external_networks(world, it)).collect::<BTreeSet<_>>();
+        external_networks(world, file).iter().any(|it| networks.get_or_init(all).contains(it))
+    };
+    for (file, reason) in files {
+        let stack_file = world.stack_files.get(file);
+        let sibling = base(world, file);
+        // A file that is named like a stack and has no base is a stack with a missing image, not an
+        // overlay.
+        let is_alone = sibling.is_none() && is_called_stack(file);
+        let base = sibling.filter(|_| stack_file.is_some_and(|it| it.lacks_images));
+        let is_override = path::name(file).contains(".override.");
+        let extends_compose = context.nothing_deployed
+            && base
+                .as_ref()
+                .is_some_and(|it| context.instructed.contains(it) && !certain.contains(&it))
+            && !stack_file.is_some_and(|it| needs_swarm(file, it));
+        let reason = if extends_compose { Some(Reason::Development) } else { reason };
+        let is_stack = match &reason {
+            None => true,
+            Some(Reason::Override) => {
+                let adds = stack_file.is_some_and(|it| {
+                    it.signs > 0 && is_last_resort
+                        || (it.signs > 0 || it.has_deploy) && base.is_some()
+                });
+                !is_override && (adds || is_alone)
+            }
+            Some(Reason::NoSign) => {
+                stack_file.is_some_and(|it| it.has_deploy)
+                    && (is_last_resort || joins_a_stack(file))
+            }
+            _ => false,
+        };
+        if is_stack {
+            found.push(base.into_iter().chain([file.clone()]).collect::<Vec<_>>());
+        } else if let Some(reason) = reason {
+            left_out.push(LeftOut { path: file.clone(), reason });
+        }
+    }
+    let bases: FxHashSet<String> =
+        found.iter().filter(|it| it.len() > 1).map(|it| it[0].clone()).collect();
+    found.retain(|it| it.len() > 1 || !bases.contains(&it[0]));
+    left_out.retain(|it| !bases.contains(&it.path));
+    let all = found.into_iter().map(|files| Deployment { files, ..Deployment::default() });
+    (all.collect(), left_out)
+}
+
+/// Returns the names of the external networks that a file declares.
+fn external_networks(world: &World, file: &str) -> Vec<String> {
+    let root =
+        yaml::parse(SourceId::default(), &world.tree.text_to_guess(file).unwrap_or_default()).root;
+    let networks = root.get("networks").and_then(Node::as_map).map_or(&[][..], |it| &it.entries);
+    let external = networks.iter().filter(|it| it.node.get("external").is_some());
+    external
+        .map(|it| it.node.get("name").and_then(Node::as_text).unwrap_or(&it.key.text).to_owned())
+        .collect()
+}
+
+/// Returns the base file that an overlay's name suggests, such as `docker-compose.yml` for
+/// `docker-compose.prod.yml`.
+fn base(world: &World, file: &str) -> Option<String> {
+    let name = path::name(file);
+    let (base, rest) = name.split_once('.')?;
+    if !rest.contains('.')
+        || !["compose", "docker-compose", "docker-stack", "stack"].contains(&base)
+    {
+        return None;
+    }
+    let sibling = ["yml", "yaml"].map(|it| path::join(path::folder(file), &format!("{base}.{it}")));
+    sibling.into_iter().find(|it| world.stack_files.get(it).is_some_and(|it| it.has_services))
+}

@@ -1,0 +1,70 @@
+//! Finds the files that a document or a comment tells its reader to start with Compose.
+
+use std::collections::BTreeSet;
+
+use crate::deployers::compose::DEFAULT_FILES;
+use crate::repository::discovery::kind::Kind;
+use crate::repository::discovery::path;
+use crate::repository::discovery::script::Script;
+use crate::repository::discovery::shell::options;
+use crate::repository::discovery::world::World;
+
+/// Returns the files for which a document, or their own first comment, has a `docker compose up`.
+///
+/// If there is `no_deploy_command`, a text that also speaks of a swarm does not count: people may deploy the
+/// same file by hand.
+pub(super) fn started_with_compose(
+    world: &World,
+    scripts: &[&Script],
+    no_deploy_command: bool,
+) -> BTreeSet<String> {
+    let counts = |text: &str| {
+        text.contains("compose ")
+            && !(no_deploy_command && text.to_ascii_lowercase().contains("swarm"))
+    };
+    let documents = scripts.iter().filter(|it| it.kind == Kind::Document && counts(&it.text));
+    let mut found: BTreeSet<_> =
+        documents.flat_map(|it| started_by(world, &it.path, &it.text)).collect();
+    #[expect(clippy::iter_over_hash_type, reason = "the result is sorted")]
+    for (file, text) in &world.stack_texts {
+        let lines = text.trim_start_matches('\u{feff}').split_inclusive('\n');
+        let header: String =
+            lines.take_while(|it| it.starts_with(['#', '-', '\r', '\n'])).collect();
+        if counts(&header) && started_by(world, file, &header).contains(file) {
+            found.insert(file.clone());
+        }
+    }
+    found
+}
+
+/// Returns the stack files that the commands in the text of `document` start.
+fn started_by(world: &World, document: &str, text: &str) -> Vec<String> {
+    let own = path::folder(document);
+    let (mut folder, mut found) = (own.to_owned(), Vec::new());
+    for command in text.split(['\n', '`', ';', '&']) {
+        if let Some(entered) = command.trim().trim_start_matches("$ ").strip_prefix("cd ") {
+            // After `git clone`, the path starts with the name of the repository.
+            let inside = entered.split_once('/').map_or("", |it| it.1);
+            let all = [path::join(own, entered), path::join("", entered), path::join(own, inside)];
+            folder =
+                all.into_iter().find(|it| world.has_folder(it)).unwrap_or_else(|| own.to_owned());
+        }
+        let Some((_, arguments)) = command.split_once("compose ") else { continue };
+        let words: Vec<String> = arguments.split_whitespace().map(str::to_owned).collect();
+        let Some(end) = words.iter().position(|it| it == "up") else { continue };
+        let existing = |name: &str| {
+            let mut all = [&folder, own, ""].into_iter().map(|it| path::join(it, name));
+            all.find(|it| world.stack_files.contains_key(it))
+        };
+        match &options(&words[..end], &["-f", "--file"])[..] {
+            [] => found.extend(
+                DEFAULT_FILES
+                    .into_iter()
+                    .filter_map(existing)
+                    .min_by_key(|it| path::folder(it) != folder),
+            ),
+            named => found.extend(named.iter().filter_map(|it| existing(it))),
+        }
+    }
+    found
+}

@@ -1,0 +1,255 @@
+//! Finds the inventory for a directory: the one that the settings name, or else the nearest
+//! `nodes.yml`.
+
+use std::ffi::OsString;
+use std::path::{Path, PathBuf};
+
+use rustc_hash::FxHashMap;
+use swarm_plan_core::cluster::{Cluster, Kind, Problem, inventory};
+use swarm_plan_core::source::{Files, SourceId};
+
+use crate::repository::discovery::settings::{SettingsFile, is_repository};
+use crate::repository::disk::decode::decode;
+use crate::repository::disk::{absolute, is_yaml};
+use crate::rules::near;
+
+/// The file names of an inventory.
+const NAMES: [&str; 2] = ["nodes.yml", "nodes.yaml"];
+
+/// The nodes that `swarm-plan init` used to write. They are fictional, so such a file is never used.
+const EXAMPLE: [(&str, &str); 4] = [
+    ("manager-1", "192.0.2.11"),
+    ("manager-2", "192.0.2.12"),
+    ("manager-3", "192.0.2.13"),
+    ("worker-1", "192.0.2.21"),
+];
+
+/// Returns whether a file has the name of an inventory.
+pub fn is_named_inventory(path: &Path) -> bool {
+    path.file_name().is_some_and(|name| NAMES.iter().any(|it| name == *it))
+}
+
+/// The start of the line that marks nodes as assumed. It ends with the [`checksum`] of the file.
+const ASSUMED: &str = "# These nodes are assumed until you change them or remove this line.";
+
+/// Returns an inventory with the line that keeps its nodes assumed for as long as it is not changed.
+pub(crate) fn mark_as_assumed(inventory: &str) -> String {
+    format!("{ASSUMED} {}\n{inventory}", checksum(inventory))
+}
+
+/// Returns the 32-bit FNV-1a hash of a file without its comment lines, white space and quotes, in brackets.
+fn checksum(text: &str) -> String {
+    let lines =
+        text.lines().filter(|it| !it.trim_start_matches(['\u{feff}', ' ']).starts_with('#'));
+    let bytes = lines.flat_map(str::bytes).filter(|it| !b" \t\r\"'".contains(it));
+    let hash =
+        bytes.fold(0x811c_9dc5_u32, |all, it| (all ^ u32::from(it)).wrapping_mul(0x0100_0193));
+    format!("[{hash:08x}]")
+}
+
+/// A file that has the name of an inventory, but is not used as one.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum SkippedInventory {
+    /// It has the nodes that `init` assumed.
+    Assumed(PathBuf),
+    /// It belongs to another program.
+    Foreign(PathBuf),
+}
+
+impl SkippedInventory {
+    /// Replaces the path, for example by a relative one.
+    pub(crate) fn map(self, shown: impl Fn(PathBuf) -> PathBuf) -> Self {
+        match self {
+            Self::Assumed(path) => Self::Assumed(shown(path)),
+            Self::Foreign(path) => Self::Foreign(shown(path)),
+        }
+    }
+}
+
+/// The nearest inventory, or else the nearest file that was skipped.
+type Nearest = Option<Result<PathBuf, SkippedInventory>>;
+
+/// A cache of the nearest inventory for each directory.
+#[derive(Debug, Default)]
+pub struct Inventories(FxHashMap<OsString, Nearest>);
+
+impl Inventories {
+    /// Splits the arguments of a command into those for stacks, and the inventories. Drops a file that only has the name of one.
+    pub(crate) fn split(words: &[PathBuf], files: &dyn Files) -> (Vec<PathBuf>, Vec<PathBuf>) {
+        let (mut stacks, mut inventories) = (Vec::new(), Vec::new());
+        for word in words {
+            let is_data = is_yaml(word) || word.extension().is_some_and(|it| it == "json");
+            let path = is_data.then(|| absolute(word).ok()).flatten();
+            match path.and_then(|it| among_stacks(&it, files)) {
+                None => stacks.push(word.clone()),
+                Some(found) => inventories.extend(found.is_ok().then(|| word.clone())),
+            }
+        }
+        (stacks, inventories)
+    }
+
+    /// Returns the inventory for the stacks in `folder`, given the settings that apply there. Both
+    /// `folder` and the result are absolute.
+    pub fn of(
+        &mut self,
+        folder: &Path,
+        settings: Option<&SettingsFile>,
+        files: &dyn Files,
+    ) -> Option<PathBuf> {
+        self.search(folder, settings, files)?.ok()
+    }
+
+    /// Like [`Self::of`], but if there is no inventory, returns the nearest file that was skipped.
+    pub(crate) fn search(
+        &mut self,
+        folder: &Path,
+        settings: Option<&SettingsFile>,
+        files: &dyn Files,
+    ) -> Nearest {
+        match settings.filter(|it| it.settings.nodes.is_some()) {
+            Some(it) => it.nodes().map(Ok),
+            None => self.nearest(folder, files),
+        }
+    }
+
+    /// Searches `folder` and its ancestors, up to the repository root.
+    fn nearest(&mut self, folder: &Path, files: &dyn Files) -> Nearest {
+        if let Some(known) = self.0.get(folder.as_os_str()) {
+            return known.clone();
+        }
+        let own = NAMES.iter().filter_map(|it| classify(folder.join(it), files));
+        let mut found = own.min_by_key(Result::is_err);
+        if !matches!(found, Some(Ok(_))) && !is_repository(folder, files) {
+            let above = folder.parent().and_then(|it| self.nearest(it, files));
+            found = found.into_iter().chain(above).min_by_key(Result::is_err);
+        }
+        self.0.insert(folder.into(), found.clone());
+        found
+    }
+}
+
+/// Like [`classify`], for a file that the user passes where stack files are expected. Returns `None` if it may be one.
+fn among_stacks(path: &Path, files: &dyn Files) -> Nearest {
+    let bytes = files.read(path).ok()?;
+    let has_key =
+        |key: &str| bytes.split(|it| *it == b'\n').any(|it| it.starts_with(key.as_bytes()));
+    // An exported inventory lists services too.
+    if memchr::memmem::find(&bytes, b"services").is_some()
+        && !(has_key("nodes:") && (has_key("tasks:") || is_named_inventory(path)))
+    {
+        return None;
+    }
+    let (cluster, _) = inventory::read(SourceId::default(), &decode(bytes).ok()?);
+    classify(path.to_owned(), files)
+        .filter(|it| is_named_inventory(path) || it.is_ok() && !cluster.nodes.is_empty())
+}
+
+/// Decides whether a file is used as an inventory. Returns `None` if it does not exist.
+fn classify(path: PathBuf, files: &dyn Files) -> Nearest {
+    let bytes = files.size(&path).and_then(|_| files.read(&path)).ok()?;
+    let Ok(mut text) = decode(bytes) else { return Some(Err(SkippedInventory::Foreign(path))) };
+    let mark = text.lines().find_map(|it| it.trim_start_matches('\u{feff}').strip_prefix(ASSUMED));
+    let is_unchanged = mark.is_some_and(|it| it.trim() == checksum(&text));
+    let (mut cluster, mut problems) = inventory::read(SourceId::default(), &text);
+    let nodes = cluster.nodes.iter().map(|it| (it.name.value.as_str(), it.address.value.as_str()));
+    if is_unchanged || nodes.eq(EXAMPLE) {
+        return Some(Err(SkippedInventory::Assumed(path)));
+    }
+    // With a typo in `nodes`, the file is ours if it is once the key is right.
+    let typo = problems.iter().find(|it| {
+        matches!(&it.kind, Kind::UnknownKey { key, known } if near(key, known.iter().copied()) == Some("nodes"))
+    });
+    if let Some(range) = typo.filter(|_| cluster.nodes.is_empty()).map(|it| it.span.range()) {
+        text.replace_range(range, "nodes");
+        (cluster, problems) = inventory::read(SourceId::default(), &text);
+    }
+    let is_ours = describes_swarm(&text, &cluster, &problems);
+    Some(if is_ours { Ok(path) } else { Err(SkippedInventory::Foreign(path)) })
+}
+
+/// Returns whether a file is meant to describe a swarm, whatever mistakes it has. Other programs also
+/// use the name `nodes.yml`.
+fn describes_swarm(text: &str, cluster: &Cluster, problems: &[Problem]) -> bool {
+    let foreign = problems.iter().filter(|it| match &it.kind {
+        // A short key can resemble a known key by chance, so do not treat it as a typo.
+        Kind::UnknownKey { key, known } => {
+            key.len() < 4 || near(key, known.iter().copied()).is_none()
+        }
+        _ => false,
+    });
+    let facts = cluster.nodes.iter().map(|it| {
+        let has = [it.nano_cpus.is_some(), it.memory_bytes.is_some(), !it.labels.is_empty()];
+        has.into_iter().filter(|it| *it).count().max(1)
+    });
+    let lines = text.lines().map(|it| it.split('#').next().unwrap_or_default());
+    let words = lines.flat_map(|it| it.split(|it: char| !it.is_alphanumeric() && it != '_'));
+    let words: Vec<&str> = words.filter(|it| !it.is_empty()).collect();
+    let is_role = |word: &&str| matches!(word.trim_end_matches('s'), "leader" | "manager");
+    // Ansible lists `hosts`, and Prometheus lists `targets`.
+    let is_of_other =
+        words.iter().any(|it| ["hosts", "targets"].contains(it) || it.starts_with("ansible_"));
+
+    let foreign = foreign.count();
+    if foreign < facts.sum() {
+        return true;
+    }
+    if problems.is_empty() && inventory::has_section(text) {
+        return true;
+    }
+    if is_of_other {
+        return false;
+    }
+
+    let has_our_keys =
+        foreign == 0 && (words.first() == Some(&"nodes") || inventory::has_section(text));
+    has_our_keys || words.iter().any(is_role)
+}
+
+#[cfg(test)]
+#[expect(clippy::unwrap_used, reason = "a test may panic")]
+mod tests {
+    use std::fs;
+
+    use super::{EXAMPLE, Inventories, mark_as_assumed};
+    use crate::repository::disk::Disk;
+
+    #[test]
+    fn the_nearest_inventory_is_found() {
+        let top = tempfile::TempDir::new().unwrap();
+        let (root, below) = (top.path().join("shop"), top.path().join("shop/stacks"));
+        fs::create_dir_all(root.join(".git")).unwrap();
+        fs::create_dir_all(&below).unwrap();
+        let found = || Inventories::default().of(&below, None, &Disk);
+        let ours = "nodes:\n  a: {role: manager, lables: {disk: ssd}}\n  b:\n";
+        // The search stops at the repository root.
+        fs::write(top.path().join("nodes.yml"), ours).unwrap();
+        assert_eq!(found(), None);
+        fs::write(root.join("nodes.yaml"), ours).unwrap();
+        assert_eq!(found(), Some(root.join("nodes.yaml")));
+        let example =
+            EXAMPLE.map(|(name, address)| format!("  {name}: {{address: {address}}}\n")).concat();
+        let example = format!("nodes:\n{example}");
+        let assumed = mark_as_assumed("nodes:\n  a: {role: manager}\n");
+        let saved_again = assumed.replace('\n', "\r\n");
+        for other in [
+            &example,
+            &assumed,
+            &saved_again,
+            "all:\n  hosts: {a: }\n",
+            "nodes:\n  a: {ip: 10.0.0.1, user: x}\n",
+        ] {
+            fs::write(below.join("nodes.yml"), other).unwrap();
+            assert_eq!(found(), Some(root.join("nodes.yaml")), "{other}");
+        }
+        for text in [
+            ours,
+            &ours.replace("nodes:", "node:"),
+            &assumed.replace("  a:", "  b:"),
+            "nodes:\n  a: {role: manager, disk: 80GB}\n",
+            "nodes:\n  a: {ip: 10.0.0.1}\n",
+        ] {
+            fs::write(below.join("nodes.yml"), text).unwrap();
+            assert_eq!(found(), Some(below.join("nodes.yml")));
+        }
+    }
+}

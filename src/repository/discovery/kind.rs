@@ -1,0 +1,139 @@
+//! Decides from a file's name whether and how discovery reads it.
+
+use crate::repository::discovery::path;
+use crate::repository::discovery::purpose::is_vendored;
+
+/// The format in which a file is read.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Kind {
+    /// Any YAML file, such as a stack, a CI workflow or a playbook.
+    Yaml,
+    Shell,
+    Make,
+    Just,
+    Terraform,
+    /// Documentation, such as a README.
+    Document,
+    /// A program in another language, `package.json` included.
+    Code,
+    /// TOML or JSON that may configure a deploy tool.
+    Data,
+}
+
+/// Words in a program's file name that suggest that it deploys.
+const DEPLOYS: [&str; 12] = [
+    "deploy",
+    "swarm",
+    "stack",
+    "fabfile",
+    "tasks",
+    "release",
+    "publish",
+    "provision",
+    "infra",
+    "docker",
+    "update",
+    "rollout",
+];
+
+/// The endings of programs and build files in other languages.
+const CODE: [&str; 18] = [
+    "py",
+    "js",
+    "mjs",
+    "cjs",
+    "ts",
+    "rb",
+    "php",
+    "pl",
+    "go",
+    "groovy",
+    "toml",
+    "exs",
+    "rake",
+    "jenkinsfile",
+    "xml",
+    "kts",
+    "gradle",
+    "cs",
+];
+
+/// Whether a file that a command names can have commands of its own.
+pub(crate) fn is_program(path: &str) -> bool {
+    matches!(kind(path::name(path)), Some(Kind::Shell | Kind::Make | Kind::Just))
+        || path.rsplit_once('.').is_some_and(|(_, ending)| CODE.contains(&ending))
+}
+
+/// Returns the format of a file, or `None` if discovery does not need to read it.
+pub(crate) fn kind(path: &str) -> Option<Kind> {
+    let name = path::name(path);
+    let (stem, ending) = match name.rsplit_once('.') {
+        Some(("", _)) | None => (name, ""),
+        Some(it) => it,
+    };
+    let kind = match ending.to_ascii_lowercase().as_str() {
+        // It is often the largest YAML file of a repository.
+        "yaml" if stem == "pnpm-lock" => return None,
+        "yml" | "yaml" => Kind::Yaml,
+        "j2" | "jinja" | "jinja2"
+            if matches!(
+                stem.rsplit('.').next(),
+                Some("yml" | "yaml" | "stack" | "docker-stack" | "docker-compose" | "compose")
+            ) =>
+        {
+            Kind::Yaml
+        }
+        "sh" | "bash" | "zsh" | "ksh" | "fish" | "ps1" | "bat" | "cmd" => Kind::Shell,
+        "mk" | "make" => Kind::Make,
+        "just" => Kind::Just,
+        "tf" => Kind::Terraform,
+        "md" | "mdx" | "markdown" | "rst" | "adoc" | "org" if !is_history(stem) => Kind::Document,
+        "json" if name == "package.json" || name == "composer.json" => Kind::Code,
+        ending if CODE.contains(&ending) && may_deploy(path, name) => Kind::Code,
+        "toml" => Kind::Data,
+        "json" if path.contains("template") || path.contains("portainer") => Kind::Data,
+        "" => match name.to_ascii_lowercase().as_str() {
+            "makefile" | "gnumakefile" => Kind::Make,
+            "justfile" | ".justfile" => Kind::Just,
+            "readme" => Kind::Document,
+            "jenkinsfile" | "rakefile" | "earthfile" | "capfile" | "procfile" => Kind::Code,
+            "license" | "licence" | "dockerfile" | "copying" | "notice" | "authors"
+            | "codeowners" | "changelog" | "version" | "vagrantfile" | "gemfile" | "pipfile"
+            | "caddyfile" => return None,
+            it if it.starts_with('.') => return None,
+            _ => Kind::Shell,
+        },
+        _ => return None,
+    };
+    let is_named = ["compose", "stack", "swarm"].iter().any(|it| name.contains(it));
+    (!is_vendored(path) || kind == Kind::Yaml && is_named).then_some(kind)
+}
+
+/// Returns whether a document is a changelog or similar, whose commands may be outdated.
+fn is_history(stem: &str) -> bool {
+    matches!(
+        stem.to_ascii_lowercase().as_str(),
+        "changelog" | "changes" | "history" | "news" | "license"
+    )
+}
+
+fn may_deploy(path: &str, name: &str) -> bool {
+    let name = name.to_ascii_lowercase();
+    let is_tool = |it: &str| {
+        matches!(
+            it,
+            "scripts"
+                | "script"
+                | "bin"
+                | "deploy"
+                | "deployment"
+                | "ci"
+                | "ops"
+                | "tools"
+                | "infra"
+                | "hack"
+                | ".ci"
+        )
+    };
+    DEPLOYS.iter().any(|it| name.contains(it)) || path::folder(path).split('/').any(is_tool)
+}

@@ -1,0 +1,126 @@
+//! The identity of each deploy, and the label that tells it from others of the same name.
+
+use std::collections::BTreeMap;
+use std::path::Path;
+
+use rustc_hash::FxHashMap;
+
+use crate::repository::discovery::words::{GENERIC, spelled_out, words};
+use crate::repository::discovery::{
+    DeployFacts, Deployment, Evidence, Origin, Route, name_of, path,
+};
+
+/// Identifies a deploy in its repository, whichever part of that was searched.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(crate) struct DeployId {
+    /// The stack files, relative to the root.
+    pub(super) files: Vec<String>,
+    /// The number of earlier deploys of the same files.
+    pub(super) number: usize,
+}
+
+/// A property in which deploys can differ. It returns the words or names that describe a deploy.
+type Property = fn(&Deployment, &DeployFacts) -> Vec<String>;
+
+/// The properties, in the order in which a label uses them.
+const PROPERTIES: [Property; 8] = [
+    |stack, _| telling_words(&stack.files),
+    |stack, facts| telling_words(facts.sourced.iter().chain(&stack.env_files)),
+    |_, facts| facts.routes.iter().find_map(Route::destination).into_iter().collect(),
+    |_, facts| telling_words(facts.entry.iter().flat_map(|it| &it.deploy.nodes)),
+    run_words,
+    |_, facts| facts.routes.first().map(Route::choices).unwrap_or_default(),
+    |stack, _| stack.files.last().map(|it| path::name(it).to_owned()).into_iter().collect(),
+    |stack, _| match &stack.from {
+        Origin::Deployed { path, line } | Origin::Settings { path, line } => {
+            vec![format!("{}:{line}", path::name(path))]
+        }
+        Origin::Look => Vec::new(),
+    },
+];
+
+/// The extensions of files, and the words that nearly every such file has in its name.
+const FILLERS: [&str; 8] = ["yml", "yaml", "env", "sh", "nodes", "github", "workflows", "makefile"];
+
+/// Returns the words of some paths that can tell deploys apart, each once.
+pub(super) fn telling_words<'a>(paths: impl IntoIterator<Item = &'a String>) -> Vec<String> {
+    let all = paths.into_iter().flat_map(|it| words(it));
+    let telling = all.filter(|it| !GENERIC.iter().chain(&FILLERS).any(|word| word == it));
+    telling.collect::<indexmap::IndexSet<_>>().into_iter().collect()
+}
+
+/// Returns the words of the script, target or job that deploys a stack. The place of a command in a document says
+/// nothing about the deploy.
+fn run_words(stack: &Deployment, facts: &DeployFacts) -> Vec<String> {
+    let route = facts.routes.first().filter(|_| facts.evidence == Evidence::Deployed);
+    let own: Vec<_> = stack.name.iter().flat_map(|it| words(it)).collect();
+    let mut found = telling_words(route.map(|it| &it.run));
+    found.retain(|it| !own.contains(it));
+    found
+}
+
+/// Gives each deploy its identity, and a qualifier if another has the same name.
+pub(super) fn identify(root: &Path, stacks: &[Deployment], facts: &mut [DeployFacts]) {
+    let mut counts: FxHashMap<&[String], usize> = FxHashMap::default();
+    let mut by_name: BTreeMap<_, Vec<usize>> = BTreeMap::new();
+    for (at, stack) in stacks.iter().enumerate() {
+        let count = counts.entry(&stack.files).or_default();
+        facts[at].id = DeployId { files: stack.files.clone(), number: *count };
+        *count += 1;
+        by_name.entry(name_of(root, stack)).or_default().push(at);
+    }
+    for namesakes in by_name.values().filter(|it| it.len() > 1) {
+        let mut parts = BTreeMap::new();
+        let describe = |property: Property, at: usize| property(&stacks[at], &facts[at]);
+        tell_apart(namesakes, namesakes, &PROPERTIES, &describe, &mut parts);
+        let mut seen: FxHashMap<String, usize> = FxHashMap::default();
+        for at in namesakes {
+            let mut parts = parts.remove(at).unwrap_or_default();
+            let count = seen.entry(parts.join(", ")).or_default();
+            *count += 1;
+            parts.extend((*count > 1 || parts.is_empty()).then(|| count.to_string()));
+            facts[*at].qualifier = Some(parts.join(", "));
+        }
+    }
+}
+
+/// Adds to the `parts` of each of the `open` deploys what sets it apart from its `rivals`, which include it.
+fn tell_apart(
+    open: &[usize],
+    rivals: &[usize],
+    properties: &[Property],
+    describe: &dyn Fn(Property, usize) -> Vec<String>,
+    parts: &mut BTreeMap<usize, Vec<String>>,
+) {
+    let Some((property, rest)) = properties.split_first().filter(|_| rivals.len() > 1) else {
+        return;
+    };
+    let mut counts: FxHashMap<String, usize> = FxHashMap::default();
+    for word in rivals.iter().flat_map(|at| describe(*property, *at)) {
+        *counts.entry(word).or_default() += 1;
+    }
+    let mut groups: BTreeMap<String, Vec<usize>> = BTreeMap::new();
+    for at in open {
+        let mut own = describe(*property, *at);
+        own.retain(|it| counts.get(it).is_some_and(|it| *it < rivals.len()));
+        groups.entry(own.join(" ")).or_default().push(*at);
+    }
+    for (text, group) in groups {
+        for at in group.iter().filter(|_| !text.is_empty()) {
+            parts.entry(*at).or_default().push(text.clone());
+        }
+        tell_apart(&group, if text.is_empty() { rivals } else { &group }, rest, describe, parts);
+    }
+}
+
+/// Returns the label of a deploy, such as `shop (production)`.
+pub(crate) fn label(name: &str, qualifier: Option<&str>) -> String {
+    qualifier.map_or_else(|| name.to_owned(), |it| format!("{name} ({it})"))
+}
+
+/// Returns whether the words of `text` follow each other in a label, in any spelling.
+pub(crate) fn is_in_label(text: &str, label: &str) -> bool {
+    let (wanted, all) = (words(text), words(label));
+    let is_same = |(one, other): (&String, &String)| spelled_out(one) == spelled_out(other);
+    !wanted.is_empty() && all.windows(wanted.len()).any(|it| it.iter().zip(&wanted).all(is_same))
+}

@@ -1,0 +1,169 @@
+//! Matches the `[[stacks]]` entries of the settings with the commands that deploy their files.
+
+use std::collections::BTreeSet;
+
+use rustc_hash::{FxHashMap, FxHashSet};
+use swarm_plan_core::stack::unknown::Unknown;
+
+use crate::deployers::Method;
+use crate::repository::discovery::declared::Declarations;
+use crate::repository::discovery::facts::Discovered;
+use crate::repository::discovery::forgotten::assignments;
+use crate::repository::discovery::label::telling_words;
+use crate::repository::discovery::words::{environment, spelled_out};
+use crate::repository::discovery::{Evidence, LeftOut, Origin, Reason, Route, Tree};
+
+/// Replaces the `stacks` to which `discover = false` applies with the `declared` ones. Their other files are left out.
+pub(super) fn replace_discovered(
+    declarations: &Declarations,
+    mut declared: Vec<Discovered>,
+    stacks: &mut Vec<Discovered>,
+    left_out: &mut Vec<LeftOut>,
+) {
+    let replaced = stacks.extract_if(.., |it| is_in_complete_list(declarations, it));
+    let files: BTreeSet<_> = replaced.flat_map(|it| it.stack.files).collect();
+    left_out.extend(files.into_iter().map(|path| LeftOut { path, reason: Reason::NoSign }));
+
+    let listed: FxHashSet<_> = declared.iter().flat_map(|it| &it.stack.files).collect();
+    left_out.retain(|it| !listed.contains(&it.path));
+
+    // A finding about two stacks is reported for the first, so they get the order of discovered stacks.
+    declared.sort_by(|one, other| one.stack.files.cmp(&other.stack.files));
+    stacks.extend(declared);
+}
+
+/// Whether `discover = false` applies to a stack.
+pub(super) fn is_in_complete_list(declarations: &Declarations, found: &Discovered) -> bool {
+    found.stack.files.first().is_some_and(|it| declarations.are_complete_at(it))
+}
+
+/// Returns the deploys of the `entries`, with the facts from the commands that they describe. Also returns
+/// the indexes of those `found` deploys that have the name and the files of an entry, but are not meant by it.
+///
+/// If the only entry for a stack fits several of its deploys equally, it applies to each of them.
+pub(super) fn describe(
+    tree: &Tree,
+    entries: &[Discovered],
+    found: &[Discovered],
+) -> (Vec<Discovered>, BTreeSet<usize>) {
+    let mut by_files: FxHashMap<&[String], Vec<usize>> = FxHashMap::default();
+    for (at, it) in found.iter().enumerate().filter(|_| !entries.is_empty()) {
+        by_files.entry(&it.stack.files).or_default().push(at);
+    }
+    let mut counts: FxHashMap<_, usize> = FxHashMap::default();
+    for Discovered { stack, .. } in entries {
+        *counts.entry((&stack.name, &stack.files)).or_default() += 1;
+    }
+    let (mut deploys, mut namesakes, mut meant) = (Vec::new(), BTreeSet::new(), BTreeSet::new());
+    for entry in entries {
+        let of_files = by_files.get(&entry.stack.files[..]).map_or(&[][..], Vec::as_slice);
+        let has_name = |at: &usize| {
+            found[*at].stack.name.is_none() || found[*at].stack.name == entry.stack.name
+        };
+        let named: Vec<usize> = of_files.iter().copied().filter(has_name).collect();
+        namesakes
+            .extend(named.iter().filter(|at| found[**at].facts.evidence == Evidence::Deployed));
+        let mut best = best_matches(tree, entry, found, &named);
+        if counts[&(&entry.stack.name, &entry.stack.files)] > 1 {
+            best.sort_by_key(|at| meant.contains(at));
+            best.truncate(1);
+        }
+        if best.is_empty() {
+            deploys.push(like_others(tree, entry, of_files.iter().map(|at| &found[*at])));
+        }
+        deploys.extend(best.iter().map(|at| with_command(entry, &found[*at])));
+        meant.extend(best);
+    }
+    (deploys, &namesakes - &meant)
+}
+
+/// Returns those of the `candidates`, which are indexes into `found`, that have the most in common with an entry.
+fn best_matches(
+    tree: &Tree,
+    entry: &Discovered,
+    found: &[Discovered],
+    candidates: &[usize],
+) -> Vec<usize> {
+    let own = surroundings(entry);
+    let variables = entry.facts.entry.iter().flat_map(|it| &it.deploy.variables);
+    let scores = candidates.iter().filter_map(|at| {
+        let (command, words) = (&found[*at], surroundings(&found[*at]));
+        let is_other = command.facts.evidence == Evidence::Deployed
+            && (name_other_environments(&own, &words) || has_rival_env_file(tree, entry, command));
+        let known = &command.facts.method.variables;
+        let agreeing = variables.clone().filter(|(name, value)| known.get(*name) == Some(*value));
+        let shared = entry.stack.env_files.iter().filter(|it| command.stack.env_files.contains(it));
+        let common = own.intersection(&words).count() + agreeing.count();
+        (!is_other).then_some(((command.stack.name.is_some(), shared.count(), common), *at))
+    });
+    let scores: Vec<_> = scores.collect();
+    let most = scores.iter().map(|it| it.0).max();
+    scores.into_iter().filter(|it| Some(it.0) == most).map(|it| it.1).collect()
+}
+
+/// Returns the words in the names of a deploy's env files, inventory and targets.
+fn surroundings(Discovered { stack, facts, .. }: &Discovered) -> BTreeSet<String> {
+    let targets: Vec<_> = facts.routes.iter().filter_map(Route::destination).collect();
+    let nodes = facts.entry.iter().flat_map(|it| &it.deploy.nodes);
+    let words = telling_words(stack.env_files.iter().chain(nodes).chain(&targets));
+    words.iter().map(|it| spelled_out(it).to_owned()).collect()
+}
+
+/// Returns whether both sets of words name environments, and none in common. An example is for any of them.
+fn name_other_environments(one: &BTreeSet<String>, other: &BTreeSet<String>) -> bool {
+    let [one, other] = [one, other].map(|words| {
+        let real = words.iter().filter(|it| !matches!(it.as_str(), "example" | "sample" | "ci"));
+        real.filter_map(|it| environment(it)).collect::<BTreeSet<_>>()
+    });
+    !one.is_empty() && !other.is_empty() && one.is_disjoint(&other)
+}
+
+/// Returns whether each deploy has an env file that the other lacks, and these set the same variable.
+fn has_rival_env_file(tree: &Tree, one: &Discovered, other: &Discovered) -> bool {
+    let [one, other] = [(one, other), (other, one)].map(|(own, other)| {
+        let files = own.stack.env_files.iter();
+        assignments(tree, files.filter(|it| !other.stack.env_files.contains(it)))
+    });
+    one.keys().any(|it| other.contains_key(it))
+}
+
+/// Returns the deploy of an entry that no command runs. The `others` that have its files show the tool, and
+/// which inputs only a deploy has.
+fn like_others<'a>(
+    tree: &Tree,
+    entry: &Discovered,
+    others: impl Iterator<Item = &'a Discovered>,
+) -> Discovered {
+    let mut deploy = entry.clone();
+    for other in others {
+        add_inputs(&mut deploy, other);
+        // The env files of another deploy set nothing in this one.
+        let foreign = assignments(tree, &other.stack.env_files);
+        deploy.stack.given.names.retain(|it| !foreign.contains_key(it));
+        if deploy.facts.method.tool.is_none() {
+            let Method { variables, loaded, lost_variables, .. } = Method::default();
+            deploy.facts.method =
+                Method { variables, lost_variables, loaded, ..other.facts.method.clone() };
+        }
+    }
+    deploy
+}
+
+/// Returns the deploy of an entry with the facts from its command.
+fn with_command(entry: &Discovered, command: &Discovered) -> Discovered {
+    let mut deploy = entry.clone();
+    add_inputs(&mut deploy, command);
+    deploy.facts.method.clone_from(&command.facts.method);
+    deploy.facts.routes.clone_from(&command.facts.routes);
+    if command.stack.from != Origin::Look {
+        deploy.facts.sourced.clone_from(&command.stack.env_files);
+        deploy.facts.unknown = Unknown { name: false, ..command.facts.unknown.clone() };
+    }
+    deploy
+}
+
+fn add_inputs(Discovered { stack, .. }: &mut Discovered, other: &Discovered) {
+    stack.given.names.extend(other.stack.given.names.iter().cloned());
+    stack.given.others |= other.stack.given.others;
+    stack.made.extend(other.stack.made.iter().cloned());
+}

@@ -1,0 +1,133 @@
+//! Finds the file that a deploy command names, without mistaking a file of the same name for it.
+
+use crate::repository::discovery::kind::{Kind, kind};
+use crate::repository::discovery::path;
+use crate::repository::discovery::placeholder;
+use crate::repository::discovery::script_facts::DeployCommand;
+use crate::repository::discovery::shell::Source;
+use crate::repository::discovery::world::{Among, Match, World, has_glob};
+
+/// The extensions of templates from which a deploy generates a file.
+pub(super) const TEMPLATES: [&str; 10] =
+    ["j2", "jinja", "jinja2", "tmpl", "tpl", "template", "erb", "gotmpl", "mustache", "hbs"];
+
+/// Directories with scripts and documents about files that are elsewhere in the repository.
+const TOOLING: [&str; 14] = [
+    "bin",
+    "ci",
+    "deploy",
+    "deployment",
+    "doc",
+    "docs",
+    "hack",
+    "infra",
+    "ops",
+    "playbooks",
+    "roles",
+    "script",
+    "scripts",
+    "tools",
+];
+
+/// Returns the files that the path `wanted` can refer to. A file in another directory matches only
+/// if the script could have copied it to that path, or could run in that directory.
+pub(super) fn find(
+    world: &World,
+    deploy: &DeployCommand,
+    source: &Source,
+    wanted: &str,
+    among: Among,
+) -> Vec<Match> {
+    let mut found = world.find(&source.folders, wanted, among);
+    let Some(literal) = literal_paths(source, wanted).into_iter().next() else { return found };
+    if found.iter().all(|it| it.path == literal) {
+        return found;
+    }
+    let is_local = !deploy.is_document && deploy.trail.host.is_none();
+    let script = world.tree.text(&deploy.path).unwrap_or_default();
+    // Other scripts may be meant to run in any directory.
+    let has_own_directory = match kind(&deploy.path) {
+        Some(Kind::Shell) => !deploy.path.contains('/') || script.contains("dirname"),
+        Some(Kind::Make | Kind::Just) => true,
+        Some(Kind::Yaml) => deploy.path.starts_with(".git") && !script.contains("ssh"),
+        _ => false,
+    };
+    let is_fixed = has_own_directory
+        && placeholder::is_known(wanted)
+        && source.folders.iter().all(|it| world.has_folder(it));
+    let is_absent =
+        is_local && (is_fixed || world.tree.texts.is_ignored(&world.tree.path(&literal)));
+    if !is_absent && !world.has_folder(path::folder(&literal)) {
+        return found;
+    }
+
+    let downloads = |line: &str| is_download(line) && line.contains(path::name(&literal));
+    let is_made_here = is_absent
+        || is_generated(world, &literal)
+        || !deploy.is_document && script.lines().any(downloads);
+    let relative = path::join("", &placeholder::settled(wanted).unwrap_or_default());
+    let directory = path::folder(&deploy.path);
+    let is_tooling = directory.split('/').any(|it| it.starts_with('.') || TOOLING.contains(&it));
+    found.retain(|file| {
+        let own = path::folder(&file.path);
+        let is_copied = script.lines().any(|line| copies(line, &file.path, own));
+        let is_near = directory.is_empty() || file.path.starts_with(&format!("{directory}/"));
+        let has_whole_path = file.path.ends_with(&format!("/{relative}"));
+        let is_literal = literal_paths(source, wanted).contains(&file.path);
+        // An installer can download the file from this repository.
+        let is_downloaded = !own.is_empty()
+            && script.lines().any(|it| downloads(it) && it.contains(&format!("/{}", file.path)));
+        is_copied
+            || is_downloaded
+            || !is_made_here && (is_literal || has_whole_path && (is_near || is_tooling))
+    });
+    found
+}
+
+/// Returns the file at exactly the path `wanted`, whatever it contains. It may be a link or a large file,
+/// which the search for stacks skips.
+pub(super) fn exact(world: &World, source: &Source, wanted: &str) -> Option<String> {
+    let tree = world.tree;
+    literal_paths(source, wanted).into_iter().find(|file| {
+        let path = tree.path(file);
+        let is_committed = || !tree.texts.is_ignored(&path) || tree.texts.is_tracked(&path);
+        tree.has(file) || tree.texts.size(&path).is_ok() && is_committed()
+    })
+}
+
+/// Returns the repository paths that `wanted` refers to if taken literally, most likely first.
+fn literal_paths(source: &Source, wanted: &str) -> Vec<String> {
+    let Some(wanted) = placeholder::settled(wanted).filter(|it| !has_glob(it)) else {
+        return Vec::new();
+    };
+    let paths = source.folders.iter().map(|it| path::join(it, &wanted));
+    let is_inside = |it: &String| !it.starts_with(['/', '~']) && !it.starts_with("..");
+    paths.filter(|it| !it.is_empty() && placeholder::is_known(it) && is_inside(it)).collect()
+}
+
+/// Returns whether the repository has a template for a file.
+fn is_generated(world: &World, file: &str) -> bool {
+    let (stem, ending) = file.rsplit_once('.').unwrap_or((file, ""));
+    TEMPLATES.iter().any(|it| {
+        world.tree.has(&format!("{file}.{it}")) || world.tree.has(&format!("{stem}.{it}.{ending}"))
+    })
+}
+
+pub(super) fn is_download(line: &str) -> bool {
+    line.contains("curl") || line.contains("wget")
+}
+
+/// Returns whether a line copies a file, or its directory, to another place.
+fn copies(line: &str, file: &str, directory: &str) -> bool {
+    copied_paths(line).any(|it| it == directory || it.ends_with(file))
+}
+
+/// Returns the words of a line that copies files, without a leading `./` or a trailing `/*`.
+pub(super) fn copied_paths(line: &str) -> impl Iterator<Item = &str> {
+    let words = line.split(|it: char| it.is_whitespace() || "\"',=".contains(it));
+    let is_copy = |it| matches!(it, "cp" | "scp" | "rsync" | "ln" | "mv" | "src:" | "source:");
+    let paths = words.clone().any(is_copy).then_some(words).into_iter().flatten();
+    paths
+        .map(|it| it.trim_end_matches(['/', '*', '.']).trim_start_matches(['.', '/']))
+        .filter(|it| !it.is_empty())
+}

@@ -1,0 +1,412 @@
+//! Discovers which stacks a repository deploys, and from which combinations of files.
+//!
+//! The evidence comes from deploy scripts, which are read but never run, and from the configuration
+//! of deploy tools. Files that neither of them names are judged by their names and contents.
+//!
+//! [`find`] runs six stages:
+//!
+//! 1. **Read** the relevant files and classify them as stack files or scripts (`read`).
+//! 2. **Interpret** the scripts to find their deploy commands (`script`, `shell`).
+//! 3. **Resolve** the paths in those commands to stacks (`resolve`).
+//! 4. **Choose** among those, and the files that resemble stacks (`evidence`, `role`, `heuristics`).
+//! 5. **Complete** each stack with its env files, variables and generated files (`gather`).
+//! 6. **Record** which inputs of each deploy remain unknown (`unknown`, `doubt`), and what was not read (`skipped`).
+//!
+//! [`Project`] combines the result with the settings (`declared`, `listed`).
+
+mod absent;
+mod builds;
+mod conflicts;
+mod declared;
+mod deployment;
+mod doubt;
+mod earlier;
+mod evidence;
+mod facts;
+mod followed;
+mod forgotten;
+mod gather;
+mod heuristics;
+mod instructions;
+mod inventory;
+pub(crate) mod kind;
+mod label;
+mod listed;
+mod locate;
+mod marks;
+mod neighbors;
+mod open;
+mod overview;
+pub(crate) mod path;
+mod pattern;
+mod placeholder;
+pub(crate) mod programs;
+mod purpose;
+mod read;
+mod refuted;
+mod resolve;
+mod role;
+mod route;
+mod scan;
+mod script;
+mod script_facts;
+mod settings;
+mod shell;
+mod skipped;
+mod stack_file;
+mod steps;
+mod tree;
+mod unknown;
+mod words;
+mod world;
+mod writes;
+
+pub use crate::compat::WithMade;
+pub(crate) use absent::AbsentFile;
+pub use deployment::{Deployment, Found, LeftOut, Origin, Reason};
+pub use earlier::name_of;
+pub(crate) use evidence::Evidence;
+pub(crate) use facts::DeployFacts;
+pub use inventory::{Inventories, is_named_inventory};
+pub(crate) use inventory::{SkippedInventory, mark_as_assumed};
+pub(crate) use label::{DeployId, is_in_label, label};
+pub(crate) use marks::{looks_like_mark, template_marks};
+pub use neighbors::{Home, deployed_by, neighbors};
+pub(crate) use neighbors::{Member, ingress_ports, related_stacks};
+pub use open::{Failure, Project, root_of};
+pub(crate) use overview::{DeployGap, Overview};
+pub(crate) use purpose::is_retired;
+pub(crate) use resolve::is_template;
+pub(crate) use route::{Route, Site};
+pub(crate) use script::{mentions_deploy, mentions_rollout, recipes};
+pub(crate) use settings::Configuration;
+pub use settings::{NAME, SettingsCache, SettingsFile, Unreadable, is_repository};
+pub(crate) use skipped::{SkippedFile, is_stack_template};
+pub(crate) use stack_file::resembles_stack;
+pub use tree::Tree;
+pub(crate) use words::EnvironmentSet;
+pub(crate) use world::{is_match, is_specific};
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use rustc_hash::FxHashSet;
+
+use crate::analysis::not_checked::GivenUp;
+use crate::deployers::{SourceCode, Tool};
+use crate::repository::discovery::declared::Declarations;
+use crate::repository::discovery::facts::Discovered;
+use crate::repository::discovery::heuristics::RepositoryContext;
+use crate::repository::discovery::kind::Kind;
+use crate::repository::discovery::read::ClassifiedFiles;
+use crate::repository::discovery::script::Script;
+use crate::repository::discovery::script_facts::{DeployCommand, ScriptFacts};
+use crate::repository::discovery::world::{Among, World};
+use crate::repository::disk::walk::link_target;
+
+/// Finds the stacks that a tree deploys, and the files that resemble stacks but were skipped.
+pub fn find(tree: &Tree) -> Found {
+    let Discovery { stacks, left_out, .. } = discover(tree, &Declarations::default(), Vec::new());
+    let deployments = stacks.into_iter().map(|it| it.stack).filter(|it| is_requested(tree, it));
+    Found { deployments: deployments.collect(), left_out }
+}
+
+/// Like [`Found`], with the facts about how each stack is deployed.
+struct Discovery {
+    stacks: Vec<Discovered>,
+    left_out: Vec<LeftOut>,
+    /// The paths of those that a deploy might use.
+    possibly_deployed: BTreeSet<String>,
+    nodes: role::NodesByEnvironment,
+    /// The scripts and deploy commands that are not followed.
+    given_up: Vec<GivenUp>,
+    absent: Vec<AbsentFile>,
+    overview: Overview,
+}
+
+/// Finds the stacks of a tree. Where the `declarations` are complete, the `declared` stacks replace all others.
+fn discover(tree: &Tree, declarations: &Declarations, declared: Vec<Discovered>) -> Discovery {
+    let ClassifiedFiles { stack_files, stack_texts, scripts, possible_callers, set_aside, tools } =
+        read::read(tree, !declarations.are_complete_at(""));
+    let mut world = World::new(tree, stack_files, callable_scripts(&scripts, &possible_callers));
+    world.stack_texts = stack_texts;
+
+    let facts = interpret_scripts(&world, &scripts, &possible_callers);
+
+    let steps = steps::UnreadSteps::of(&world, &facts);
+    let (commands, missing_bases, mut given_up, mut unresolved) =
+        resolve_deploys(&world, &facts, &steps);
+    given_up.extend(facts.given_up.iter().cloned());
+    given_up.retain(|it| !declarations.are_complete_at(&it.path));
+    unresolved.retain(|it| !declarations.are_complete_at(&it.path));
+
+    let all_scripts: Vec<&Script> = scripts.iter().chain(&possible_callers).collect();
+    let (mut context, mut left_out) = Default::default();
+    let mut stacks = evidence::choose(&mut world, commands, |world, chosen| {
+        // The context covers the whole repository, so that the guess for a file does not depend on
+        // which directories were requested.
+        context = repository_context(world, &facts, &all_scripts, chosen);
+        keep_requested(world, chosen);
+        let guessed;
+        (guessed, left_out) = guess_stacks(world, &context, chosen, &missing_bases, set_aside);
+        guessed.into_iter().map(|it| with_comment(world, it)).collect()
+    });
+
+    steps.add_to_guesses(&unresolved, &mut stacks);
+    left_out.extend(refuted::take(&world, &context, &mut stacks));
+    if !tree.asked.is_empty() {
+        world.read_all(declared.iter().flat_map(|it| &it.stack.files));
+    }
+    listed::replace_discovered(declarations, declared, &mut stacks, &mut left_out);
+    left_out.sort_by(|a, b| a.path.cmp(&b.path));
+    complete_stacks(&world, &facts, &tools, &context, &mut stacks);
+
+    conflicts::record(tree, &all_scripts, &mut stacks);
+    forgotten::record_commands(&world, &mut stacks);
+    unknown::record(&world, &all_scripts, &facts, &left_out, &mut stacks);
+    let gaps = DeployGap::of_all(&world, &facts, &unresolved);
+    doubt::record(&unresolved, &gaps, &given_up, &mut stacks);
+
+    let unreadable = facts.unreadable.iter().cloned();
+    left_out.extend(unreadable.map(|path| LeftOut { path, reason: Reason::Unreadable }));
+    let surroundings = skipped::Surroundings {
+        world: &world,
+        context: &context,
+        declarations,
+        stacks: &stacks,
+        gaps: &gaps,
+    };
+    let possibly_deployed = surroundings.possibly_deployed(&left_out);
+
+    let nodes = role::NodesByEnvironment::new(&world, &all_scripts, &context);
+    let scripts =
+        scripts.into_iter().chain(possible_callers).filter(|it| it.kind != Kind::Document);
+    let scripts = scripts.map(|it| (it.path, it.text)).collect();
+    let overview =
+        Overview { files: tree.files.clone(), scripts, purposes: context.purposes, gaps };
+    let absent = absent::find(&world, &facts, &stacks);
+    Discovery { stacks, left_out, possibly_deployed, nodes, given_up, absent, overview }
+}
+
+/// Returns the contents of the shell scripts and Makefiles that deploy, remove or edit a stack, build an image,
+/// or call one that does, by path.
+fn callable_scripts(scripts: &[Script], possible_callers: &[Script]) -> BTreeMap<String, String> {
+    let found = with_callers(scripts.iter().chain(possible_callers), |text| {
+        script::mentions_deploy(text)
+            || script::mentions_removal(text)
+            || builds::mentions_build(text)
+            || programs::mentions_renderer(text)
+            || ["sed -i", "stack config"].iter().any(|word| text.contains(word))
+    });
+    found.into_iter().map(|it| (it.path.clone(), it.text.clone())).collect()
+}
+
+/// Returns the shell scripts and Makefiles whose text `is_wanted`, and those that call them.
+fn with_callers<'a>(
+    all: impl Iterator<Item = &'a Script>,
+    is_wanted: fn(&str) -> bool,
+) -> Vec<&'a Script> {
+    let (mut added, mut rest): (Vec<_>, Vec<_>) = all
+        .filter(|it| matches!(it.kind, Kind::Shell | Kind::Make))
+        .partition(|it| is_wanted(&it.text));
+    let mut found = Vec::new();
+    for _ in 0..3 {
+        found.extend(&added);
+        let names: BTreeSet<&str> = added.iter().map(|it| script::command_name(&it.path)).collect();
+        (added, rest) =
+            rest.into_iter().partition(|it| names.iter().any(|name| script::calls(&it.text, name)));
+    }
+    found
+}
+
+/// Collects the deploy commands of `scripts`. Also interprets those of `possible_callers` that
+/// can supply the arguments of a deploying script, or write one of its files.
+fn interpret_scripts(
+    world: &World,
+    scripts: &[Script],
+    possible_callers: &[Script],
+) -> std::rc::Rc<ScriptFacts> {
+    let is_caller = |it: &&Script| {
+        script::starts(world, &it.text)
+            || script::may_write(world, &it.text)
+            || it.path == script::gitlab::PIPELINE && it.text.contains("include")
+    };
+    let all = scripts.iter().chain(possible_callers.iter().filter(is_caller));
+    // A file that a pipeline includes is read as a part of it.
+    let included = script::gitlab::included_files(world);
+    let all = all.filter(|it| !purpose::is_test(&it.path) && !included.contains(&it.path));
+    let callable =
+        scripts.iter().chain(possible_callers).filter(|it| world.scripts.contains_key(&it.path));
+    let deploying = with_callers(callable, script::mentions_deploy);
+    let commands: BTreeSet<&str> =
+        deploying.iter().map(|it| script::command_name(&it.path)).collect();
+    followed::follow(world, &all.collect::<Vec<_>>(), |it| {
+        script::mentions_deploy(&it.text)
+            || commands.iter().any(|command| script::calls(&it.text, command))
+            // A pipeline can also deploy through an action or a file that it includes.
+            || it.kind == Kind::Yaml
+    })
+}
+
+/// Maps each file that cannot be checked to the missing or generated file that it is deployed with.
+type MissingBases = BTreeMap<String, String>;
+
+/// Resolves the deploy commands to candidates for stacks. Also returns the commands that lead to no file, and all
+/// that lead to no stack.
+fn resolve_deploys<'f>(
+    world: &World,
+    facts: &'f ScriptFacts,
+    steps: &steps::UnreadSteps,
+) -> (Vec<Discovered>, MissingBases, Vec<GivenUp>, Vec<&'f DeployCommand>) {
+    let mut gaps = Vec::new();
+    let (mut stacks, mut missing_bases) = (Vec::new(), MissingBases::new());
+    // A command can be reached in several ways.
+    let mut is_lost = BTreeMap::new();
+    for deploy in &facts.deploys {
+        let resolved = resolve::resolve(world, facts, steps, deploy);
+        let has_files = !resolved.deployments.is_empty()
+            || resolved.incomplete.iter().any(|it| !it.0.is_empty());
+        *is_lost.entry((&deploy.path, deploy.line)).or_insert(true) &=
+            !has_files && deploy.evidence == Evidence::Deployed;
+        if deploy.evidence == Evidence::Deployed && resolved.deployments.is_empty() {
+            gaps.push(deploy);
+        }
+        stacks.extend(resolved.deployments);
+        for (files, missing) in resolved.incomplete {
+            missing_bases.extend(files.into_iter().map(|it| (it, missing.clone())));
+        }
+    }
+    let given_up = is_lost.into_iter().filter(|it| it.1).map(|((path, line), _)| GivenUp {
+        path: path.clone(),
+        line: Some(line),
+        reason: "the file that it deploys was not found",
+    });
+    (stacks, missing_bases, given_up.collect(), gaps)
+}
+
+/// Collects the facts about the repository that the heuristics need.
+fn repository_context(
+    world: &World,
+    facts: &ScriptFacts,
+    scripts: &[&Script],
+    deployed: &[Discovered],
+) -> RepositoryContext {
+    let files = deployed.iter().flat_map(|it| &it.stack.files);
+    RepositoryContext {
+        folders: files.map(|it| path::folder(it).to_owned()).collect(),
+        collections: heuristics::collections(world),
+        started: started_files(world, facts),
+        instructed: instructions::started_with_compose(world, scripts, deployed.is_empty()),
+        has_production: world.stack_files.keys().any(|it| role::is_for_production(it)),
+        purposes: purpose::Purposes::of(deployed, scripts),
+        nothing_deployed: deployed.is_empty(),
+    }
+}
+
+/// Returns the files that a command starts with Compose. A file of the same name elsewhere does not count.
+fn started_files(world: &World, facts: &ScriptFacts) -> BTreeSet<String> {
+    let found = facts.started.iter().flat_map(|source| {
+        let written = placeholder::settled(&source.path).unwrap_or(source.path.as_str().into());
+        let paths: Vec<_> = source.folders.iter().map(|it| path::join(it, &written)).collect();
+        let mut found = world.find(&source.folders, &source.path, Among::StackFiles);
+        // A path on a server can only be matched by its end.
+        let is_copy = found.len() == 1 && paths.first().is_some_and(|it| writes::is_outside(it));
+        found.retain(|it| is_copy || paths.contains(&it.path));
+        found
+    });
+    found.map(|it| it.path).collect()
+}
+
+fn is_requested(tree: &Tree, stack: &Deployment) -> bool {
+    stack.files.iter().any(|file| tree.is_asked(file))
+}
+
+/// Drops the stacks that have no file in a requested directory, unless a requested one has their name and
+/// needs them for its label. The remaining stacks can include files from other directories, which have only
+/// been skimmed so far and are now read in full.
+fn keep_requested(world: &mut World, stacks: &mut Vec<Discovered>) {
+    let tree = world.tree;
+    if !tree.asked.is_empty() {
+        let requested = stacks.iter().filter(|it| is_requested(tree, &it.stack));
+        let names: FxHashSet<String> = requested.filter_map(|it| it.stack.name.clone()).collect();
+        stacks.retain(|Discovered { stack, .. }| {
+            is_requested(tree, stack) || stack.name.as_ref().is_some_and(|it| names.contains(it))
+        });
+        world.read_all(stacks.iter().flat_map(|it| &it.stack.files));
+    }
+}
+
+/// Classifies the files that no stack in `deployed` includes. Returns those that look like stacks,
+/// and the others.
+fn guess_stacks(
+    world: &World,
+    context: &RepositoryContext,
+    deployed: &[Discovered],
+    missing_bases: &MissingBases,
+    set_aside: Vec<LeftOut>,
+) -> (Vec<Deployment>, Vec<LeftOut>) {
+    let mut deployed: FxHashSet<&String> = deployed.iter().flat_map(|it| &it.stack.files).collect();
+    let links = deployed.iter().filter(|it| !world.tree.has(it));
+    let targets: Vec<_> = links.filter_map(|it| link_target(&world.tree.root, it)).collect();
+    deployed.extend(&targets);
+    let undeployed = || world.stack_files.iter().filter(|(path, _)| !deployed.contains(path));
+
+    let candidates = undeployed()
+        .filter(|(path, file)| file.has_services && world.tree.is_asked(path))
+        .map(|(path, file)| {
+            let missing = missing_bases.get(path);
+            let missing = missing.filter(|it| *it != path);
+            let reason = missing.map(|it| Reason::MadeBase(placeholder::shown(it)));
+            (path, reason.or_else(|| heuristics::skip_reason(world, path, file, context)))
+        });
+    let (stacks, mut left_out) = heuristics::stacks(world, candidates.collect(), context);
+
+    left_out.extend(set_aside.into_iter().filter(|it| !deployed.contains(&it.path)));
+    let only_resources = undeployed()
+        .filter(|(path, file)| !file.has_services && heuristics::is_called_stack(path))
+        .map(|(path, _)| LeftOut { path: path.clone(), reason: Reason::NoServices });
+    left_out.extend(only_resources);
+    (stacks, left_out)
+}
+
+/// Returns the candidate for files that resemble a stack. A comment in them may describe their deploy.
+fn with_comment(world: &World, stack: Deployment) -> Discovered {
+    let mut found = Discovered::from(stack);
+    let last = found.stack.files.last().and_then(|it| Some((it, world.stack_files.get(it)?)));
+    let comments = last.iter().flat_map(|(file, it)| it.comments.iter().map(move |it| (file, it)));
+    let mut own =
+        comments.filter(|(file, it)| it.files.iter().any(|it| path::name(it) == path::name(file)));
+    if let Some((_, comment)) = own.next() {
+        (found.facts.evidence, found.facts.comment) = (Evidence::Described, Some(comment.line));
+        // A name that Docker would refuse is a slip in the comment, and no fault of the stack.
+        let is_valid =
+            |it: &String| it.chars().all(|it| it.is_ascii_alphanumeric() || "-_".contains(it));
+        found.stack.name = Some(comment.name.clone()).filter(is_valid);
+    }
+    found
+}
+
+/// Adds env files, variables and generated files to each stack. If no deploy command has identified
+/// the deploy tool, uses the one that `tools` has for one of the stack's files.
+fn complete_stacks(
+    world: &World,
+    facts: &ScriptFacts,
+    tools: &BTreeMap<String, Tool>,
+    context: &RepositoryContext,
+    stacks: &mut [Discovered],
+) {
+    let with_examples = gather::with_examples(world.tree);
+    let source_code = (!facts.builds.is_empty())
+        .then(|| Arc::new(SourceCode::among(&world.tree.root, &world.tree.files)));
+    for Discovered { stack, facts: own, .. } in stacks {
+        own.method.source_code.clone_from(&source_code);
+        own.method.builds = facts.builds.of_stack(own);
+        gather::complete(world, facts, &own.method, &with_examples, stack);
+        own.method.compose_use = heuristics::compose_use(stack, context);
+        let from_contents = || stack.files.iter().find_map(|file| tools.get(file).copied());
+        own.method.tool = own.method.tool.or_else(from_contents);
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,382 @@
+//! Determines which stacks run in the same swarm, so that rules can compare them.
+//!
+//! | two deploys are | if | [`Tie`] |
+//! |---|---|---|
+//! | apart | they have different known targets, inventories or environments, or the same name | none |
+//! | together | they have the same inventory | `Nodes` |
+//! | together | one run of a script, job or Make target reaches both | `Deployed` |
+//! | probably together | they share an external network, or one file lists both | `Named` |
+//!
+//! Only stacks with the strongest evidence of their repository can be more than probably together.
+
+mod variants;
+
+pub(crate) use variants::ingress_ports;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use rustc_hash::{FxHashMap, FxHashSet};
+use swarm_plan_core::stack::neighborhood::{Directory, Neighborhood, Relation};
+use swarm_plan_core::stack::neighbors::{NeighborStack, Neighbors, Tie};
+
+use crate::repository::discovery::Evidence;
+use crate::repository::discovery::deployment::Origin;
+use crate::repository::discovery::kind::{Kind, kind};
+use crate::repository::discovery::neighbors::variants::{Numbering, StackTraits, common_folder};
+use crate::repository::discovery::route::{Route, Site};
+
+/// The facts that determine which swarm a stack runs in.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Home {
+    /// The stack name, or an empty string if it has none.
+    pub name: String,
+    /// The absolute paths of the stack files.
+    pub files: Vec<PathBuf>,
+    /// The path of the inventory. An empty path means the running swarm.
+    pub nodes: Option<PathBuf>,
+    /// The absolute path of the script or configuration that deploys the stack.
+    pub by: Option<PathBuf>,
+    /// Whether the user named this stack together with others.
+    pub is_named: bool,
+}
+
+/// Returns the path of the script or configuration that deploys a stack. Documents do not count,
+/// because their commands are only examples.
+pub fn deployed_by(origin: &Origin) -> Option<&str> {
+    match origin {
+        Origin::Deployed { path, .. } if kind(path) == Some(Kind::Document) => None,
+        Origin::Deployed { path, .. } | Origin::Settings { path, .. } => Some(path),
+        Origin::Look => None,
+    }
+}
+
+/// A stack that may have neighbors.
+#[derive(Clone, Debug)]
+pub(crate) struct Member {
+    pub(crate) home: Home,
+    /// The ways in which scripts deploy it.
+    pub(crate) routes: Vec<Route>,
+    /// Whether it may be on a network that another stack uses.
+    pub(crate) may_share_network: bool,
+    pub(crate) evidence: Evidence,
+    /// Whether it is in a list with `discover = false`.
+    pub(crate) is_declared: bool,
+    /// Whether it runs on a developer's machine.
+    pub(crate) is_for_development: bool,
+    /// The file and the line of the evidence.
+    pub(crate) place: Option<(String, usize)>,
+}
+
+/// How the stacks of a run relate to each other. All indexes are those of the members.
+#[derive(Debug, Default)]
+pub(crate) struct Relations {
+    /// The neighbors of each chosen member.
+    pub(crate) neighbors: Vec<Neighborhood>,
+    /// The members that run on one swarm at the same time, in the order of their deploys. Empty if no grouping was asked for.
+    pub(crate) swarms: Vec<Vec<usize>>,
+}
+
+/// Something that the stacks of a swarm can have in common.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Bond<'a> {
+    Nodes(&'a Path),
+    Run(&'a str),
+    Script(&'a Path),
+    Named,
+    /// An external network, by its name. Before the stacks are loaded, the name is empty.
+    Network(&'a str),
+}
+
+/// Returns the neighbors of each stack. `load` must return the stacks at the given indexes of
+/// `homes`, in the same order.
+pub fn neighbors(
+    homes: &[Home],
+    load: impl Fn(&[usize]) -> Vec<NeighborStack>,
+) -> Vec<Arc<Neighbors>> {
+    let member = |home: &Home| Member {
+        home: home.clone(),
+        routes: Vec::new(),
+        may_share_network: false,
+        evidence: Evidence::Deployed,
+        is_declared: false,
+        is_for_development: false,
+        place: None,
+    };
+    let load = |all: &[usize]| load(all).into_iter().map(Arc::new).collect();
+    let related = related_stacks(homes.iter().map(member).collect(), homes.len(), false, load);
+    related.neighbors.iter().map(|it| Arc::new(it.all())).collect()
+}
+
+/// Returns the neighbors of the first `chosen` members. All members are grouped into swarms if one has an
+/// inventory, or if the caller `needs_swarms`. `load` is called once.
+pub(crate) fn related_stacks(
+    members: Arc<[Member]>,
+    chosen: usize,
+    needs_swarms: bool,
+    load: impl FnOnce(&[usize]) -> Vec<Arc<NeighborStack>>,
+) -> Relations {
+    let mut groups: BTreeMap<Bond, Vec<usize>> = BTreeMap::new();
+    for (at, member) in members.iter().enumerate() {
+        member.bonds().into_iter().for_each(|it| groups.entry(it).or_default().push(at));
+    }
+    groups.retain(|_, all| all.len() > 1 && (needs_swarms || all[0] < chosen));
+    let mut wanted: BTreeSet<usize> = groups.values().flatten().copied().collect();
+    wanted.extend((0..members.len()).filter(|_| needs_swarms));
+    let wanted: Vec<usize> = wanted.into_iter().collect();
+    let common = common_folder(wanted.iter().flat_map(|at| &members[*at].home.files));
+    let mut stacks = vec![Arc::default(); members.len()];
+    let mut traits: Vec<_> = members.iter().map(|_| None).collect();
+    let mut numbering = Numbering::default();
+    for (at, stack) in wanted.iter().copied().zip(load(&wanted)) {
+        traits[at] = Some(StackTraits::of(&members[at].home, &stack, &common, &mut numbering));
+        stacks[at] = stack;
+    }
+
+    let on_networks = groups.remove(&Bond::Network("")).unwrap_or_default();
+    groups.extend(by_network(&on_networks, &stacks).map(|(name, all)| (Bond::Network(name), all)));
+    let mut bonds = vec![Vec::new(); members.len()];
+    for (number, group) in groups.values().filter(|it| it.len() > 1).enumerate() {
+        for at in group {
+            bonds[*at].push(number);
+        }
+    }
+    // A network of unknown name can join any two stacks, so rules may look at those without a bond.
+    let mut names = stacks.iter().flat_map(|it| &it.services).flat_map(|it| &it.names);
+    let has_unknown_network = names.any(|it| it.0.is_empty());
+    let has_bond: Vec<bool> =
+        bonds[..chosen].iter().map(|it| has_unknown_network || !it.is_empty()).collect();
+    let strongest = members.iter().map(|it| it.evidence).max().unwrap_or_default();
+    let is_grouped = needs_swarms || members.iter().any(|it| it.home.nodes.is_some());
+    let left_out = left_out(&members);
+    let swarm_of = vec![0; members.len()];
+    let mut ties = Ties { members, traits, bonds, swarm_of, strongest };
+    let swarms = if is_grouped {
+        swarms(&ties.members, |own, at| ties.can_meet(own, at))
+    } else {
+        Vec::new()
+    };
+    for (number, swarm) in swarms.iter().enumerate() {
+        for at in swarm {
+            ties.swarm_of[*at] = number;
+        }
+    }
+    let directory =
+        Directory::new(stacks, left_out, Box::new(move |own, at| ties.relation(own, at)));
+    let around = |own| if has_bond[own] { directory.around(own) } else { Neighborhood::default() };
+    Relations { neighbors: (0..chosen).map(around).collect(), swarms }
+}
+
+/// Returns for each member whether the commands that deploy most stacks leave it out.
+fn left_out(members: &[Member]) -> Vec<bool> {
+    let is_usual = |least: &Evidence| {
+        2 * members.iter().filter(|it| it.evidence >= *least).count() > members.len()
+    };
+    let usual =
+        [Evidence::Deployed, Evidence::Described].into_iter().find(is_usual).unwrap_or_default();
+    members.iter().map(|it| it.evidence < usual).collect()
+}
+
+/// The data for deciding whether two members share a swarm. Each list has an item for each member.
+struct Ties {
+    members: Arc<[Member]>,
+    /// `None` for a stack that was not loaded.
+    traits: Vec<Option<StackTraits>>,
+    /// The numbers of its bonds, sorted.
+    bonds: Vec<Vec<usize>>,
+    /// The number of its swarm.
+    swarm_of: Vec<usize>,
+    strongest: Evidence,
+}
+
+impl Ties {
+    fn have_bond(&self, own: usize, at: usize) -> bool {
+        self.bonds[at].iter().any(|it| self.bonds[own].binary_search(it).is_ok())
+    }
+
+    fn relation(&self, own: usize, at: usize) -> Option<Relation> {
+        if !self.have_bond(own, at) {
+            return None;
+        }
+        let (one, other) = (&self.members[own], &self.members[at]);
+        let tie = one.tie(other)?;
+        let is_copy = self.are_variants(own, at, tie);
+        if is_copy && !self.traits[own].as_ref()?.is_copy_of(self.traits[at].as_ref()?) {
+            return None;
+        }
+        let is_certain = one.evidence.min(other.evidence) == self.strongest
+            && (self.swarm_of[own] == self.swarm_of[at] || one.has_target_of(other));
+        Some(Relation { tie: if is_certain { tie } else { Tie::Named }, is_copy })
+    }
+
+    /// A guess that two stacks are variants of one counts only if no command says otherwise.
+    fn are_variants(&self, own: usize, at: usize, tie: Tie) -> bool {
+        let are_deployed = [own, at].iter().all(|it| self.members[*it].home.by.is_some());
+        let traits = self.traits[own].as_ref().zip(self.traits[at].as_ref());
+        !(tie > Tie::Named && are_deployed)
+            && traits.is_some_and(|it| it.0.is_variant_of(it.1, tie))
+    }
+
+    /// Whether two members are planned on one swarm.
+    fn can_meet(&self, own: usize, at: usize) -> bool {
+        let (one, other) = (&self.members[own], &self.members[at]);
+        let traits = self.traits[own].as_ref().zip(self.traits[at].as_ref());
+        let is_other_environment = || traits.is_some_and(|it| it.0.is_other_environment(it.1));
+        let replaces = || traits.is_some_and(|it| it.0.replaces(it.1));
+        let weaker = one.evidence.min(other.evidence);
+        // On known nodes, two alternatives would take room from each other, and that would be an error.
+        let compete = one.home.nodes.is_some() && weaker == self.strongest;
+        match one.tie(other) {
+            Some(tie) if self.are_variants(own, at, tie) => {
+                !(compete || is_other_environment() || replaces())
+            }
+            // Unrelated commands that need the same port must have different targets.
+            Some(_) if weaker == Evidence::Deployed && !self.have_bond(own, at) => {
+                !traits.is_some_and(|it| it.0.shares_port(it.1))
+            }
+            Some(_) => true,
+            // A guessed name does not say that two files are one stack.
+            None if weaker == Evidence::Resembles => {
+                !(compete
+                    || is_other_environment()
+                    || replaces()
+                    || one.site().is_apart_from(other.site()))
+            }
+            // Entries with one name are parts of one stack, unless they have a service in common.
+            None if one.is_declared && other.is_declared => {
+                !(replaces() || one.site().is_apart_from(other.site()))
+            }
+            None => one.adds_to(other),
+        }
+    }
+}
+
+/// Returns those of the stacks at these indexes that are on each network, for the networks that at least
+/// one of them declares as external.
+fn by_network<'a>(
+    indexes: &[usize],
+    stacks: &'a [Arc<NeighborStack>],
+) -> impl Iterator<Item = (&'a str, Vec<usize>)> + use<'a> {
+    let mut networks: BTreeMap<&str, (bool, Vec<usize>)> = BTreeMap::new();
+    for (at, stack) in indexes.iter().map(|at| (*at, &stacks[*at])) {
+        let names = stack.services.iter().flat_map(|it| &it.names).map(|it| it.0.as_str());
+        let is_shared = |it: &&str| !["", "host", "bridge", "none"].contains(it);
+        for name in names.filter(is_shared).collect::<BTreeSet<_>>() {
+            let (is_external, all) = networks.entry(name).or_default();
+            *is_external |= !stack.creates(name);
+            all.push(at);
+        }
+    }
+    networks.into_iter().filter(|it| it.1.0).map(|(name, it)| (name, it.1))
+}
+
+/// Puts each member into the first swarm in which it can run next to all others. The result does not
+/// depend on the order of the members, so it is the same whichever stacks the user chooses.
+fn swarms(members: &[Member], can_meet: impl Fn(usize, usize) -> bool) -> Vec<Vec<usize>> {
+    let mut order: Vec<usize> = (0..members.len()).collect();
+    order.sort_by_key(|at| {
+        let Member { home, routes, evidence, place, .. } = &members[*at];
+        let place = place.as_ref().map(|it| (it.0.as_str(), it.1));
+        (
+            std::cmp::Reverse(*evidence),
+            routes.first().map(|it| (it.run.as_str(), it.position)).or(place),
+            &home.files,
+            &home.name,
+        )
+    });
+    let (mut swarms, runs) = (Vec::<Vec<usize>>::new(), plain_runs(members));
+    for own in order {
+        let fits = |at: &usize| {
+            runs[own] == runs[*at]
+                || members[own].home.nodes == members[*at].home.nodes && can_meet(own, *at)
+        };
+        match swarms.iter_mut().find(|all| all.iter().all(fits)) {
+            Some(swarm) => swarm.push(own),
+            None => swarms.push(vec![own]),
+        }
+    }
+    swarms
+}
+
+/// Returns a number for each member. Members have the same if one run always deploys them to the same target and
+/// nodes, under different names. Such stacks share a swarm, so a thousand of them need not be compared in pairs.
+fn plain_runs(members: &[Member]) -> Vec<usize> {
+    let (mut firsts, mut names) = (FxHashMap::default(), FxHashSet::default());
+    let numbers =
+        members.iter().enumerate().map(|(at, Member { home, routes, .. })| match &routes[..] {
+            [route] if route.branches.is_empty() && home.by.is_some() => {
+                let first = *firsts.entry((&route.run, &route.target, &home.nodes)).or_insert(at);
+                if names.insert((first, &home.name)) { first } else { at }
+            }
+            _ => at,
+        });
+    numbers.collect()
+}
+
+impl Member {
+    fn bonds(&self) -> BTreeSet<Bond<'_>> {
+        let Home { nodes, by, is_named, .. } = &self.home;
+        let bonds = [
+            nodes.as_deref().map(Bond::Nodes),
+            by.as_deref().map(Bond::Script),
+            is_named.then_some(Bond::Named),
+            self.may_share_network.then_some(Bond::Network("")),
+        ];
+        bonds.into_iter().flatten().chain(self.routes.iter().map(|it| Bond::Run(&it.run))).collect()
+    }
+
+    fn site(&self) -> Site<'_> {
+        Site {
+            nodes: self.home.nodes.as_deref(),
+            routes: &self.routes,
+            is_for_development: self.is_for_development,
+        }
+    }
+
+    /// Whether nothing shows a difference between the targets of the stacks.
+    fn has_target_of(&self, other: &Self) -> bool {
+        self.routes.is_empty()
+            || other.routes.is_empty()
+            || self.site().meetings(other.site()).any(|it| it.0.target == it.1.target)
+    }
+
+    /// Whether both add their services to one stack. Otherwise, stacks of one name are alternatives.
+    fn adds_to(&self, other: &Self) -> bool {
+        self.home.name == other.home.name
+            && self.home.files != other.home.files
+            && self.site().is_in_run_of(other.site())
+    }
+
+    /// Returns how sure it is that two stacks with a common bond share a swarm. `None` if they do not.
+    pub(crate) fn tie(&self, other: &Self) -> Option<Tie> {
+        let (own, others) = (&self.home, &other.home);
+        // If a condition or an argument chooses between them, nothing shows that both are ever chosen.
+        let are_choices = || {
+            let mut meetings = self.site().meetings(other.site()).peekable();
+            meetings.peek().is_some() && meetings.all(|it| it.0.excludes(it.1))
+        };
+        match () {
+            () if !own.name.is_empty() && own.name == others.name
+                || self.site().is_apart_from(other.site()) =>
+            {
+                None
+            }
+            () if own.nodes.is_some() && others.nodes.is_some() && !are_choices() => {
+                Some(Tie::Nodes)
+            }
+            () if self.site().is_in_run_of(other.site()) => Some(Tie::Deployed),
+            () => Some(Tie::Named),
+        }
+    }
+
+    /// Whether every run that deploys both stacks deploys this one first, and there is such a run.
+    pub(crate) fn is_before(&self, other: &Self) -> bool {
+        let mut runs = self
+            .site()
+            .meetings(other.site())
+            .filter(|it| it.0.run == it.1.run && !it.0.excludes(it.1))
+            .peekable();
+        runs.peek().is_some() && runs.all(|it| it.0.position < it.1.position)
+    }
+}

@@ -1,0 +1,221 @@
+//! Guesses whether two stacks are variants of one, such as staging and production, of which a swarm
+//! runs only one. This matters only if no deploy command says where they go.
+
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+
+use rustc_hash::FxHashMap;
+use swarm_plan_core::image;
+use swarm_plan_core::stack::field::known_items;
+use swarm_plan_core::stack::model::text;
+use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack, Tie};
+
+use crate::repository::discovery::neighbors::Home;
+use crate::repository::discovery::words::{EnvironmentSet, environment, words};
+
+/// Returns the deepest directory that contains all of the files.
+pub(super) fn common_folder<'a>(files: impl Iterator<Item = &'a PathBuf>) -> PathBuf {
+    let folders = files.filter_map(|it| it.parent());
+    let common = folders.map(Path::to_owned).reduce(|mut common, folder| {
+        while !folder.starts_with(&common) {
+            common.pop();
+        }
+        common
+    });
+    common.unwrap_or_default()
+}
+
+/// Words that mark a file as a variant of another file.
+const VARIANTS: &[&str] = &["alternative", "backup", "base", "copy", "new", "old", "override"];
+
+/// Gives equal texts the same number, which is faster to compare.
+#[derive(Default)]
+pub(super) struct Numbering(FxHashMap<String, usize>);
+
+impl Numbering {
+    fn of(&mut self, text: &str) -> usize {
+        let next = self.0.len();
+        self.0.get(text).copied().unwrap_or_else(|| *self.0.entry(text.to_owned()).or_insert(next))
+    }
+}
+
+/// The features used to decide whether two stacks are variants of one stack. Texts are numbered.
+pub(super) struct StackTraits {
+    /// `None` if the stack has no name.
+    name: Option<usize>,
+    files: Vec<usize>,
+    /// The script that deploys it.
+    by: Option<usize>,
+    /// The environments that its name and path mention.
+    environments: EnvironmentSet,
+    /// The words of its path.
+    words: usize,
+    /// The words of its path that name neither an environment nor a variant.
+    own_words: usize,
+    /// The names of its services, sorted, each with the repository of its image.
+    services: Vec<(usize, usize)>,
+    /// Those of them whose name is a word of its path, as `traefik` is in `traefik-host.yml`.
+    namesakes: Vec<(usize, usize)>,
+    /// Each service that has ports or labels, together with them and its image.
+    claims: Vec<usize>,
+    /// The names that its services get in the swarm.
+    full_names: BTreeSet<usize>,
+    /// The known ports that it publishes on all nodes, each with its protocol.
+    ports: BTreeSet<(u32, &'static str)>,
+}
+
+/// Describes a service with the ports and labels that can conflict, or returns `None` if it has none.
+fn claims(NeighborService { service, .. }: &NeighborService) -> Option<String> {
+    let ports: Vec<_> =
+        service.ports.iter().flat_map(|it| &it.published).map(|it| it.value).collect();
+    let labels = service.deploy.iter().flat_map(|it| &it.labels);
+    let labels: Vec<_> = labels.flat_map(|it| [it.name.as_str(), it.value.as_str()]).collect();
+    let (name, image) = (&service.name.value, image::repository(text(service.image.as_ref())));
+    (!ports.is_empty() || !labels.is_empty())
+        .then(|| format!("{name} {image} {ports:?} {}", labels.join(" ")))
+}
+
+/// Returns the known ports that a stack publishes on all nodes, each with its protocol.
+pub(crate) fn ingress_ports(stack: &NeighborStack) -> BTreeSet<(u32, &'static str)> {
+    let ports = stack.services.iter().flat_map(|it| &it.service.ports);
+    let ports = ports.filter(|it| text(it.mode.as_ref()) != "host");
+    let numbers =
+        ports.filter_map(|it| Some((known_items(&it.published).next()?.value, it.transport())));
+    numbers.filter(|it| it.0 > 0).collect()
+}
+
+impl StackTraits {
+    pub(super) fn of(
+        home: &Home,
+        stack: &NeighborStack,
+        folder: &Path,
+        numbers: &mut Numbering,
+    ) -> Self {
+        let file = home.files.first().map_or(Path::new(""), PathBuf::as_path);
+        let mut words = words(&file.strip_prefix(folder).unwrap_or(file).to_string_lossy());
+        let environments = EnvironmentSet::named_in(words.iter().chain([&home.name]));
+        let all_words = numbers.of(&words.join(" "));
+        words.retain(|it| environment(it).is_none() && !VARIANTS.contains(&it.as_str()));
+        let services = stack.services.iter().map(|it| {
+            let repository = image::repository(text(it.service.image.as_ref()));
+            (numbers.of(&it.service.name), numbers.of(repository))
+        });
+        let services: Vec<_> = services.collect::<BTreeSet<_>>().into_iter().collect();
+        let in_path: Vec<usize> = words.iter().map(|it| numbers.of(it)).collect();
+        let namesakes = services.iter().copied().filter(|it| in_path.contains(&it.0)).collect();
+        Self {
+            name: (!home.name.is_empty()).then(|| numbers.of(&home.name)),
+            files: home.files.iter().map(|it| numbers.of(&it.to_string_lossy())).collect(),
+            by: home.by.as_ref().map(|it| numbers.of(&it.to_string_lossy())),
+            environments,
+            words: all_words,
+            own_words: numbers.of(&words.join(" ")),
+            services,
+            namesakes,
+            ports: ingress_ports(stack),
+            claims: stack.services.iter().filter_map(claims).map(|it| numbers.of(&it)).collect(),
+            full_names: stack
+                .services
+                .iter()
+                .map(|it| numbers.of(&format!("{}_{}", stack.name, it.service.name.value)))
+                .collect(),
+        }
+    }
+
+    /// Returns whether the two are the same stack for different environments, or alternatives of
+    /// which only one is deployed.
+    pub(super) fn is_variant_of(&self, other: &Self, tie: Tie) -> bool {
+        let is_same_path = self.words != other.words && self.own_words == other.own_words;
+        self.name.is_some() && self.name == other.name
+            || self.files.iter().any(|it| other.files.contains(it))
+            || self.environments.differs_from(other.environments)
+            || self.is_part_of(other)
+            || other.is_part_of(self)
+            || is_same_path
+            || self.is_like(other, tie)
+            || tie != Tie::Nodes && self.namesakes.iter().any(|it| other.namesakes.contains(it))
+    }
+
+    /// Returns whether the other stack has a copy of each service, as a file has that is put together from others.
+    fn is_part_of(&self, other: &Self) -> bool {
+        (self.by.is_none() || other.by.is_none())
+            && self.services.len() < other.services.len()
+            && self.services.iter().all(|it| other.services.binary_search(it).is_ok())
+            && self.claims.iter().any(|it| other.claims.contains(it))
+    }
+
+    /// Returns whether two variants are for different environments: their names say so, or they share a file.
+    pub(super) fn is_other_environment(&self, other: &Self) -> bool {
+        self.environments != other.environments
+            || self.files.iter().any(|it| other.files.contains(it))
+    }
+
+    /// Returns whether both publish the same port on all nodes.
+    pub(super) fn shares_port(&self, other: &Self) -> bool {
+        !self.ports.is_disjoint(&other.ports)
+    }
+
+    /// Returns whether a deploy of one stack would replace a service of the other.
+    pub(super) fn replaces(&self, other: &Self) -> bool {
+        !self.full_names.is_disjoint(&other.full_names)
+    }
+
+    /// Returns whether one script deploys both stacks under different names to the same
+    /// environment.
+    pub(super) fn is_copy_of(&self, other: &Self) -> bool {
+        self.by.is_some()
+            && self.by == other.by
+            && self.name != other.name
+            && self.environments == other.environments
+    }
+
+    /// Returns whether the two run the same programs, and so are probably the same stack.
+    ///
+    /// Every service of the smaller stack must match by name and image. With a shared inventory, there must
+    /// be several of them. Otherwise, they must be most of the larger stack too.
+    fn is_like(&self, other: &Self, tie: Tie) -> bool {
+        let (own, others) = (&self.services, &other.services);
+        let same = own.iter().filter(|it| others.binary_search(it).is_ok()).count();
+        same == own.len().min(others.len())
+            && if tie == Tie::Nodes { same > 1 } else { 2 * same > own.len().max(others.len()) }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::path::{Path, PathBuf};
+
+    use swarm_plan_core::stack::neighbors::{NeighborStack, Tie};
+
+    use super::{Home, Numbering, StackTraits};
+
+    fn home(name: &str, file: &str) -> Home {
+        let files = vec![PathBuf::from(format!("/srv/live/{file}"))];
+        Home { name: name.to_owned(), files, ..Home::default() }
+    }
+
+    #[test]
+    fn recognizes_variants_of_one_stack() {
+        for (one, other, expected) in [
+            (("a", "a.yml"), ("b", "b.yml"), false),
+            (("a", "a/stack.yml"), ("b", "b/stack.yml"), false),
+            (("", "a.yml"), ("", "b.yml"), false),
+            (("shop", "shop.yml"), ("live", "stack.yml"), false),
+            (("shop", "prod/shop.yml"), ("blog", "prod/blog.yml"), false),
+            (("shop", "shop.prod.yml"), ("blog", "blog.yml"), false),
+            (("shop", "a.yml"), ("shop", "b.yml"), true),
+            (("a", "stack.yml"), ("b", "stack.yml"), true),
+            (("a", "stack.yml"), ("b", "stack.override.yml"), true),
+            (("a", "traefik.yml"), ("b", "traefik-old.yml"), true),
+            (("shop-prod", "a.yml"), ("shop-staging", "b.yml"), true),
+            (("a", "production/web.yml"), ("b", "test/proxy.yml"), true),
+        ] {
+            let (first, second) = (home(one.0, one.1), home(other.0, other.1));
+            let (stack, folder) = (NeighborStack::default(), Path::new("/srv/live"));
+            let mut numbers = Numbering::default();
+            let mut traits = |it| StackTraits::of(it, &stack, folder, &mut numbers);
+            let found = traits(&first).is_variant_of(&traits(&second), Tie::Nodes);
+            assert_eq!(found, expected, "{one:?} {other:?}");
+        }
+    }
+}

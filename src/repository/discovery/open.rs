@@ -1,0 +1,323 @@
+//! Combines discovered stacks with the settings into the view of a repository that all commands and
+//! the editor share.
+
+use rustc_hash::{FxHashMap, FxHashSet};
+use std::borrow::Cow;
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+use swarm_plan_core::source::Files;
+use swarm_plan_core::stack::environment::Environment;
+use swarm_plan_core::stack::nodes::NodeSigns;
+
+use crate::analysis::not_checked::GivenUp;
+use crate::deployers::shell_file::misread::MisreadFile;
+use crate::repository::discovery::absent::AbsentFile;
+use crate::repository::discovery::declared::Declarations;
+use crate::repository::discovery::facts::Discovered;
+use crate::repository::discovery::role::NodesByEnvironment;
+use crate::repository::discovery::settings::{
+    Configuration, SettingsCache, SettingsFile, Unreadable, is_repository,
+};
+use crate::repository::discovery::words::GENERIC;
+use crate::repository::discovery::{
+    DeployFacts, DeployId, Deployment, Evidence, LeftOut, Overview, Reason, Tree, discover,
+    forgotten, label, listed, name_of,
+};
+use crate::repository::disk::{base, below, clean, is_tidy, stack_name};
+
+/// The stacks of a repository, both discovered and listed in the settings.
+#[derive(Debug, Default)]
+pub struct Project {
+    /// The absolute directory that the paths of the stacks are relative to.
+    pub root: PathBuf,
+    /// The stacks, starting with those that the settings list.
+    pub stacks: Vec<Deployment>,
+    /// The files that resemble stack files but belong to no stack.
+    pub left_out: Vec<LeftOut>,
+    /// The paths of those that a deploy might use.
+    pub(super) possibly_deployed: BTreeSet<String>,
+    pub(crate) declarations: Declarations,
+    /// The facts about each of `stacks`, in the same order.
+    facts: Vec<DeployFacts>,
+    nodes: NodesByEnvironment,
+    /// The scripts and deploy commands that are not followed.
+    pub(crate) given_up: Vec<GivenUp>,
+    /// The files that deploy commands name in vain.
+    pub(crate) absent: Vec<AbsentFile>,
+    pub(crate) overview: Arc<Overview>,
+    settings: SettingsCache,
+    /// The directories that were searched, relative to the root. Empty if all were searched.
+    asked: BTreeSet<String>,
+    /// The indexes of the stacks that include each file.
+    by_file: FxHashMap<String, Vec<usize>>,
+}
+
+/// The path of a settings file that exists but cannot be read, and the error.
+pub type Failure = (PathBuf, Unreadable);
+
+/// Returns the root of the repository that contains `folder`, or `folder` itself if there is none.
+/// Both paths are absolute.
+pub fn root_of(folder: &Path, files: &dyn Files) -> PathBuf {
+    let top = folder.ancestors().find(|it| is_repository(it, files));
+    top.unwrap_or(folder).to_owned()
+}
+
+/// Returns an absolute `path` relative to `root`, with `/` as the separator. A path outside the root stays absolute.
+pub(super) fn relative_to(root: &Path, path: &Path) -> String {
+    let path = if is_tidy(path) { Cow::from(path) } else { clean(path).into() };
+    let path = below(&path, root).unwrap_or(&path).to_string_lossy().into_owned();
+    if cfg!(windows) { path.replace('\\', "/") } else { path }
+}
+
+/// Names unnamed stacks after their files if several share a directory. They would otherwise all
+/// get the directory's name.
+fn name_siblings(stacks: &mut [Deployment]) {
+    let folder = |it: &Deployment| {
+        let first = it.files.first();
+        first.map(|it| it.rsplit_once('/').map_or("", |it| it.0).to_owned()).unwrap_or_default()
+    };
+    let mut counts: FxHashMap<String, usize> = FxHashMap::default();
+    for it in stacks.iter().filter(|it| it.name.is_none()) {
+        *counts.entry(folder(it)).or_default() += 1;
+    }
+    let nameless = stacks.iter_mut().filter(|it| it.name.is_none());
+    for it in nameless.filter(|it| counts.get(&folder(it)).is_some_and(|it| *it > 1)) {
+        let file = it.files.last().and_then(|it| it.rsplit('/').next()).unwrap_or_default();
+        let stem = file.rsplit_once('.').map_or(file, |it| it.0);
+        let part = |it: &&str| !GENERIC.contains(it);
+        let words: Vec<_> = stem.split(['.', '-']).filter(part).collect();
+        if !words.is_empty() {
+            it.name = Some(stack_name(Path::new(&words.join("-"))));
+        }
+    }
+}
+
+impl Project {
+    /// Creates a project without stacks, for commands that need only the settings.
+    pub fn of_settings(settings: Option<PathBuf>) -> Self {
+        Self { settings: SettingsCache::new(settings), ..Self::default() }
+    }
+
+    /// Discovers the stacks of a tree. `settings` is the absolute path of a settings file to use
+    /// instead of the nearest one.
+    pub fn open(tree: &Tree, settings: Option<PathBuf>) -> Result<Self, Failure> {
+        Self::open_with(tree, SettingsCache::new(settings))
+    }
+
+    /// Like [`Self::open`], but reuses settings that have already been read.
+    pub fn open_with(tree: &Tree, settings: SettingsCache) -> Result<Self, Failure> {
+        Self::open_before(tree, settings, None)
+    }
+
+    /// Like [`Self::open_with`], for a tree that is compared with a `later` one. The corrections in the later settings
+    /// apply to both.
+    pub(crate) fn open_before(
+        tree: &Tree,
+        mut settings: SettingsCache,
+        later: Option<&Self>,
+    ) -> Result<Self, Failure> {
+        let declarations =
+            Declarations::read(tree, &mut settings, later.map(|it| &it.declarations))?;
+        let (declared, entries): (Vec<_>, Vec<_>) = declarations
+            .entries(tree)
+            .into_iter()
+            .partition(|it| listed::is_in_complete_list(&declarations, it));
+
+        let discovery = discover(tree, &declarations, declared);
+        let (declared, found): (Vec<_>, Vec<_>) =
+            discovery.stacks.into_iter().partition(|it| it.facts.entry.is_some());
+        let mut project = Self {
+            root: tree.root.clone(),
+            left_out: discovery.left_out,
+            possibly_deployed: discovery.possibly_deployed,
+            declarations,
+            nodes: discovery.nodes,
+            given_up: discovery.given_up,
+            absent: discovery.absent,
+            overview: Arc::new(discovery.overview),
+            settings,
+            asked: tree.asked.clone(),
+            ..Self::default()
+        };
+
+        let (mut named, unlisted) = listed::describe(tree, &entries, &found);
+        named.extend(declared);
+        project.add_discovered(found, &named, &unlisted, tree);
+        project.facts.splice(0..0, named.iter().map(|it| it.facts.clone()));
+        project.stacks.splice(0..0, named.into_iter().map(|it| it.stack));
+
+        name_siblings(&mut project.stacks);
+        forgotten::record_environments(tree, &project.stacks, &mut project.facts);
+        label::identify(&project.root, &project.stacks, &mut project.facts);
+        for (at, stack) in project.stacks.iter().enumerate() {
+            for file in stack.files.iter().collect::<BTreeSet<_>>() {
+                project.by_file.entry(file.clone()).or_default().push(at);
+            }
+        }
+        Ok(project)
+    }
+
+    /// Adds the discovered stacks that the settings neither list nor exclude, and then the files
+    /// that the settings include. `unlisted` has the indexes of deploys that only resemble an entry.
+    fn add_discovered(
+        &mut self,
+        found: Vec<Discovered>,
+        named: &[Discovered],
+        unlisted: &BTreeSet<usize>,
+        tree: &Tree,
+    ) {
+        let taken: BTreeSet<&String> = named.iter().flat_map(|it| &it.stack.files).collect();
+        self.left_out.retain(|it| !taken.contains(&it.path));
+        for file in &mut self.left_out {
+            if self.declarations.exclude(&file.path) {
+                file.reason = Reason::Excluded;
+            }
+        }
+        for (at, Discovered { stack, facts, .. }) in found.into_iter().enumerate() {
+            // An entry hides no deploy of its files under another name.
+            let is_other = facts.evidence == Evidence::Deployed
+                && stack.name.is_some()
+                && named.iter().all(|it| it.stack.name != stack.name);
+            if !is_other
+                && !unlisted.contains(&at)
+                && stack.files.iter().all(|file| taken.contains(file))
+            {
+                continue;
+            }
+            if stack.files.iter().any(|file| self.declarations.exclude(file)) {
+                let left = |path: &String| LeftOut { path: path.clone(), reason: Reason::Excluded };
+                self.left_out.extend(stack.files.iter().map(left));
+            } else {
+                self.stacks.push(stack);
+                self.facts.push(facts);
+            }
+        }
+
+        let known: FxHashSet<&String> =
+            taken.into_iter().chain(self.stacks.iter().flat_map(|it| &it.files)).collect();
+        let wanted =
+            tree.files.iter().filter(|it| self.declarations.include(it) && !known.contains(it));
+        let wanted: Vec<String> = wanted.cloned().collect();
+        self.left_out.retain(|it| !wanted.contains(&it.path));
+        let alone = |it: String| Deployment { files: vec![it], ..Deployment::default() };
+        self.stacks.extend(wanted.into_iter().map(alone));
+        self.facts.resize_with(self.stacks.len(), DeployFacts::default);
+    }
+
+    /// Returns the index of one of [`Self::stacks`]. For a copy, it is that of the first equal stack.
+    pub(crate) fn index_of(&self, stack: &Deployment) -> Option<usize> {
+        let indexes = stack.files.first().and_then(|it| self.by_file.get(it));
+        let mut indexes = indexes.into_iter().flatten().copied();
+        // Stacks that differ only in their targets or variables are equal, so the address comes first.
+        let is_same = |it: &usize| self.stacks.get(*it).is_some_and(|it| std::ptr::eq(it, stack));
+        let index = indexes.clone().find(is_same);
+        index.or_else(|| indexes.find(|it| self.stacks.get(*it) == Some(stack)))
+    }
+
+    /// Returns the facts about one of [`Self::stacks`]. Any other stack has only an identity.
+    pub(crate) fn facts(&self, stack: &Deployment) -> DeployFacts {
+        let known = self.index_of(stack).and_then(|it| self.facts.get(it));
+        known.cloned().unwrap_or_else(|| DeployFacts {
+            id: DeployId { files: stack.files.clone(), number: 0 },
+            ..DeployFacts::default()
+        })
+    }
+
+    /// Returns what the repository shows about the nodes of a stack with these facts.
+    pub(crate) fn node_signs(&self, stack: &Deployment, facts: &DeployFacts) -> NodeSigns {
+        self.nodes.signs(stack, facts)
+    }
+
+    /// Whether `other` has the same stacks, deployed in the same way.
+    pub(crate) fn has_deploys_of(&self, other: &Self) -> bool {
+        (&self.stacks, &self.facts, &self.nodes) == (&other.stacks, &other.facts, &other.nodes)
+    }
+
+    /// Returns the identity of the stack at this index.
+    pub(crate) fn id(&self, index: usize) -> &DeployId {
+        &self.facts[index].id
+    }
+
+    /// Returns the label of the stack at this index.
+    pub(crate) fn label(&self, index: usize) -> String {
+        let name = name_of(&self.root, &self.stacks[index]).unwrap_or_default();
+        label::label(&name, self.facts[index].qualifier.as_deref())
+    }
+
+    /// Returns `environment` with the changes made by the tool that deploys `stack`.
+    #[doc(hidden)]
+    pub fn tool_environment(
+        &self,
+        stack: &Deployment,
+        tree: &Tree,
+        environment: Environment,
+    ) -> Environment {
+        let name = stack.name.as_deref().unwrap_or_default();
+        let method = self.facts(stack).method;
+        let read = |it: &str| Some((tree.path(it).display().to_string(), tree.text(it)?));
+        method.environment(
+            MisreadFile::among(&method.loaded, &environment, read),
+            environment,
+            &self.root,
+            name,
+        )
+    }
+
+    /// Returns whether all directories were searched for stacks.
+    pub fn is_whole(&self) -> bool {
+        self.asked.is_empty()
+    }
+
+    /// Returns whether the directory at the absolute path `folder` was searched for stacks.
+    pub fn covers(&self, folder: &Path) -> bool {
+        self.is_whole() || self.asked.contains(&self.relative(folder))
+    }
+
+    /// Returns the settings that apply to the directory at the absolute path `folder`.
+    pub fn settings(
+        &mut self,
+        folder: &Path,
+        files: &dyn Files,
+    ) -> Result<Option<Arc<SettingsFile>>, Failure> {
+        self.settings.of(folder, files)
+    }
+
+    /// Like [`Self::settings`], with all keys.
+    pub(crate) fn configuration(
+        &mut self,
+        folder: &Path,
+        files: &dyn Files,
+    ) -> Result<Option<Arc<Configuration>>, Failure> {
+        self.settings.configuration(folder, files)
+    }
+
+    /// Converts a path relative to the root to an absolute path.
+    pub fn path(&self, path: &str) -> PathBuf {
+        self.root.join(path)
+    }
+
+    /// Returns `path` relative to the root. A path outside the root stays absolute.
+    pub fn relative(&self, path: &Path) -> String {
+        relative_to(&self.root, path)
+    }
+
+    /// Returns the absolute directory of a stack's first file.
+    pub fn folder(&self, stack: &Deployment) -> PathBuf {
+        let first = stack.files.first().map(|it| self.path(it));
+        first.and_then(|it| it.parent().map(Path::to_owned)).unwrap_or_else(|| self.root.clone())
+    }
+
+    /// Returns the stacks that include the file at the absolute `path`.
+    pub fn stacks_with(&self, path: &Path) -> impl Iterator<Item = &Deployment> {
+        let places = self.by_file.get(&self.relative(path));
+        places.into_iter().flatten().filter_map(|at| self.stacks.get(*at))
+    }
+
+    /// Treats a file as its own stack. An override file is combined with its base.
+    pub fn alone(&self, path: &Path) -> Deployment {
+        let base = base::base_of(path).into_iter();
+        let names = base.chain([path.to_owned()]).map(|it| self.relative(&it)).collect();
+        Deployment { files: names, ..Deployment::default() }
+    }
+}

@@ -1,0 +1,91 @@
+//! What discovery keeps of a repository, so that a changed file can be traced to its deploys.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use indexmap::IndexMap;
+use rustc_hash::FxHashSet;
+
+use crate::repository::discovery::purpose::Purposes;
+use crate::repository::discovery::script_facts::{DeployCommand, Made, ScriptFacts, Wanted};
+use crate::repository::discovery::world::{Among, World, is_specific};
+use crate::repository::discovery::{path, placeholder};
+
+/// The files and the unresolved deploys of a repository. Paths are relative to its root.
+#[derive(Debug, Default)]
+pub(crate) struct Overview {
+    /// All paths, sorted.
+    pub files: Vec<String>,
+    /// The texts of the scripts and pipelines, by their paths.
+    pub scripts: BTreeMap<String, String>,
+    pub gaps: Vec<DeployGap>,
+    pub purposes: Purposes,
+}
+
+/// A deploy command that leads to no stack that can be checked.
+#[derive(Debug)]
+pub(crate) struct DeployGap {
+    pub script: String,
+    /// Starts at 1.
+    pub line: usize,
+    pub runs: BTreeSet<String>,
+    /// The files that it deploys, or from which those are made.
+    pub reads: BTreeSet<String>,
+    /// The names of those that the repository lacks.
+    pub products: BTreeSet<String>,
+}
+
+type MadeByName<'f> = BTreeMap<&'f str, Vec<&'f Made>>;
+
+impl DeployGap {
+    /// Returns one gap for each command and its files, however many runs reach it.
+    pub(super) fn of_all(
+        world: &World,
+        facts: &ScriptFacts,
+        deploys: &[&DeployCommand],
+    ) -> Vec<Self> {
+        let (mut gaps, mut made) = (IndexMap::new(), MadeByName::new());
+        for it in &facts.made {
+            made.entry(path::name(&it.file.path)).or_default().push(it);
+        }
+        for deploy in deploys {
+            let gap = gaps.entry((&deploy.path, deploy.line, &deploy.files));
+            gap.or_insert_with(|| Self::of(world, &made, deploy)).runs.insert(deploy.run.clone());
+        }
+        gaps.into_values().collect()
+    }
+
+    /// Follows the files of a command back through the commands that write them.
+    fn of(world: &World, made: &MadeByName, deploy: &DeployCommand) -> Self {
+        let (mut reads, mut products, mut pending) = (BTreeSet::new(), BTreeSet::new(), Vec::new());
+        for wanted in &deploy.files {
+            match wanted {
+                Wanted::File(source) => pending.push(source),
+                Wanted::Printed(output) => pending.extend(&output.sources),
+                Wanted::Exact(file) => reads.extend([file.clone()]),
+            }
+        }
+        let mut seen = FxHashSet::default();
+        while let Some(source) = pending.pop() {
+            let written = placeholder::settled(&source.path).unwrap_or(source.path.as_str().into());
+            let name = path::name(&written);
+            let is_specific = is_specific(name);
+            if is_specific {
+                let found = world.find(&source.folders, &source.path, Among::Files);
+                reads.extend(found.into_iter().map(|it| it.path));
+            }
+            if products.insert(name.to_owned()) {
+                let made = made.get(path::name(&source.path)).into_iter().flatten();
+                let made = made.filter(|it| is_specific || it.by == deploy.path);
+                pending.extend(made.flat_map(|it| &it.from.sources).filter(|it| seen.insert(*it)));
+            }
+        }
+        products.retain(|name| is_specific(name) && reads.iter().all(|it| path::name(it) != name));
+        Self {
+            script: deploy.path.clone(),
+            line: deploy.line,
+            runs: BTreeSet::new(),
+            reads,
+            products,
+        }
+    }
+}

@@ -1,0 +1,232 @@
+//! What a path is for, as far as its words tell: an environment, a sample, a test, a retired copy or foreign code.
+
+use std::collections::BTreeSet;
+
+use crate::repository::discovery::facts::Discovered;
+use crate::repository::discovery::kind::{Kind, kind};
+use crate::repository::discovery::script::Script;
+use crate::repository::discovery::words::{GENERIC, stem_words, words};
+use crate::repository::discovery::{Evidence, Route, deployed_by, path};
+
+/// The kinds of environments.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Stage {
+    Production,
+    Staging,
+    Development,
+    Test,
+    Demo,
+}
+
+/// What a word of a path can mean. Where it stands decides which meaning applies.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Meaning {
+    Environment(Stage),
+    /// The file is for a developer's machine.
+    Workstation,
+    /// A file with services of this name is for builds, tests or development.
+    Local,
+    /// The files with services in such a directory are not deployed.
+    SampleDirectory,
+    /// A file of this name is there to be copied.
+    SampleFile,
+    /// The values in such a file give nothing to a deploy.
+    Illustration,
+    /// The scripts in such a directory are tests.
+    TestSuite,
+    Retired,
+    /// Like `Retired`, but next to another word it is a part of a name, as in `mail-archive`.
+    RetiredIfAlone,
+    /// Such a directory has the code of others.
+    Vendored,
+}
+
+/// Returns all meanings of a lowercase word.
+fn meanings(word: &str) -> &'static [Meaning] {
+    use Meaning::{
+        Environment, Illustration, Local, Retired, RetiredIfAlone, SampleDirectory, SampleFile,
+        TestSuite, Vendored, Workstation,
+    };
+
+    match word {
+        "prod" | "production" | "prd" | "live" => &[Environment(Stage::Production)],
+        "staging" | "stage" | "stg" | "preprod" | "preview" => &[Environment(Stage::Staging)],
+
+        "dev" | "development" | "local" => &[Environment(Stage::Development), Workstation, Local],
+        "develop" => &[Environment(Stage::Development)],
+        "devel" | "localhost" => &[Workstation, Local],
+        "debug" | "build" => &[Local],
+
+        "qa" | "uat" => &[Environment(Stage::Test)],
+        "testing" | "ci" => &[Environment(Stage::Test), Local],
+        "test" => &[Environment(Stage::Test), Local, SampleDirectory, Illustration],
+        "tests" => &[Environment(Stage::Test), Local, SampleDirectory, Illustration, TestSuite],
+        "e2e" => &[Local, Illustration, TestSuite],
+        "spec" => &[Illustration, TestSuite],
+        "testdata" => &[SampleDirectory, Illustration, TestSuite],
+        "__tests__" => &[TestSuite],
+
+        "demo" => &[Environment(Stage::Demo), SampleDirectory],
+        "example" | "sample" => {
+            &[Environment(Stage::Demo), SampleDirectory, SampleFile, Illustration]
+        }
+        "examples" | "samples" | "fixtures" | "docs" => &[SampleDirectory, Illustration],
+        "template" => &[SampleDirectory, SampleFile],
+        "templates" | "demos" | "backup" => &[SampleDirectory],
+        "changelog" | "cookiecutter" | "doc" | "readme" => &[Illustration],
+
+        "bak" => &[Retired, Illustration],
+        "archived" | "decommissioned" | "deprecated" | "disabled" | "inactive" | "obsolete"
+        | "retired" | "unused" => &[Retired],
+        "archive" | "archives" | "attic" | "graveyard" | "legacy" | "old" => &[RetiredIfAlone],
+
+        "dist" => &[Vendored, Illustration],
+        "node_modules" | "vendor" | "third_party" | "third-party" | "thirdparty" | "external"
+        | "bower_components" | "site-packages" | ".venv" | "venv" | ".terraform" => &[Vendored],
+        _ => &[],
+    }
+}
+
+/// Whether a lowercase word can have a meaning.
+pub(super) fn means(word: &str, meaning: Meaning) -> bool {
+    meanings(word).contains(&meaning)
+}
+
+/// Returns the kind of environment that a lowercase word names.
+pub(super) fn stage(word: &str) -> Option<Stage> {
+    meanings(word).iter().find_map(|it| match it {
+        Meaning::Environment(stage) => Some(*stage),
+        _ => None,
+    })
+}
+
+/// Judges the paths of one repository. An environment that a deploy names is no sample, even if it is called `test`.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Purposes {
+    /// The words for environments that the deploys have.
+    deployed: BTreeSet<String>,
+}
+
+impl Purposes {
+    /// Collects the environments of the stacks that a script or a tool deploys.
+    pub(super) fn of(stacks: &[Discovered], scripts: &[&Script]) -> Self {
+        let mut own = Self::default();
+        let mut deploying = BTreeSet::new();
+
+        for Discovered { stack, facts, .. } in stacks {
+            // The deploy in a fixture says nothing about the rest of the repository.
+            let directories = path::folder(deployed_by(&stack.from).unwrap_or_default());
+            let is_fixture = directories
+                .split('/')
+                .any(|it| it != "test" && means(it, Meaning::SampleDirectory));
+            if facts.evidence != Evidence::Deployed || is_fixture {
+                continue;
+            }
+            let destinations: Vec<_> = facts.routes.iter().filter_map(Route::destination).collect();
+            for name in
+                stack.name.iter().chain(&destinations).chain(&stack.files).chain(&stack.env_files)
+            {
+                own.add_name(name);
+            }
+            deploying.extend(deployed_by(&stack.from));
+        }
+
+        for script in scripts.iter().filter(|it| deploying.contains(it.path.as_str())) {
+            own.add_script(&script.text);
+        }
+        own
+    }
+
+    /// Notes the environments in the name of a deployed stack, or of one of its files or destinations.
+    fn add_name(&mut self, name: &str) {
+        // `example` is in too many addresses, and `tests` is always a suite.
+        let is_environment = |it: &String| {
+            (stage(it).is_some() || means(it, Meaning::Local))
+                && !means(it, Meaning::SampleFile)
+                && it != "tests"
+        };
+        self.deployed.extend(words(name).into_iter().filter(is_environment));
+    }
+
+    /// Notes the environments that a deploy script selects, as with `hosts: test` or `--env test`.
+    fn add_script(&mut self, text: &str) {
+        const SELECTORS: [&str; 6] =
+            ["env", "environment", "hosts", "inventory", "limit", "target"];
+
+        let lines = text.lines().filter(|it| !it.trim_start().starts_with('#'));
+        let words = lines
+            .flat_map(|line| line.split(|it: char| it.is_whitespace() || ":=\"'[".contains(it)));
+        let mut is_selected = false;
+        // GitHub and GitLab can have the key `name` below `environment`.
+        for word in words.filter(|it| !matches!(*it, "" | "name")) {
+            if is_selected {
+                self.add_name(word);
+            }
+            is_selected =
+                SELECTORS.iter().any(|it| word.trim_start_matches('-').eq_ignore_ascii_case(it));
+        }
+    }
+
+    /// Like [`means`], but an environment that a deploy names means nothing else.
+    pub(super) fn shows(&self, word: &str, meaning: Meaning) -> bool {
+        means(word, meaning) && !self.deployed.contains(word)
+    }
+
+    /// Whether a file is a manual, a sample, a test or a retired copy, and so gives no value to a deploy.
+    pub(crate) fn is_illustration(&self, file: &str) -> bool {
+        kind(file) == Some(Kind::Document)
+            || is_vendored(file)
+            || is_retired(file)
+            || file.contains("env.template")
+            || words(file).iter().any(|it| self.shows(it, Meaning::Illustration))
+    }
+}
+
+/// Whether a file is in a directory of third-party code.
+pub(super) fn is_vendored(file: &str) -> bool {
+    path::folder(file).split('/').any(|it| means(it, Meaning::Vendored))
+}
+
+/// Whether the path of a file shows that it is no longer in use.
+pub(crate) fn is_retired(file: &str) -> bool {
+    // Between other words, one says what the stack does, as in `prune-unused-images`.
+    let says_so = |own: &[String]| {
+        own.first().into_iter().chain(own.last()).any(|it| means(it, Meaning::Retired))
+    };
+
+    let name = without_fillers(stem_words(file));
+    if says_so(&name) || name == ["old"] || path::name(file).contains(".old.") {
+        return true;
+    }
+
+    path::folder(file).split('/').any(|directory| {
+        let own = without_fillers(words(directory));
+        says_so(&own) || !own.is_empty() && own.iter().all(|it| means(it, Meaning::RetiredIfAlone))
+    })
+}
+
+/// Removes the words that say nothing about a file, such as `stacks`, a year, or `zz` for sorting.
+fn without_fillers(mut words: Vec<String>) -> Vec<String> {
+    words.retain(|word| {
+        !GENERIC.contains(&word.as_str())
+            && !matches!(word.as_str(), "stacks" | "apps" | "configs" | "files")
+            && !word.chars().all(|it| it.is_ascii_digit() || it == 'z')
+    });
+    words
+}
+
+/// Whether a script is a test. Its commands deploy nothing.
+pub(super) fn is_test(file: &str) -> bool {
+    let name = path::name(file).to_ascii_lowercase();
+    let is_named = words(&name).iter().any(|it| matches!(it.as_str(), "test" | "tests" | "spec"));
+    // A directory or a script called `test` may be for an environment of that name.
+    let is_suite = |it: &str| means(it, Meaning::TestSuite) || it == "test" && is_named;
+
+    match kind(file) {
+        Some(Kind::Code) if is_named => true,
+        Some(Kind::Code | Kind::Shell | Kind::Make | Kind::Just) => {
+            path::folder(file).split('/').any(is_suite) || name.contains(".test.")
+        }
+        _ => false,
+    }
+}

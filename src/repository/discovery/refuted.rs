@@ -1,0 +1,94 @@
+//! Takes back the guess that a file is a stack, if only Compose could run it.
+
+use std::collections::BTreeSet;
+
+use swarm_plan_core::source::{SourceId, Sources};
+use swarm_plan_core::stack::environment::{Environment, Given};
+use swarm_plan_core::stack::{self, Input};
+use swarm_plan_core::yaml;
+
+use crate::repository::discovery::facts::Discovered;
+use crate::repository::discovery::heuristics::RepositoryContext;
+use crate::repository::discovery::role::is_named_for_swarm;
+use crate::repository::discovery::world::World;
+use crate::repository::discovery::{Evidence, LeftOut, Reason, path, script};
+use crate::rules;
+
+/// Removes the guessed stacks that only Compose could run, if other files are clearly the stacks. Returns their files.
+pub(super) fn take(
+    world: &World,
+    context: &RepositoryContext,
+    stacks: &mut Vec<Discovered>,
+) -> Vec<LeftOut> {
+    let is_for_swarm =
+        |file: &String| world.stack_files.get(file).is_some_and(|it| it.is_for_swarm);
+    let is_clear = |file: &String| is_for_swarm(file) && is_named_for_swarm(file);
+    let files = || stacks.iter().flat_map(|it| &it.stack.files);
+    let has_clear = !context.nothing_deployed || files().any(is_clear);
+    let has_likely = files().any(is_for_swarm);
+
+    let mut refuted: BTreeSet<String> = stacks
+        .iter()
+        .filter_map(guessed_file)
+        .filter(|it| has_clear && !is_clear(it) || has_likely && !is_for_swarm(it))
+        .filter(|it| needs_compose(world, it))
+        .cloned()
+        .collect();
+
+    // Among stacks, a file with a key that only Swarm reads is one more, which Docker refuses.
+    let accepted: Vec<_> = files().filter(|it| !refuted.contains(*it)).collect();
+    refuted.retain(|it| !(is_for_swarm(it) && is_among_stacks(world, it, &accepted)));
+
+    stacks.retain(|stack| guessed_file(stack).is_none_or(|it| !refuted.contains(it)));
+    refuted.into_iter().map(|path| LeftOut { path, reason: Reason::Development }).collect()
+}
+
+/// Returns the only file of a guessed stack, if nothing is known to change it before the deploy.
+fn guessed_file(Discovered { stack, facts, .. }: &Discovered) -> Option<&String> {
+    let [file] = &stack.files[..] else { return None };
+    let is_unchanged = facts.method.pipeline.is_none() && facts.unknown.steps.is_empty();
+    (facts.evidence == Evidence::Resembles && is_unchanged).then_some(file)
+}
+
+/// Whether the siblings of a file are `stacks`, other than its own version for Swarm.
+fn is_among_stacks(world: &World, file: &str, stacks: &[&String]) -> bool {
+    let services = service_names(world, file);
+    let is_twin = |other: &str| {
+        2 * service_names(world, other).intersection(&services).count() > services.len()
+    };
+
+    let folder = path::folder(file);
+    let mut in_folder = stacks.iter().filter(|it| path::folder(it) == folder);
+    if in_folder.any(|it| is_named_for_swarm(it) && is_twin(it)) {
+        return false;
+    }
+
+    let depth = |path: &str| path.matches('/').count();
+    stacks.iter().filter(|it| depth(it) == depth(file)).any(|other| {
+        let is_near = path::folder(path::folder(other)) == path::folder(folder);
+        path::name(other) == path::name(file) || is_near && !is_twin(other)
+    })
+}
+
+fn service_names(world: &World, file: &str) -> BTreeSet<String> {
+    let root = yaml::parse(SourceId::default(), &world.stack_text(file)).root;
+    script::entries(root.get("services")).iter().map(|it| it.key.text.clone()).collect()
+}
+
+/// Whether Docker refuses a file, and only for what Compose accepts.
+fn needs_compose(world: &World, file: &str) -> bool {
+    let text = world.stack_text(file);
+    if !rules::may_need_compose(&text) {
+        return false;
+    }
+
+    let mut sources = Sources::default();
+    let input = Input {
+        files: &[sources.add(file, &*text)],
+        working_dir: &world.tree.path(path::folder(file)),
+        environment: &Environment::default().with(Given { others: true, ..Given::default() }),
+        interpolate: true,
+        disk: world.tree.texts,
+    };
+    rules::needs_compose(&stack::load(&mut sources, &input))
+}

@@ -1,0 +1,175 @@
+//! Decides what a file is for: a swarm, a developer's machine, Compose, or nothing any more.
+
+use std::collections::BTreeSet;
+
+use swarm_plan_core::stack::nodes::NodeSigns;
+
+use crate::deployers::Tool;
+use crate::repository::discovery::heuristics::{RepositoryContext, is_sample};
+use crate::repository::discovery::kind::{Kind, kind};
+use crate::repository::discovery::purpose::{Meaning, is_retired, is_test, means};
+use crate::repository::discovery::script::Script;
+use crate::repository::discovery::stack_file::StackFile;
+use crate::repository::discovery::words::{EnvironmentSet, GENERIC, stem_words, words};
+use crate::repository::discovery::world::World;
+use crate::repository::discovery::{DeployFacts, Deployment, Route, path};
+
+/// What a file with services is for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Role {
+    /// It is for a swarm, whether a command, a person or a UI deploys it.
+    Deployed,
+    /// It is for a swarm of one node on a developer's machine.
+    Development,
+    Retired,
+    Compose,
+}
+
+impl Role {
+    /// Returns the role of a file that no command deploys, and that the user has not named.
+    pub(super) fn of_file(
+        world: &World,
+        file: &str,
+        summary: &StackFile,
+        context: &RepositoryContext,
+    ) -> Self {
+        if is_retired(file) && !context.folders.contains(path::folder(file))
+            || is_retired(path::name(file))
+        {
+            Self::Retired
+        } else if is_for_compose(world, file, summary, context) {
+            Self::Compose
+        } else {
+            Self::of_path(file, context.has_production)
+        }
+    }
+
+    /// Returns the role of a stack that is checked. One that a pipeline or a tool deploys, or that goes to
+    /// another machine, is deployed whatever its name.
+    fn of_stack(stack: &Deployment, facts: &DeployFacts, has_production: bool) -> Self {
+        let is_remote = |it: &Route| {
+            let script = it.run.split([' ', ':']).next().unwrap_or_default();
+            let is_task = path::name(script).to_ascii_lowercase().starts_with("taskfile");
+            it.target.is_given() || kind(script) == Some(Kind::Yaml) && !is_task
+        };
+        let is_local = facts.method.tool.is_none_or(|it| it == Tool::Docker)
+            && !facts.routes.iter().any(is_remote);
+        let last = stack
+            .files
+            .last()
+            .filter(|_| is_local && !stack.files.iter().any(|it| is_for_production(it)));
+        last.map_or(Self::Deployed, |it| Self::of_path(it, has_production))
+    }
+
+    /// Returns the role that the path of a stack file shows. Only in a repository that `has_production` is
+    /// `dev/` or `dev.yml` an environment. Elsewhere, it often has tools for developers.
+    fn of_path(file: &str, has_production: bool) -> Self {
+        let is_word = |it: &str| means(it, Meaning::Workstation);
+        let name = stem_words(file);
+        let has_suffix = matches!(&name[..], [_, .., last] if is_word(last));
+        let mut own = name.iter().filter(|it| !GENERIC.contains(&it.as_str()));
+        let is_whole_name = own.next().is_some_and(|it| is_word(it)) && own.next().is_none();
+        let is_environment =
+            has_production && (is_whole_name || path::folder(file).split('/').any(is_word));
+        if has_suffix || is_environment { Self::Development } else { Self::Deployed }
+    }
+}
+
+/// Whether the path of a file names production or staging.
+pub(super) fn is_for_production(file: &str) -> bool {
+    EnvironmentSet::named_in([file]).has_servers()
+}
+
+/// Whether the name of a file says that it is for a swarm.
+pub(super) fn is_named_for_swarm(file: &str) -> bool {
+    stem_words(file).iter().any(|it| it == "stack" || it == "swarm")
+}
+
+/// Whether a file has something that means nothing to Compose, or is named for a swarm. Compose also reads
+/// `replicas` and `configs`.
+pub(super) fn needs_swarm(file: &str, summary: &StackFile) -> bool {
+    summary.is_for_swarm
+        || summary.has_swarm_object
+        || !summary.comments.is_empty()
+        || is_named_for_swarm(file)
+}
+
+/// Weighs the signs for Compose against those for Swarm.
+fn is_for_compose(
+    world: &World,
+    file: &str,
+    summary: &StackFile,
+    context: &RepositoryContext,
+) -> bool {
+    let is_among_stacks =
+        summary.signs > 1 && path::folder(file).split('/').any(|it| it == "stacks");
+    let is_local = summary.builds && !is_among_stacks
+        || stem_words(file).iter().any(|it| means(it, Meaning::Local));
+    let is_private = path::name(file).contains(".local.")
+        && summary.comments.is_empty()
+        && !is_named_for_swarm(file);
+    let has_sign = || context.instructed.contains(file) || reserves_gpu(&world.stack_text(file));
+    context.started.contains(file)
+        || is_private
+        || is_local && !summary.is_for_swarm && !(is_named_for_swarm(file) && summary.signs > 1)
+        || !needs_swarm(file, summary) && has_sign()
+}
+
+/// Whether a service asks for a GPU in one of the ways that only Compose has.
+fn reserves_gpu(text: &str) -> bool {
+    (text.contains("gpu") || text.contains("nvidia"))
+        && text.lines().any(|line| {
+            let line = words(line.split('#').next().unwrap_or_default());
+            let is_pair = |it: &[String]| {
+                matches!(
+                    (&*it[0], &*it[1]),
+                    ("driver" | "runtime", "nvidia") | ("capabilities", "gpu") | ("gpus", "all")
+                )
+            };
+            line.windows(2).any(is_pair) || line == ["gpu"] && text.contains("capabilities:")
+        })
+}
+
+/// What a repository shows about the nodes of each of its environments.
+#[derive(Debug, Default, PartialEq)]
+pub(super) struct NodesByEnvironment {
+    /// The environments of each file that shows a second node.
+    with_second_node: BTreeSet<EnvironmentSet>,
+    has_production: bool,
+}
+
+impl NodesByEnvironment {
+    /// Collects the signs in the stack files and in the scripts that join nodes.
+    pub(super) fn new(world: &World, scripts: &[&Script], context: &RepositoryContext) -> Self {
+        let has_production = context.has_production;
+        let stacks = world.stack_files.iter().filter(|(file, it)| {
+            it.shows_second_node
+                && !is_sample(file, it, context)
+                && (!is_retired(file) || context.folders.contains(path::folder(file)))
+                && Role::of_path(file, has_production) == Role::Deployed
+        });
+        let joining = scripts.iter().filter(|it| {
+            it.kind != Kind::Document && it.text.contains("swarm join") && !is_test(&it.path)
+        });
+        let files = stacks.map(|it| it.0).chain(joining.map(|it| &it.path));
+        Self {
+            with_second_node: files.map(|it| EnvironmentSet::named_in([it])).collect(),
+            has_production,
+        }
+    }
+
+    /// Returns the signs that apply to one stack.
+    pub(super) fn signs(&self, stack: &Deployment, facts: &DeployFacts) -> NodeSigns {
+        let is_for_development =
+            Role::of_stack(stack, facts, self.has_production) == Role::Development;
+        let targets: Vec<_> = facts.routes.iter().filter_map(Route::destination).collect();
+        let own = EnvironmentSet::named_in(stack.files.iter().chain(&stack.name).chain(&targets));
+        NodeSigns {
+            has_second_node: !is_for_development
+                && self.with_second_node.iter().any(|it| !it.differs_from(own)),
+            is_for_development,
+            is_complete: true,
+            ..NodeSigns::default()
+        }
+    }
+}

@@ -1,0 +1,172 @@
+//! The tasks of Ansible that use the module `docker_stack`, and those that write its files.
+
+use swarm_plan_core::yaml::{Node, Value};
+
+use crate::deployers::{Flags, InlineMapping, InlineMappings, Method, ResolveImage, Tool};
+use crate::repository::discovery::marks::without_template_ending;
+use crate::repository::discovery::path;
+use crate::repository::discovery::placeholder;
+use crate::repository::discovery::script::budget::Budget;
+use crate::repository::discovery::script::scope::expressions;
+use crate::repository::discovery::script::{calls, read_script};
+use crate::repository::discovery::script::{flag, scalar};
+use crate::repository::discovery::script_facts::{Place, ScriptFacts, Wanted};
+use crate::repository::discovery::shell::{FileEdit, Output, Source, State};
+use crate::repository::discovery::world::World;
+
+/// The stack that one task deploys.
+pub(super) struct Task {
+    pub(super) name: Option<String>,
+    pub(super) files: Vec<Wanted>,
+    pub(super) method: Method,
+    /// Why only a part of the stack is known.
+    pub(super) partial: Option<String>,
+}
+
+/// Returns the name of the stack that a task removes, and whether the task waits until it is gone.
+pub(super) fn removal(arguments: &Node, state: &State, budget: &Budget) -> Option<(String, bool)> {
+    let argument = |key: &str| arguments.get(key).and_then(scalar);
+    let name = argument("name").filter(|_| argument("state").as_deref() == Some("absent"))?;
+    let waits = argument("absent_retries").is_some_and(|it| it != "0");
+    Some((state.resolve(&expressions(&name), budget), waits))
+}
+
+/// Reads the arguments of the module. `route` has the indexes that lead to them from the root of `playbook`.
+pub(super) fn task(
+    arguments: &Node,
+    playbook: &str,
+    route: &[usize],
+    state: &State,
+    budget: &Budget,
+) -> Option<Task> {
+    let text = |node: &Node| scalar(node).map(|it| state.resolve(&expressions(&it), budget));
+    let argument = |key: &str| arguments.get(key).and_then(text);
+    if argument("state").as_deref() == Some("absent") {
+        return None;
+    }
+    let entries = &arguments.as_map()?.entries;
+    let index = entries.iter().position(|it| it.key.text == "compose")?;
+    let compose = &entries[index].node;
+    let items = compose.as_list().unwrap_or(std::slice::from_ref(compose));
+    let (mut files, mut mappings) = (Vec::new(), Vec::new());
+    for (position, item) in items.iter().enumerate() {
+        if item.as_map().is_some() {
+            let within = compose.as_list().map(|_| position);
+            let path = route.iter().copied().chain([index]).chain(within).collect();
+            mappings.push(InlineMapping { position, path });
+            files.push(Wanted::Exact(playbook.to_owned()));
+        } else {
+            files.extend(text(item).map(|it| Wanted::File(state.source(&it))));
+        }
+    }
+    let option = |key: &str| argument(key).map_or(Some(false), |it| flag(&it));
+    let resolve_image = argument("resolve_image").filter(|it| placeholder::is_known(it));
+    let inline = InlineMappings { playbook: path::name(playbook).to_owned(), mappings };
+    let method = Method {
+        flags: Flags {
+            prune: option("prune"),
+            resolve_image: resolve_image.as_deref().and_then(ResolveImage::from_name),
+            with_registry_auth: option("with_registry_auth"),
+        },
+        inline: Some(inline).filter(|it| !it.mappings.is_empty()),
+        ..Method::with_tool(Tool::Ansible)
+    };
+    let is_templated = items.iter().any(|it| it.as_map().is_some() && has_generated_part(it));
+    let partial =
+        is_templated.then(|| format!("Ansible generates parts of the stack in `{playbook}`"));
+    Some(Task { name: argument("name"), files, method, partial })
+}
+
+/// Returns whether Jinja decides the structure of a mapping, and not only its values.
+fn has_generated_part(node: &Node) -> bool {
+    match &node.value {
+        Value::Text(text) => text.contains("{%"),
+        Value::List(items) => items.iter().any(has_generated_part),
+        Value::Map(map) => {
+            map.entries.iter().any(|it| it.key.text.contains("{{") || has_generated_part(&it.node))
+        }
+        _ => false,
+    }
+}
+
+/// Records the file that a module such as `copy`, `template`, `get_url` or `replace` writes.
+pub(super) fn record_write(
+    module: &str,
+    written: &dyn Fn(&str) -> Option<String>,
+    place: &Place,
+    state: &State,
+    facts: &mut ScriptFacts,
+) {
+    let argument = |key: &str| written(key).map(|it| state.resolve(&it, &facts.budget));
+    let module = module.rsplit('.').next().unwrap_or_default();
+    let Some(mut target) = argument("dest").or_else(|| argument("path")) else { return };
+    if let Some(pattern) = argument("regexp") {
+        let script = if module == "replace" {
+            format!("s`{pattern}``")
+        } else {
+            format!("/{}/c", pattern.replace('/', "\\/"))
+        };
+        let words = vec!["sed".to_owned(), "-E".to_owned(), script];
+        facts.edits.push(FileEdit {
+            run: facts.run.clone(),
+            file: state.source(&target),
+            is_in_place: true,
+            words,
+        });
+        return;
+    }
+    let mut from = Output::default();
+    if let Some(source) = argument("src") {
+        let is_looped = |key: &str| {
+            written(key).is_some_and(|it| it.contains(&placeholder::variable("item", None)))
+        };
+        if target.ends_with('/') || is_looped("src") && !is_looped("dest") {
+            target = format!("{}/{}", target.trim_end_matches('/'), path::name(&source));
+        } else if is_looped("dest") && source.starts_with(path::ROOTED) {
+            // Filters, which are not evaluated, reduce the path of a template to the name of its result.
+            target = target.replace(&source, without_template_ending(path::name(&source)));
+        }
+        // Ansible looks in these directories of the role or the playbook first.
+        let own = if module == "template" { "templates" } else { "files" };
+        let folders = state.folders.iter().flat_map(|it| [path::join(it, own), it.clone()]);
+        from.sources.push(Source { path: source, folders: folders.collect() });
+    }
+    if module == "template" {
+        from.processing.filters.push(vec![module.to_owned()]);
+    }
+    if written("dest").is_some() {
+        facts.made(place, state.source(&target), from);
+    }
+}
+
+/// Returns the group of a pattern of hosts, such as `managers` for `managers[0]`. `all` can be any.
+pub(super) fn group(hosts: &str) -> Option<String> {
+    hosts
+        .trim_matches([' ', '"', '\''])
+        .split('[')
+        .next()
+        .filter(|it| !matches!(*it, "" | "all"))
+        .map(str::to_owned)
+}
+
+/// Returns the group on which the playbooks run the role in a directory, if they agree on one.
+pub(super) fn group_of_role(world: &World, role: &str, budget: &Budget) -> Option<String> {
+    let top = path::folder(path::folder(role));
+    let files = world
+        .below(top, false)
+        .filter(|it| matches!(path::folder(it), "" | "playbooks") && it.contains(".y"));
+    let texts = files.filter_map(|it| read_script(world.tree, &path::join(top, it)));
+    let mut groups = Vec::new();
+    for text in texts.take_while(|it| budget.spend(it.len())) {
+        let plays = text.split("\n- ").filter(|it| {
+            it.split_once("role").is_some_and(|(_, roles)| calls(roles, path::name(role)))
+        });
+        groups.extend(
+            plays
+                .filter_map(|it| it.split_once("hosts:")?.1.lines().next())
+                .map(|it| group(&expressions(it))),
+        );
+    }
+    groups.dedup();
+    if groups.len() == 1 { groups.pop()? } else { None }
+}

@@ -1,0 +1,75 @@
+//! Reads the actions of GitHub that build an image.
+
+use swarm_plan_core::yaml::Node;
+
+use crate::repository::discovery::builds::BuildCommand;
+use crate::repository::discovery::placeholder;
+use crate::repository::discovery::script::scalar;
+use crate::repository::discovery::script::scope::expressions;
+use crate::repository::discovery::script_facts::ScriptFacts;
+use crate::repository::discovery::shell::State;
+use crate::repository::discovery::world::World;
+
+#[derive(Clone, Copy)]
+pub(super) enum Action {
+    /// `docker/build-push-action`.
+    Build,
+    /// `docker/metadata-action`, which computes the tags for a later build.
+    Metadata,
+}
+
+impl Action {
+    /// Recognizes the value of `uses`.
+    pub(super) fn named(uses: &str) -> Option<Self> {
+        match uses.split('@').next()? {
+            "docker/build-push-action" => Some(Self::Build),
+            "docker/metadata-action" => Some(Self::Metadata),
+            _ => None,
+        }
+    }
+
+    /// Records a step with these inputs, which runs once for each of `turns`.
+    pub(super) fn record(
+        self,
+        inputs: &Node,
+        turns: &[State],
+        world: &World,
+        facts: &mut ScriptFacts,
+    ) {
+        // A checkout usually has the name of its repository.
+        let name = world.tree.root.file_name().unwrap_or_default().to_string_lossy();
+        let own = [("github.repository".to_owned(), format!("*/{name}"))];
+        let input = |key: &str, state: &State| {
+            let text = expressions(&scalar(inputs.get(key)?)?);
+            Some(placeholder::bind(&state.resolve(&text, &facts.budget), &own))
+        };
+        let images = |key: &str, state: &State| -> Vec<String> {
+            let list = placeholder::shown(&input(key, state).unwrap_or_default()).to_lowercase();
+            list.split([',', '\n'])
+                .map(str::trim)
+                .filter(|it| !it.is_empty())
+                .map(str::to_owned)
+                .collect()
+        };
+        if let Self::Metadata = self {
+            let with_tags = |state: &State| -> Vec<String> {
+                images("images", state).iter().map(|it| format!("{it}:*")).collect()
+            };
+            return facts.builds.tag(turns.iter().map(with_tags).collect());
+        }
+        for (turn, state) in turns.iter().enumerate() {
+            let images = images("tags", state);
+            let arguments = input("build-args", state).unwrap_or_default();
+            let command = BuildCommand {
+                images: if images == ["*"] { facts.builds.tagged(turn) } else { images },
+                context: input("context", state).unwrap_or_else(|| ".".to_owned()),
+                file: input("file", state),
+                target: input("target", state),
+                arguments: arguments.lines().map(|it| it.trim().to_owned()).collect(),
+                pushes: input("push", state).is_some_and(|it| it != "false")
+                    || inputs.get("outputs").is_some(),
+            };
+            facts.builds.build(&command, world, &[String::new()], Some(&facts.run));
+        }
+    }
+}

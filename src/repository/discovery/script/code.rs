@@ -1,0 +1,169 @@
+//! Finds deploy commands in the strings and lists of programs in other languages.
+
+use crate::repository::discovery::placeholder;
+use crate::repository::discovery::script::budget::Budget;
+use crate::repository::discovery::script::{Script, mentions_deploy, start};
+use crate::repository::discovery::script_facts::{Place, ScriptFacts};
+use crate::repository::discovery::shell::{Runner, State, is_name};
+use crate::repository::discovery::world::World;
+
+/// The maximum length of a line in bytes. Longer lines are machine-generated.
+const LINE: usize = 4000;
+
+pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
+    let lines: Vec<&str> = script.text.lines().collect();
+    let state = constants(&script.path, &lines);
+    let mut at = 0;
+    while at < lines.len() && !facts.budget.is_exceeded() {
+        let (code, used) =
+            match block(&lines[at..], &facts.budget).or_else(|| command(&lines[at..])) {
+                Some(it) => it,
+                None => (String::new(), 1),
+            };
+        if !code.is_empty() {
+            let count = code.split('\n').count();
+            let numbers = (0..count).map(|it| at + 1 + if count > 1 { it } else { 0 });
+            let place = Place {
+                path: script.path.clone(),
+                is_document: false,
+                text: code,
+                lines: numbers.collect(),
+            };
+            // Nothing shows whether one execution reaches two commands.
+            facts.begin_run(format!("{}:{}", script.path, at + 1));
+            Runner::new(world, &place, facts).script(state.clone(), &place.text);
+        }
+        at += used.max(1);
+    }
+}
+
+/// Returns the initial state with a variable for each simple assignment such as `NAME = 'value'`.
+fn constants(path: &str, lines: &[&str]) -> State {
+    let mut state = start(path);
+    for line in lines.iter().filter(|it| it.len() < LINE) {
+        let Some((name, value)) = line.split_once('=') else { continue };
+        let name = name.split_whitespace().next_back().unwrap_or_default();
+        let value = value.trim().trim_end_matches([';', ',']);
+        let is_text =
+            value.len() > 1 && value.starts_with(['"', '\'']) && value.ends_with(['"', '\'']);
+        let value = value.trim_matches(['"', '\'']);
+        if is_name(name) && is_text && !value.contains(['"', '\'', '$', '{', ' ']) {
+            state.variables.insert(name, value);
+        }
+    }
+    state
+}
+
+/// Reads a triple-quoted string or here-document that mentions a deploy. Returns its text and the
+/// number of lines that it spans.
+fn block(lines: &[&str], budget: &Budget) -> Option<(String, usize)> {
+    let first = lines[0];
+    let quote = ["'''", "\"\"\""].into_iter().find(|it| first.matches(it).count() == 1);
+    let here = first
+        .split_once("<<")
+        .map(|it| it.1.trim_start_matches(['-', '~']).trim_matches(['"', '\'', ' ']));
+    let here = here
+        .filter(|it| !it.is_empty() && it.chars().all(|it| it.is_ascii_uppercase() || it == '_'));
+    let end = quote.or(here)?;
+    let length = lines
+        .iter()
+        .skip(1)
+        .take(400)
+        .take_while(|it| budget.spend(it.len()))
+        .position(|it| if quote.is_some() { it.contains(end) } else { it.trim() == end })?;
+    let start = quote.map_or("", |it| first.split_once(it).map_or("", |it| it.1));
+    let inner = [start].into_iter().chain(lines[1..=length].iter().copied());
+    let last = lines[length + 1].split(end).next().unwrap_or_default();
+    let text = inner.chain([last]).collect::<Vec<_>>().join("\n");
+    mentions_deploy(&text).then(|| (text.replace("${env.", "${"), length + 2))
+}
+
+/// Reads a deploy command that starts on the first line, as a string or as a list of words. Returns
+/// it with the number of lines that it spans.
+fn command(lines: &[&str]) -> Option<(String, usize)> {
+    let line = lines[0];
+    let trimmed = line.trim_start();
+    if line.len() > LINE || trimmed.starts_with("//") || trimmed.starts_with('#') {
+        return None;
+    }
+    let renders = line.contains("compose") && line.contains(" config");
+    if renders || mentions_deploy(line) && line.contains("stack ") {
+        return Some(gathered(lines));
+    }
+    if !line.contains("stack\"") && !line.contains("stack'") {
+        return None;
+    }
+    Some(listed(lines)).filter(|it| mentions_deploy(&it.0))
+}
+
+/// Reads a command from a string, joining lines that end in a backslash.
+fn gathered(lines: &[&str]) -> (String, usize) {
+    let mut text = String::new();
+    let mut used = 0;
+    for line in lines.iter().take(30) {
+        used += 1;
+        let Some(more) = line.trim_end().strip_suffix('\\') else {
+            text.push_str(line);
+            break;
+        };
+        text.push_str(more);
+    }
+    let at = text.find("docker").or_else(|| text.find("stack")).unwrap_or_default();
+    let open = text[..at].rfind(['"', '\'', '`']);
+    let code = open.map_or(text.as_str(), |open| {
+        let (quote, rest) = (&text[open..=open], &text[open + 1..]);
+        rest.find(quote).map_or(rest, |end| &rest[..end])
+    });
+    (filled(code), used)
+}
+
+/// Reads a command from a list of words, such as `["docker", "stack", "deploy", "-c", file, name]`.
+fn listed(lines: &[&str]) -> (String, usize) {
+    let before = lines[0].split("stack").next().unwrap_or_default();
+    let start = before.char_indices().next_back().map_or(0, |it| it.0);
+    let (mut words, mut word, mut quote, mut depth) = (Vec::new(), String::new(), None, 0_i32);
+    let mut used = 0;
+    'lines: for line in lines.iter().take(30) {
+        used += 1;
+        for it in line[if used == 1 { start } else { 0 }..].chars() {
+            match (quote, it) {
+                (Some(end), _) if it == end => {
+                    words.push(filled(&std::mem::take(&mut word)));
+                    quote = None;
+                }
+                (None, '"' | '\'' | '`') => {
+                    word.clear();
+                    quote = Some(it);
+                }
+                (None, ',') if depth == 0 => {
+                    let name = std::mem::take(&mut word);
+                    if !name.trim().is_empty() {
+                        words.push(placeholder::variable(name.trim(), None));
+                    }
+                }
+                (None, '(' | '[') => depth += 1,
+                (None, ')' | ']') if depth == 0 => break 'lines,
+                (None, ')' | ']') => depth -= 1,
+                _ => word.push(it),
+            }
+        }
+        if quote.is_some() || !line.trim_end().ends_with([',', '[', '(']) {
+            break;
+        }
+    }
+    (format!("docker {}", words.join(" ")), used)
+}
+
+/// Replaces the interpolations `{name}`, `#{name}` and `${name}` with placeholders for unknown
+/// values.
+pub(super) fn filled(code: &str) -> String {
+    let (mut text, mut rest) = (String::new(), code);
+    while let Some(start) = rest.find('{') {
+        let Some(end) = rest[start..].find('}').map(|it| start + it) else { break };
+        text.push_str(rest[..start].trim_end_matches(['$', '#']));
+        let name = rest[start + 1..end].trim_matches(['{', ' ']);
+        text.push_str(&placeholder::variable(name.trim_start_matches("env."), None));
+        rest = rest[end..].trim_start_matches('}');
+    }
+    text + rest
+}

@@ -1,0 +1,96 @@
+//! Finds deploy commands in the code blocks of documentation.
+
+use crate::repository::discovery::placeholder;
+use crate::repository::discovery::script::text::Dialect;
+use crate::repository::discovery::script::{Script, may_write, mentions_deploy, start, starts};
+use crate::repository::discovery::script_facts::{Place, ScriptFacts};
+use crate::repository::discovery::shell::{Runner, State};
+use crate::repository::discovery::world::World;
+
+pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
+    let mut state = start(&script.path);
+    let folders = state.folders.clone();
+    for (dialect, block) in blocks(&script.text) {
+        let text = dialect.translate(block.iter().map(|it| it.1.clone() + "\n").collect());
+        let lines = block.iter().map(|it| it.0).collect();
+        if !mentions_deploy(&text)
+            && !starts(world, &text)
+            && !may_write(world, &text)
+            && !text.contains("export")
+            && !text.contains("set -a")
+        {
+            continue;
+        }
+        let place =
+            Place { path: script.path.clone(), is_document: true, text: text.clone(), lines };
+        state.folders.clone_from(&folders);
+        facts.begin_run(format!("{}:{}", script.path, block[0].0));
+        let after = Runner::new(world, &place, facts).script(state.clone(), &text);
+        if !facts.budget.spend(after.iter().map(State::size).sum::<usize>() / 4) {
+            return;
+        }
+        state.given.extend(after.iter().flat_map(|it| it.given.iter()));
+        if let Some(it) = after.first() {
+            state.keep_env_files_of(it);
+            state.others |= it.others;
+        }
+    }
+}
+
+/// A code block: its language, and its lines with their numbers.
+type Block = (Dialect, Vec<(usize, String)>);
+
+/// Returns the fenced and indented blocks, and the inline code that mentions a deploy.
+fn blocks(text: &str) -> Vec<Block> {
+    let mut blocks: Vec<Block> = Vec::new();
+    let mut dialect = Dialect::Posix;
+    let (mut fence, mut is_open): (Option<&str>, bool) = (None, false);
+    for (at, line) in text.lines().enumerate() {
+        let trimmed = line.trim_start();
+        let mark = ["```", "~~~"].into_iter().find(|it| trimmed.starts_with(it));
+        // A line that also closes its backticks is inline code, not a fence.
+        if let Some(mark) = mark.filter(|it| !trimmed[3..].contains(*it)) {
+            fence = if fence.is_some() { None } else { Some(mark) };
+            dialect = Dialect::from_name(trimmed[3..].trim());
+            is_open = false;
+            continue;
+        }
+        let code = if fence.is_some() || line.starts_with("    ") || line.starts_with('\t') {
+            Some(trimmed.trim_start_matches("$ ").trim_start_matches("> "))
+        } else {
+            is_open = false;
+            line.split('`').skip(1).find(|it| mentions_deploy(it))
+        };
+        let Some(code) = code else { continue };
+        let entry = (at + 1, placeholders(code));
+        match blocks.last_mut() {
+            Some((_, block)) if is_open => block.push(entry),
+            _ => blocks.push((dialect, vec![entry])),
+        }
+        is_open = fence.is_some() || line.starts_with("    ") || line.starts_with('\t');
+    }
+    blocks
+}
+
+/// Replaces `<name>` and `[name]`, which the reader is expected to fill in, with unknown values.
+fn placeholders(line: &str) -> String {
+    let (mut filled, mut rest) = (String::with_capacity(line.len()), line);
+    while let Some(start) = rest.find(['<', '[']) {
+        let close = if rest[start..].starts_with('<') { '>' } else { ']' };
+        let inner = &rest[start + 1..];
+        let end = inner.bytes().take(100).position(|it| char::from(it) == close).filter(|end| {
+            let name = &inner[..*end];
+            name.starts_with(|it: char| it.is_alphabetic())
+                && name.chars().all(|it| it.is_alphanumeric() || " _-./|".contains(it))
+        });
+        let Some(end) = end else {
+            filled.push_str(&rest[..=start]);
+            rest = inner;
+            continue;
+        };
+        filled.push_str(&rest[..start]);
+        filled.push_str(&placeholder::unknown());
+        rest = &inner[end + 1..];
+    }
+    filled + rest
+}

@@ -1,0 +1,133 @@
+//! Merges a pipeline with the local files that it includes.
+
+use std::collections::BTreeSet;
+
+use rustc_hash::FxHashMap;
+use swarm_plan_core::source::Sources;
+use swarm_plan_core::yaml::{Map, Node, Value};
+
+use crate::repository::discovery::path;
+use crate::repository::discovery::script::budget::{Budget, SEARCH};
+use crate::repository::discovery::script::gitlab::{inputs, one_or_more, size};
+use crate::repository::discovery::script::read_script;
+use crate::repository::discovery::world::{Among, World};
+
+/// GitLab's limit for the included files of a pipeline.
+const MAX_FILES: usize = 150;
+
+/// The files of a pipeline as one tree.
+#[derive(Default)]
+pub(super) struct Files {
+    /// The main file comes first. Each is named by its path.
+    pub(super) sources: Sources,
+    pub(super) root: Map,
+    /// The global variables of the files that are included only under a condition.
+    pub(super) conditional: BTreeSet<String>,
+}
+
+impl Files {
+    /// Reads the pipeline whose main file has this path and text.
+    pub(super) fn read(world: &World, path: &str, text: &str, budget: &Budget) -> Self {
+        let mut files = Self::default();
+        if let Value::Map(root) =
+            files.add(world, path, &inputs::with_inputs(text, None), budget).value
+        {
+            files.root = root;
+        }
+        files
+    }
+
+    /// Reads the child pipeline that the `include` of a `trigger` describes.
+    pub(super) fn of_child(world: &World, includes: &Node, budget: &Budget) -> Self {
+        let mut files = Self::default();
+        if let Value::Map(root) = files.include(world, Some(includes), budget).value {
+            files.root = root;
+        }
+        files
+    }
+
+    /// Returns the tree of a file, merged into those that it includes.
+    fn add(&mut self, world: &World, path: &str, text: &str, budget: &Budget) -> Node {
+        let own = inputs::parse(self.sources.add(path, text), text);
+        if own.as_map().is_none() || !budget.spend(size(&own)) {
+            return Node::default();
+        }
+        let mut all = self.include(world, own.get("include"), budget);
+        merge(&mut all, own);
+        all
+    }
+
+    /// Returns the merged trees of the local files under an `include`. A file counts once for each set of inputs.
+    fn include(&mut self, world: &World, includes: Option<&Node>, budget: &Budget) -> Node {
+        let mut all = Node::default();
+        let patterns = one_or_more(includes)
+            .iter()
+            .flat_map(|include| local_patterns(include).into_iter().map(move |it| (include, it)));
+        for (include, pattern) in patterns {
+            let pattern = path::join("", pattern.trim_start_matches('/')).replace("**.", "**/*.");
+            if pattern.contains('*') && !budget.spend(SEARCH + world.search_cost()) {
+                break;
+            }
+            for file in world.matching(&pattern, Among::Files) {
+                let has_room = self.sources.all().count() <= MAX_FILES;
+                let text = has_room.then(|| read_script(world.tree, &file.path));
+                let Some(text) = text.flatten().filter(|it| budget.spend(8 * it.len())) else {
+                    continue;
+                };
+                let text = inputs::with_inputs(&text, include.get("inputs"));
+                if self.sources.all().any(|it| it.1.name == file.path && *it.1.text == *text) {
+                    continue;
+                }
+                let tree = self.add(world, &file.path, &text, budget);
+                let variables = tree.get("variables").and_then(Node::as_map);
+                if let Some(variables) = variables.filter(|_| include.get("rules").is_some()) {
+                    self.conditional.extend(variables.entries.iter().map(|it| it.key.text.clone()));
+                }
+                if !tree.is_null() {
+                    merge(&mut all, tree);
+                }
+            }
+        }
+        all
+    }
+
+    /// Returns whether a list has the tag `!reference`, which trees do not keep.
+    pub(super) fn is_reference(&self, node: &Node) -> bool {
+        let (text, at) = (&self.sources.get(node.span().source).text, node.span().start());
+        text.split_at_checked(at).is_some_and(|(before, rest)| {
+            rest.starts_with("!reference") || before.trim_end().ends_with("!reference")
+        })
+    }
+}
+
+/// Merges `new` into `old`. Mappings are merged by their keys, and any other value replaces the old one.
+pub(super) fn merge(old: &mut Node, new: Node) {
+    match (&mut old.value, new.value) {
+        (Value::Map(old), Value::Map(new)) => {
+            let keys = old.entries.iter().map(|it| it.key.text.clone());
+            let indexes: FxHashMap<String, usize> = keys.zip(0..).collect();
+            for entry in new.entries {
+                match indexes.get(&entry.key.text) {
+                    Some(at) => merge(&mut old.entries[*at].node, entry.node),
+                    None => old.entries.push(entry),
+                }
+            }
+        }
+        (_, value) => *old = Node::new(value, new.place),
+    }
+}
+
+/// Returns the patterns for the files of this project that an entry of `include` can name.
+fn local_patterns(include: &Node) -> Vec<String> {
+    if let Some(pattern) = include.get("local").unwrap_or(include).as_text() {
+        return vec![pattern.to_owned()];
+    }
+    let own_component = || {
+        let (address, _version) = include.get("component")?.as_text()?.split_once('@')?;
+        let (project, name) = address.rsplit_once('/')?;
+        project.trim_end_matches('}').ends_with("CI_PROJECT_PATH").then_some(name)
+    };
+    own_component()
+        .map(|it| vec![format!("templates/{it}.yml"), format!("templates/{it}/template.yml")])
+        .unwrap_or_default()
+}

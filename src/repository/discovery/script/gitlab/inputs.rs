@@ -1,0 +1,58 @@
+//! Prepares the text of a pipeline's file for the YAML parser. Every line keeps its number.
+
+use swarm_plan_core::source::SourceId;
+use swarm_plan_core::yaml::{self, Document, Node};
+
+use crate::repository::discovery::script::budget::MAX_SCRIPT;
+use crate::repository::discovery::script::scalar;
+
+/// The variable that replaces an input whose value is not known.
+const UNKNOWN: &str = "$CI_INPUT";
+
+/// Removes the `spec:` header of a file, and replaces each `$[[ inputs.NAME ]]` with its value in `inputs` or its default.
+pub(super) fn with_inputs(text: &str, inputs: Option<&Node>) -> String {
+    let start = if text.starts_with("spec:") { Some(0) } else { text.find("\nspec:") };
+    let Some(end) = start.and_then(|it| Some(it + text[it..].find("\n---")?)) else {
+        return text.to_owned();
+    };
+    let header = yaml::parse(SourceId::default(), &text[..end]).root;
+    let (mut result, mut rest) =
+        (text[..=end].matches('\n').collect::<String>(), &text[end + "\n---".len()..]);
+    while let Some((before, after)) = rest.split_once("$[[")
+        && let Some((expression, after)) = after.split_once("]]")
+    {
+        let value = expression.trim().strip_prefix("inputs.").and_then(|name| {
+            let default = || header.get("spec")?.get("inputs")?.get(name)?.get("default");
+            scalar(inputs.and_then(|it| it.get(name)).or_else(default)?)
+        });
+        // GitLab inserts the value after it has parsed the file.
+        let is_plain = |it: &String| {
+            !it.contains(['\n', '"', '\'', '\\', '#'])
+                && !it.contains(": ")
+                && result.len() < MAX_SCRIPT
+        };
+        let value = value.filter(is_plain);
+        // A string such as `1.10` must not become a number.
+        let is_number = value.as_ref().is_some_and(|it| it.parse::<f64>().is_ok());
+        let quote =
+            if is_number && before.ends_with(": ") && after.starts_with('\n') { "'" } else { "" };
+        result.extend([before, quote, value.as_deref().unwrap_or(UNKNOWN), quote]);
+        rest = after;
+    }
+    result + rest
+}
+
+/// Parses a file. Of two equal keys the last counts, so the first is hidden behind a dot.
+pub(super) fn parse(source: SourceId, text: &str) -> Node {
+    let Document { root, duplicates, .. } = yaml::parse(source, text);
+    if duplicates.is_empty() {
+        return root;
+    }
+    let mut text = text.to_owned();
+    for at in duplicates.iter().map(|it| it.first.start()) {
+        if text.as_bytes().get(at).is_some_and(u8::is_ascii_alphabetic) {
+            text.replace_range(at..=at, ".");
+        }
+    }
+    yaml::parse(source, &text).root
+}

@@ -1,0 +1,271 @@
+//! Builds the jobs of a GitLab pipeline as GitLab does: from its local includes, `extends`, `!reference`
+//! and defaults. Hidden jobs never run.
+
+mod files;
+mod inputs;
+mod variables;
+
+use swarm_plan_core::source::Sources;
+use swarm_plan_core::yaml::{Map, Node, Value};
+
+use crate::repository::discovery::path;
+use crate::repository::discovery::script::budget::Budget;
+use crate::repository::discovery::script::gitlab::files::{Files, merge};
+use crate::repository::discovery::script::gitlab::variables::{Overrides, Variables};
+use crate::repository::discovery::script::{Script, read_script};
+use crate::repository::discovery::world::World;
+
+/// The path of a project's pipeline.
+pub(in crate::repository::discovery) const PIPELINE: &str = ".gitlab-ci.yml";
+
+/// GitLab's limit for nested `extends` and `!reference`.
+const MAX_DEPTH: usize = 11;
+
+/// GitLab's limit for nested child pipelines.
+const MAX_CHILD_DEPTH: usize = 2;
+
+/// The top-level keys that are not jobs.
+const KEYWORDS: [&str; 11] = [
+    "after_script",
+    "before_script",
+    "cache",
+    "default",
+    "image",
+    "include",
+    "services",
+    "spec",
+    "stages",
+    "variables",
+    "workflow",
+];
+
+/// The jobs of a pipeline, and the files that their spans refer to.
+pub(super) struct Pipeline {
+    pub(super) sources: Sources,
+    pub(super) jobs: Vec<Job>,
+}
+
+/// A job that can run.
+pub(super) struct Job {
+    pub(super) name: String,
+    /// The lines of `before_script` and `script`, which share a shell, and those of `after_script`.
+    pub(super) scripts: [Vec<Node>; 2],
+    /// The name of its environment, which can refer to variables.
+    pub(super) environment: Option<String>,
+    /// Its variables, for each of its rules and each combination of its matrix.
+    pub(super) variants: Vec<Variables>,
+}
+
+/// Returns whether a file is a pipeline of GitLab.
+pub(super) fn is_pipeline(file: &str) -> bool {
+    path::name(file).contains("gitlab-ci") || file.starts_with(".gitlab/")
+}
+
+/// Returns the paths of the files that the project's pipeline includes or triggers.
+pub(in crate::repository::discovery) fn included_files(world: &World) -> Vec<String> {
+    let budget = Budget::default();
+    let Some(files) = main_files(world, &budget) else { return Vec::new() };
+    let has_children = files.sources.all().any(|it| it.1.text.contains("trigger"));
+    let sources = if has_children {
+        with_children(world, files, Parent::None, &budget)
+            .into_iter()
+            .map(|it| it.sources)
+            .collect()
+    } else {
+        vec![files.sources]
+    };
+    sources
+        .iter()
+        .flat_map(Sources::all)
+        .map(|it| it.1.name.clone())
+        .filter(|it| it != PIPELINE)
+        .collect()
+}
+
+fn main_files(world: &World, budget: &Budget) -> Option<Files> {
+    let text = world.has_file(PIPELINE).then(|| read_script(world.tree, PIPELINE))??;
+    Some(Files::read(world, PIPELINE, &text, budget))
+}
+
+/// What starts a pipeline.
+#[derive(Clone, Copy)]
+enum Parent<'a> {
+    None,
+    /// The project's pipeline may, in a way that is not followed.
+    Possible(&'a Map),
+    /// A job with a `trigger` does. `depth` is 1 for a child, and 2 for its child.
+    Job {
+        job: &'a Job,
+        forwards: bool,
+        depth: usize,
+    },
+}
+
+/// Builds the pipeline that starts in `script`, and its child pipelines.
+pub(super) fn build(world: &World, script: &Script, budget: &Budget) -> Vec<Pipeline> {
+    let files = Files::read(world, &script.path, &script.text, budget);
+    let main = (script.path != PIPELINE).then(|| main_files(world, budget)).flatten();
+    with_children(
+        world,
+        files,
+        main.as_ref().map_or(Parent::None, |it| Parent::Possible(&it.root)),
+        budget,
+    )
+}
+
+fn with_children(world: &World, files: Files, parent: Parent, budget: &Budget) -> Vec<Pipeline> {
+    let mut builder = Builder { files: &files, budget, is_incomplete: false };
+    let names = files.root.entries.iter().map(|it| it.key.text.as_str());
+    let names = names.filter(|it| !it.starts_with('.') && !KEYWORDS.contains(it));
+    let built: Vec<_> =
+        names.map(|name| (name, builder.job(name), builder.is_incomplete)).collect();
+    let mut overrides = Overrides::of(&files, built.iter().map(|it| &it.1));
+    if let Parent::Possible(root) = parent {
+        overrides.add_parent(root);
+    }
+    let globals = files.root.get("variables").map(|it| builder.resolved(it, 0)).unwrap_or_default();
+    let jobs = built.iter().map(|(name, job, is_incomplete)| {
+        let environment = job.get("environment").map(|it| it.get("name").unwrap_or(it));
+        Job {
+            name: (*name).to_owned(),
+            scripts: [lines(job, &["before_script", "script"]), lines(job, &["after_script"])],
+            environment: environment.and_then(Node::as_text).map(str::to_owned),
+            variants: variables::of_job(job, &globals, &overrides, *is_incomplete, budget),
+        }
+    });
+    let (mut jobs, mut pipelines): (Vec<Job>, _) = (jobs.collect(), Vec::new());
+    let depth = if let Parent::Job { depth, .. } = parent { depth } else { 0 };
+    for (job, (_, keys, _)) in jobs.iter_mut().zip(&built) {
+        if let Parent::Job { job: trigger, .. } = parent {
+            job.name = format!("{} > {}", trigger.name, job.name);
+        }
+        if let Some(trigger) = keys.get("trigger").filter(|_| depth < MAX_CHILD_DEPTH)
+            && let Some(includes) = trigger.get("include")
+        {
+            let forwards = trigger
+                .get("forward")
+                .and_then(|it| it.get("yaml_variables")?.as_bool())
+                .unwrap_or(true);
+            let parent = Parent::Job { job, forwards, depth: depth + 1 };
+            pipelines.extend(with_children(
+                world,
+                Files::of_child(world, includes, budget),
+                parent,
+                budget,
+            ));
+        }
+        // By default, these variables are not forwarded a second time.
+        if let Parent::Job { job: trigger, forwards: true, .. } = parent {
+            job.variants = variables::below(&job.variants, &trigger.variants, budget);
+        }
+    }
+    pipelines.insert(0, Pipeline { sources: files.sources, jobs });
+    pipelines
+}
+
+struct Builder<'a> {
+    files: &'a Files,
+    budget: &'a Budget,
+    /// Whether the last job uses a part that is not in the repository.
+    is_incomplete: bool,
+}
+
+impl Builder<'_> {
+    /// Returns a job with all that it inherits.
+    fn job(&mut self, name: &str) -> Map {
+        self.is_incomplete = false;
+        let extended = self.extended(name, 0);
+        let Value::Map(mut job) = self.resolved(&extended, 0).value else { return Map::default() };
+        let root = &self.files.root;
+        for key in ["before_script", "after_script"] {
+            let default = root.get("default").and_then(|it| it.as_map()?.entry(key));
+            let is_wanted = job.get(key).is_none() && inherits(&job, "default", key);
+            if let Some(entry) = default.or_else(|| root.entry(key)).filter(|_| is_wanted) {
+                let mut entry = entry.clone();
+                entry.node = self.resolved(&entry.node, 0);
+                job.entries.push(entry);
+            }
+        }
+        job
+    }
+
+    /// Returns the top-level entry `name`, merged into those that it extends.
+    fn extended(&mut self, name: &str, depth: usize) -> Node {
+        let own = self.files.root.get(name);
+        let Some(own) = own.filter(|it| depth < MAX_DEPTH && self.budget.spend(size(it))) else {
+            self.is_incomplete = true;
+            return Node::default();
+        };
+        let mut node = Node::default();
+        for parent in one_or_more(own.get("extends")).iter().filter_map(Node::as_text) {
+            let parent = self.extended(parent, depth + 1);
+            if !parent.is_null() {
+                merge(&mut node, parent);
+            }
+        }
+        merge(&mut node, own.clone());
+        node
+    }
+
+    /// Returns a node in which each `!reference` is replaced with the value that it names.
+    fn resolved(&mut self, node: &Node, depth: usize) -> Node {
+        let value = match &node.value {
+            Value::List(keys) if self.files.is_reference(node) => {
+                let mut keys = keys.iter().filter_map(Node::as_text);
+                let start = self.extended(keys.next().unwrap_or_default(), depth);
+                let found = keys.try_fold(&start, |node, key| node.get(key));
+                self.is_incomplete |= found.is_none();
+                return found.map(|it| self.resolved(it, depth + 1)).unwrap_or_default();
+            }
+            Value::List(items) => {
+                Value::List(items.iter().map(|it| self.resolved(it, depth)).collect())
+            }
+            Value::Map(map) => {
+                let mut map = map.clone();
+                for entry in &mut map.entries {
+                    entry.node = self.resolved(&entry.node, depth);
+                }
+                Value::Map(map)
+            }
+            other => other.clone(),
+        };
+        Node::new(value, node.place)
+    }
+}
+
+/// Returns whether a job inherits `name` from a `section`, which is `default` or `variables`.
+fn inherits(job: &Map, section: &str, name: &str) -> bool {
+    match job.get("inherit").and_then(|it| it.get(section)).map(|it| &it.value) {
+        Some(Value::Bool(flag)) => *flag,
+        Some(Value::List(names)) => names.iter().any(|it| it.as_text() == Some(name)),
+        _ => true,
+    }
+}
+
+/// Returns the items of a list, or a single value as the only item.
+fn one_or_more(node: Option<&Node>) -> &[Node] {
+    node.map_or(&[], |it| it.as_list().unwrap_or(std::slice::from_ref(it)))
+}
+
+/// Returns the items of a list, with those of nested lists in their place.
+fn flattened(node: Option<&Node>) -> Vec<&Node> {
+    let items = one_or_more(node).iter();
+    items
+        .flat_map(|it| if it.as_list().is_some() { flattened(Some(it)) } else { vec![it] })
+        .collect()
+}
+
+/// Returns the commands under some keys of a job.
+fn lines(job: &Map, keys: &[&str]) -> Vec<Node> {
+    keys.iter().flat_map(|it| flattened(job.get(it))).cloned().collect()
+}
+
+/// Returns the approximate number of bytes of a tree.
+fn size(node: &Node) -> usize {
+    64 + match &node.value {
+        Value::Text(text) => text.len(),
+        Value::List(items) => items.iter().map(size).sum(),
+        Value::Map(map) => map.entries.iter().map(|it| 64 + size(&it.node)).sum(),
+        _ => 0,
+    }
+}

@@ -1,0 +1,217 @@
+//! The variables of a job, by GitLab's order of precedence.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::LazyLock;
+
+use regex::{Captures, Regex};
+use swarm_plan_core::yaml::{Entry, Map, Node};
+
+use crate::repository::discovery::script::budget::Budget;
+use crate::repository::discovery::script::gitlab::files::Files;
+use crate::repository::discovery::script::gitlab::{flattened, inherits, lines, one_or_more};
+use crate::repository::discovery::script::written::Written;
+use crate::repository::discovery::script::{entries, scalar};
+use crate::repository::discovery::shell::State;
+use crate::repository::discovery::{path, placeholder};
+
+/// The most sets of variables with which one job is read.
+const MAX_VARIANTS: usize = 64;
+
+/// The most variables that refer to each other in a chain.
+const MAX_CHAIN: usize = 4;
+
+/// The variables of one run of a job.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(in crate::repository::discovery::script) struct Variables {
+    /// The values as they are written, or `None` for those that are unknown.
+    values: BTreeMap<String, Option<String>>,
+    /// The variables that a part which is not followed may replace. Their values still help to find files.
+    doubtful: BTreeSet<String>,
+}
+
+/// The variables that a pipeline also sets in places that are not followed.
+#[derive(Default)]
+pub(super) struct Overrides {
+    /// Those that replace a global value.
+    global: BTreeSet<String>,
+    /// Those that replace the value of a job too.
+    all: Written,
+}
+
+impl Overrides {
+    /// Collects them from `workflow:rules`, conditional includes and the `dotenv` reports of the jobs.
+    pub(super) fn of<'a>(files: &Files, jobs: impl Iterator<Item = &'a Map>) -> Self {
+        let rules = flattened(files.root.get("workflow").and_then(|it| it.get("rules")));
+        let mut global = files.conditional.clone();
+        global.extend(rules.iter().flat_map(|it| names(it.get("variables"))));
+        let mut all = Written::default();
+        for job in jobs {
+            let reports = job.get("artifacts").and_then(|it| it.get("reports")?.get("dotenv"));
+            for file in one_or_more(reports).iter().filter_map(Node::as_text) {
+                let lines = lines(job, &["before_script", "script", "after_script"]);
+                let text = lines.iter().filter_map(Node::as_text).collect::<Vec<_>>().join("\n");
+                all.add_lines(&text, file);
+                all.is_open |= !text.contains(file);
+            }
+        }
+        Self { global, all }
+    }
+
+    /// Adds the variables of a pipeline that may trigger this one.
+    pub(super) fn add_parent(&mut self, root: &Map) {
+        let jobs = root.entries.iter().map(|it| it.node.get("variables"));
+        self.all.names.extend(jobs.chain([root.get("variables")]).flat_map(names));
+    }
+}
+
+fn names(node: Option<&Node>) -> impl Iterator<Item = String> {
+    entries(node).iter().map(|it| it.key.text.clone())
+}
+
+/// Returns the variables of each way to run a job. It `is_incomplete` if it inherits from an unknown part.
+pub(super) fn of_job(
+    job: &Map,
+    globals: &Node,
+    overrides: &Overrides,
+    is_incomplete: bool,
+    budget: &Budget,
+) -> Vec<Variables> {
+    let mut base = Variables::default();
+    base.set_all(Some(globals));
+    base.values.retain(|name, _| inherits(job, "variables", name));
+    base.values.extend(overrides.global.iter().map(|it| (it.clone(), None)));
+    if is_incomplete {
+        base.doubtful.extend(base.values.keys().cloned());
+    }
+    base.set_all(job.get("variables"));
+
+    let cost = 64 * (base.values.len() + overrides.all.names.len() + 1);
+    let mut rules = flattened(job.get("rules"));
+    rules.retain(|it| it.get("when").and_then(Node::as_text) != Some("never"));
+    let mut changes: Vec<_> = rules.iter().map(|it| it.get("variables")).collect();
+    changes.extend(changes.is_empty().then_some(None));
+    let combinations = combinations(job.get("parallel").and_then(|it| it.get("matrix")));
+    let pairs = changes.iter().flat_map(|rule| combinations.iter().map(move |it| (rule, it)));
+    let mut variants = Vec::new();
+    for (rule, combination) in pairs.take_while(|_| budget.spend(cost)) {
+        let mut it = base.clone();
+        for (name, value) in combination {
+            it.set(name, value.clone());
+        }
+        it.set_all(*rule);
+        let hidden = names(job.get("secrets")).chain(overrides.all.names.iter().cloned());
+        it.values.extend(hidden.map(|it| (it, None)));
+        if overrides.all.is_open {
+            it.doubtful.extend(it.values.keys().cloned());
+        }
+        if !variants.contains(&it) && variants.len() < MAX_VARIANTS {
+            variants.push(it);
+        }
+    }
+    variants
+}
+
+/// Returns the variables of a job in a child pipeline. Those of the job that triggers it take precedence.
+pub(super) fn below(own: &[Variables], trigger: &[Variables], budget: &Budget) -> Vec<Variables> {
+    let pairs = trigger.iter().flat_map(|outer| own.iter().map(move |it| (it.clone(), outer)));
+    let pairs = pairs
+        .take(MAX_VARIANTS)
+        .take_while(|it| budget.spend(64 * (it.0.values.len() + it.1.values.len())));
+    let all = pairs.map(|(mut it, outer)| {
+        for (name, value) in &outer.values {
+            it.set(name, value.clone());
+        }
+        it.doubtful.extend(outer.doubtful.iter().cloned());
+        it
+    });
+    all.collect()
+}
+
+/// Returns the combinations of `parallel:matrix`, or one that is empty. If they are too many, the values are unknown.
+fn combinations(matrix: Option<&Node>) -> Vec<Vec<(&str, Option<String>)>> {
+    let (rows, mut all) = (flattened(matrix), Vec::new());
+    for row in &rows {
+        let mut partial = vec![Vec::new()];
+        for Entry { key, node } in entries(Some(*row)) {
+            let values = one_or_more(Some(node));
+            let pairs = partial.iter().flat_map(|it| values.iter().map(move |value| (it, value)));
+            let longer = pairs.take(MAX_VARIANTS + 1).map(|(start, value): (&Vec<_>, _)| {
+                start.iter().cloned().chain([(key.text.as_str(), scalar(value))]).collect()
+            });
+            partial = longer.collect();
+        }
+        all.append(&mut partial);
+        if all.len() > MAX_VARIANTS {
+            all.clear();
+            break;
+        }
+    }
+    if all.is_empty() {
+        let keys = rows.into_iter().flat_map(|it| entries(Some(it)));
+        all.push(keys.map(|it| (it.key.text.as_str(), None)).collect());
+    }
+    all
+}
+
+impl Variables {
+    fn set(&mut self, name: &str, value: Option<String>) {
+        self.values.insert(name.to_owned(), value);
+        self.doubtful.remove(name);
+    }
+
+    /// Applies a mapping of `variables`. One with a description is a field that the user fills in.
+    fn set_all(&mut self, variables: Option<&Node>) {
+        for Entry { key, node } in entries(variables) {
+            let is_raw = node.get("expand").and_then(Node::as_bool) == Some(false);
+            let value = scalar(node.get("value").unwrap_or(node));
+            self.set(&key.text, value.map(|it| if is_raw { it.replace('$', "$$") } else { it }));
+            self.doubtful.extend(node.get("description").map(|_| key.text.clone()));
+        }
+    }
+
+    /// Replaces the variables in a value. Unknown ones become placeholders, and so do doubtful ones if the result
+    /// `must_be_certain`.
+    fn expand(&self, text: &str, must_be_certain: bool, depth: usize, budget: &Budget) -> String {
+        static VARIABLE: LazyLock<Option<Regex>> =
+            LazyLock::new(|| Regex::new(r"\$(?:\$|(?-u:(\w+)|\{(\w+)\}))").ok());
+        let Some(pattern) = text.contains('$').then(|| VARIABLE.as_ref()).flatten() else {
+            return text.to_owned();
+        };
+        let value = |found: &Captures| {
+            let Some(name) = found.get(1).or_else(|| found.get(2)) else { return "$".to_owned() };
+            let is_usable = |value: &&String| {
+                depth < MAX_CHAIN
+                    && !(must_be_certain && self.doubtful.contains(name.as_str()))
+                    && budget.spend(256 + 16 * value.len())
+            };
+            match self.values.get(name.as_str()).and_then(Option::as_ref).filter(is_usable) {
+                Some(value) => self.expand(value, must_be_certain, depth + 1, budget),
+                None if name.as_str() == "CI_PROJECT_DIR" && !must_be_certain => path::rooted(""),
+                None => placeholder::variable(name.as_str(), None),
+            }
+        };
+        pattern.replace_all(text, value).into_owned()
+    }
+
+    /// Gives a shell the variables, and the job's `environment`.
+    pub(in crate::repository::discovery::script) fn apply(
+        &self,
+        environment: Option<&str>,
+        state: &mut State,
+        budget: &Budget,
+    ) {
+        for (name, value) in &self.values {
+            state.forget(name);
+            let Some(value) = value else { continue };
+            state.variables.insert(name, &self.expand(value, false, 0, budget));
+            let exact = self.expand(value, true, 0, budget);
+            if placeholder::is_known(&exact) && !self.doubtful.contains(name) {
+                state.set_literal(name, Some(&exact));
+            }
+        }
+        if let Some(name) = environment.map(|it| self.expand(it, false, 0, budget)) {
+            state.export("CI_ENVIRONMENT_NAME", &name);
+            state.trail.environment = Some(name);
+        }
+    }
+}

@@ -1,0 +1,267 @@
+//! Justfiles: the commands of each recipe, with the variables that just passes to them.
+
+use std::collections::BTreeMap;
+
+use crate::deployers::loaded::Syntax;
+use crate::repository::discovery::path;
+use crate::repository::discovery::placeholder;
+use crate::repository::discovery::script::budget::Budget;
+use crate::repository::discovery::script::make::Rule;
+use crate::repository::discovery::script::{Script, start};
+use crate::repository::discovery::script_facts::{Place, ScriptFacts};
+use crate::repository::discovery::shell::{Runner, State};
+use crate::repository::discovery::world::World;
+
+/// The maximum depth of variables that refer to each other.
+const MAX_DEPTH: usize = 12;
+
+/// The maximum number of recipes that are followed in one run.
+const MAX_DEPENDENCIES: usize = 300;
+
+#[derive(Default)]
+struct Justfile<'t> {
+    /// The expression of each setting, which is `true` for one without a value.
+    settings: BTreeMap<&'t str, &'t str>,
+    /// The expression of each variable, and whether it is marked `export`.
+    variables: BTreeMap<&'t str, (&'t str, bool)>,
+    recipes: Vec<Recipe<'t>>,
+}
+
+struct Recipe<'t> {
+    name: &'t str,
+    /// The recipes that run first, without those that get arguments.
+    dependencies: Vec<&'t str>,
+    /// The parameters as written, such as `$TAG="1"`.
+    parameters: Vec<&'t str>,
+    /// Each line of the body with its number, counted from one.
+    body: Vec<(usize, &'t str)>,
+}
+
+pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
+    let justfile = parse(&script.text);
+    let budget = facts.budget.clone();
+    let directory = path::folder(&script.path);
+    let mut scope =
+        Scope { justfile: &justfile, directory, parameters: BTreeMap::new(), budget: &budget };
+    let base = scope.state(world, &script.path);
+    let exports_all = justfile.settings.get("export") == Some(&"true");
+    let runs = justfile.recipes.iter().flat_map(|it| {
+        let mut order = Vec::new();
+        justfile.add_in_order(it, &mut Vec::new(), &mut order, &budget);
+        order.into_iter().enumerate().map(move |(index, recipe)| (it.name, index, recipe))
+    });
+    let mut trail = base.trail.clone();
+    for (run, index, recipe) in runs {
+        if index == 0 {
+            facts.begin_run(format!("{} {run}", script.path));
+            trail.clone_from(&base.trail);
+        }
+        facts.calls.extend((recipe.name != run).then(|| recipe.name.to_owned()));
+        let mut state = base.clone();
+        scope.parameters.clear();
+        for parameter in &recipe.parameters {
+            let (name, default) = parameter.split_once('=').unwrap_or((parameter, ""));
+            let is_exported = exports_all || name.contains('$');
+            let name = name.trim_start_matches(['$', '+', '*']);
+            let value = placeholder::variable(name, Some(&scope.evaluate(default, 0)));
+            if is_exported && budget.spend(state.size()) {
+                state.export(name, &value);
+            }
+            scope.parameters.insert(name, value);
+        }
+        let is_script = recipe.body.first().is_some_and(|it| it.1.starts_with("#!"));
+        for lines in recipe.body.chunk_by(|(_, line), _| is_script || line.ends_with('\\')) {
+            let text: Vec<String> = lines.iter().map(|(_, line)| scope.interpolate(line)).collect();
+            let text = text.join("\n").trim_start_matches(['@', '-']).to_owned();
+            let lines = lines.iter().map(|(number, _)| *number).collect();
+            let place = Place { path: script.path.clone(), is_document: false, text, lines };
+            state.trail = trail;
+            let after = Runner::new(world, &place, facts).script(state.clone(), &place.text);
+            state.resume(&after);
+            trail = state.trail.clone();
+        }
+        facts.calls.clear();
+    }
+}
+
+impl<'t> Justfile<'t> {
+    /// Adds a recipe to `order`, after its dependencies. `seen` has the recipes that are not added again.
+    fn add_in_order<'j>(
+        &'j self,
+        recipe: &'j Recipe<'t>,
+        seen: &mut Vec<&'t str>,
+        order: &mut Vec<&'j Recipe<'t>>,
+        budget: &Budget,
+    ) {
+        if seen.contains(&recipe.name) || seen.len() > MAX_DEPENDENCIES {
+            return;
+        }
+        seen.push(recipe.name);
+        for name in recipe.dependencies.iter().take_while(|_| budget.spend(16 * self.recipes.len()))
+        {
+            if let Some(it) = self.recipes.iter().find(|it| it.name == *name) {
+                self.add_in_order(it, seen, order, budget);
+            }
+        }
+        order.push(recipe);
+    }
+}
+
+/// Returns the recipes of a justfile.
+pub(super) fn rules(text: &str) -> Vec<Rule> {
+    let rules = parse(text).recipes.into_iter().map(|it| Rule {
+        targets: it.name.to_owned(),
+        needs: it.dependencies.join(" "),
+        commands: it.body.into_iter().map(|(line, text)| (line, text.to_owned())).collect(),
+    });
+    rules.collect()
+}
+
+fn parse(text: &str) -> Justfile<'_> {
+    let mut justfile = Justfile::default();
+    let mut is_in_recipe = false;
+    for (index, line) in text.lines().enumerate().filter(|(_, line)| !line.trim().is_empty()) {
+        if line.starts_with([' ', '\t']) {
+            if let Some(recipe) = justfile.recipes.last_mut().filter(|_| is_in_recipe) {
+                recipe.body.push((index + 1, line.trim()));
+            }
+            continue;
+        }
+        let line = split_unquoted(line, "#")[0].trim_end();
+        let parts = split_unquoted(line, ":");
+        let value = parts
+            .get(1)
+            .filter(|it| it.starts_with('='))
+            .map(|_| line[parts[0].len() + 2..].trim());
+        let mut words = split_unquoted(parts[0], " ");
+        words.retain(|it| !it.is_empty());
+        is_in_recipe = parts.len() > 1 && value.is_none() && !words.is_empty();
+        match (&words[..], value) {
+            ([name, parameters @ ..], _) if is_in_recipe => {
+                let before = parts[1].split("&&").next().unwrap_or_default();
+                justfile.recipes.push(Recipe {
+                    name: name.trim_start_matches('@'),
+                    dependencies: split_unquoted(before, " "),
+                    parameters: parameters.to_vec(),
+                    body: Vec::new(),
+                });
+            }
+            (&["set", name], _) => {
+                justfile.settings.insert(name, value.unwrap_or("true"));
+            }
+            (&["export", name] | &[name], Some(value)) => {
+                justfile.variables.insert(name, (value, words.len() > 1));
+            }
+            _ => {}
+        }
+    }
+    justfile
+}
+
+/// Splits a text at each of the `separators` that is outside quotes and brackets.
+fn split_unquoted<'t>(text: &'t str, separators: &str) -> Vec<&'t str> {
+    let (mut quote, mut depth) = (None, 0_usize);
+    let parts = text.split(|character| {
+        match (quote, character) {
+            (None, '"' | '\'' | '`') => quote = Some(character),
+            (Some(open), _) if open == character => quote = None,
+            (None, '(' | '[' | '{') => depth += 1,
+            (None, ')' | ']' | '}') => depth = depth.saturating_sub(1),
+            (None, _) => return depth == 0 && separators.contains(character),
+            _ => {}
+        }
+        false
+    });
+    parts.collect()
+}
+
+struct Scope<'s> {
+    justfile: &'s Justfile<'s>,
+    /// The directory of the justfile.
+    directory: &'s str,
+    /// The parameters of the current recipe.
+    parameters: BTreeMap<&'s str, String>,
+    budget: &'s Budget,
+}
+
+impl Scope<'_> {
+    /// Returns the state in which recipes start.
+    fn state(&self, world: &World, path: &str) -> State {
+        let settings = &self.justfile.settings;
+        let is_on = |name: &str| settings.get(name) == Some(&"true");
+        let text = |name: &str| {
+            placeholder::settled(&self.evaluate(settings.get(name)?, 0)).map(Into::<String>::into)
+        };
+        let mut state = start(path);
+        if let Some(directory) = text("working-directory") {
+            state.folders.insert(0, path::join(self.directory, &directory));
+        }
+        let is_loaded = is_on("dotenv-load") || is_on("dotenv-required");
+        let name = text("dotenv-path").or_else(|| text("dotenv-filename"));
+        if let Some(name) = name.or_else(|| is_loaded.then(|| ".env".to_owned())) {
+            let mut candidates = state.folders.iter().map(|it| path::join(it, &name));
+            match candidates.find(|it| world.has_file(it)) {
+                Some(file) => state.read_env_file(world, &file, Syntax::Dotenv, self.budget),
+                None => state.miss_env_file(&name),
+            }
+        }
+        for (name, (expression, is_exported)) in &self.justfile.variables {
+            if *is_exported || is_on("export") {
+                state.export(name, &self.evaluate(expression, 0));
+            }
+        }
+        state
+    }
+
+    /// Replaces each `{{ expression }}` with its value.
+    fn interpolate(&self, line: &str) -> String {
+        let (mut text, mut rest) = (String::new(), line);
+        while let Some((before, after)) = rest.split_once("{{")
+            && let Some((expression, after)) = after.split_once("}}")
+        {
+            text.extend([before, &self.evaluate(expression, 0)]);
+            rest = after;
+        }
+        text + rest
+    }
+
+    /// Evaluates strings, variables, `+`, `/` and a few functions. Anything else is unknown.
+    fn evaluate(&self, expression: &str, depth: usize) -> String {
+        if depth > MAX_DEPTH || !self.budget.spend(64 + 8 * expression.len()) {
+            return placeholder::unknown();
+        }
+        let paths = split_unquoted(expression, "/").into_iter().map(|path| {
+            split_unquoted(path, "+").into_iter().map(|it| self.term(it.trim(), depth)).collect()
+        });
+        paths.collect::<Vec<String>>().join("/")
+    }
+
+    fn term(&self, term: &str, depth: usize) -> String {
+        let literal = ['"', '\''].into_iter().find_map(|quote| {
+            term.strip_prefix(quote)?.strip_suffix(quote).filter(|it| !it.contains([quote, '\\']))
+        });
+        let value = if let Some(text) = literal.or(self.parameters.get(term).map(String::as_str)) {
+            text.to_owned()
+        } else if let Some((expression, _)) = self.justfile.variables.get(term) {
+            self.evaluate(expression, depth + 1)
+        } else if let Some((function, arguments)) =
+            term.strip_suffix(')').and_then(|it| it.split_once('('))
+        {
+            let arguments = split_unquoted(arguments, ",").into_iter().take(2);
+            let arguments: Vec<String> = arguments.map(|it| self.evaluate(it, depth + 1)).collect();
+            match function {
+                "" => arguments.concat(),
+                "justfile_directory" | "justfile_dir" | "source_directory" => {
+                    path::rooted(self.directory)
+                }
+                "env" | "env_var" | "env_var_or_default" => {
+                    placeholder::variable(&arguments[0], arguments.get(1).map(String::as_str))
+                }
+                _ => placeholder::unknown(),
+            }
+        } else {
+            placeholder::unknown()
+        };
+        if self.budget.allocate(value.len()) { value } else { placeholder::unknown() }
+    }
+}

@@ -1,0 +1,162 @@
+//! The resource files of Komodo: TOML with a `[[stack]]` for each stack.
+
+use serde::Deserialize;
+use swarm_plan_core::source;
+use toml::Spanned;
+
+use crate::deployers::loaded::Syntax;
+use crate::deployers::{Flags, Method, Removal, Tool};
+use crate::repository::discovery::path;
+use crate::repository::discovery::script::{Script, ToolReader};
+use crate::repository::discovery::script_facts::{Place, ScriptFacts, Wanted};
+use crate::repository::discovery::shell::{Source, State, deploy_flags};
+use crate::repository::discovery::world::World;
+
+pub(super) const READER: ToolReader = ToolReader {
+    recognizes: |path, text| {
+        matches!(path.rsplit_once('.'), Some((_, "toml"))) && text.contains("[[stack]]")
+    },
+    find_deploys,
+};
+
+#[derive(Deserialize)]
+struct Resources {
+    stack: Vec<Stack>,
+}
+
+#[derive(Deserialize)]
+struct Stack {
+    name: Spanned<String>,
+    #[serde(default)]
+    config: Config,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct Config {
+    /// Empty for a stack that Compose runs on one server.
+    #[serde(alias = "swarm_id")]
+    swarm: String,
+    #[serde(alias = "server_id")]
+    server: String,
+    project_name: String,
+    run_directory: String,
+    file_paths: List,
+    /// The stack file itself, if it is kept in Komodo instead of the repository.
+    file_contents: String,
+    environment: String,
+    env_file_path: String,
+    additional_env_files: List,
+    extra_args: List,
+    registry_account: String,
+    destroy_before_deploy: Option<Spanned<bool>>,
+}
+
+/// A list, which can also be written as a string with one item on each line.
+#[derive(Deserialize)]
+#[serde(untagged)]
+enum List {
+    Lines(String),
+    Items(Vec<Item>),
+}
+
+#[derive(Deserialize)]
+#[serde(untagged)]
+enum Item {
+    Text(String),
+    File { path: String },
+}
+
+impl Default for List {
+    fn default() -> Self {
+        Self::Items(Vec::new())
+    }
+}
+
+impl List {
+    fn items(&self) -> Vec<&str> {
+        match self {
+            Self::Lines(text) => {
+                let lines = text.split(['\n', ',']).map(str::trim);
+                lines.filter(|it| !it.is_empty() && !it.starts_with('#')).collect()
+            }
+            Self::Items(items) => items
+                .iter()
+                .map(|(Item::Text(text) | Item::File { path: text })| text.as_str())
+                .collect(),
+        }
+    }
+}
+
+fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
+    let Ok(resources) = toml::from_str::<Resources>(&script.text) else {
+        if script.text.contains("swarm") {
+            facts.unreadable.push(script.path.clone());
+        }
+        return;
+    };
+    let lines = source::Source::new("", script.text.as_str());
+    for Stack { name, config } in resources.stack {
+        if !config.file_contents.trim().is_empty() {
+            continue;
+        }
+        let directory = path::join("", &config.run_directory);
+        let files = Some(config.file_paths.items()).filter(|it| !it.is_empty());
+        let file = |path: &str| Source { path: path.to_owned(), folders: vec![directory.clone()] };
+        let files: Vec<_> =
+            files.unwrap_or_else(|| vec!["compose.yaml"]).into_iter().map(file).collect();
+        if config.swarm.is_empty() {
+            facts.started.extend(files.into_iter().filter(|_| !config.server.is_empty()));
+            continue;
+        }
+        let mut state = State::default();
+        state.trail.host = Some(format!("komodo/{}", config.swarm));
+        for file in config.additional_env_files.items() {
+            let file = path::join(&directory, file);
+            if world.has_file(&file) {
+                state.read_env_file(world, &file, Syntax::Dotenv, &facts.budget);
+            }
+        }
+        let mut generated = String::new();
+        for (name, value) in config.environment.lines().filter_map(variable) {
+            // `[[NAME]]` is a variable or a secret of Komodo.
+            state
+                .export(name, if value.contains("[[") || value.contains('$') { "" } else { value });
+            if state.known_value(name).is_some() {
+                generated.extend([name, "=", value, "\n"]);
+            } else if !value.is_empty() {
+                generated.extend([name, "=[[", name, "]]\n"]);
+            }
+        }
+        let env_file = if config.env_file_path.is_empty() { ".env" } else { &config.env_file_path };
+        let arguments = config.extra_args.items().join(" ");
+        let arguments: Vec<String> = arguments.split_whitespace().map(str::to_owned).collect();
+        let with_account = (!config.registry_account.is_empty()).then_some(true);
+        let removal = config.destroy_before_deploy.filter(|it| *it.get_ref()).map(|it| {
+            let line = lines.line_of(it.span().start) + 1;
+            // Komodo decides when the deploy starts.
+            Removal { path: script.path.clone(), line, waits: true }
+        });
+        let method = Method {
+            removal,
+            flags: Flags { with_registry_auth: with_account, ..Flags::default() }
+                .or(deploy_flags(&arguments)),
+            generated_env_file: Some((path::join(&directory, env_file), generated)),
+            ..Method::with_tool(Tool::Komodo)
+        };
+        let files = files.into_iter().map(Wanted::File).collect();
+        let place = Place::line_of(&script.path, lines.line_of(name.span().start) + 1);
+        let name =
+            if config.project_name.is_empty() { name.into_inner() } else { config.project_name };
+        facts.deploy(&place, 0, &state, Some(name), files, method);
+    }
+}
+
+/// Parses a line of `environment`, which is `NAME=value`, `NAME = value` or `- NAME: value`.
+fn variable(line: &str) -> Option<(&str, &str)> {
+    let line = line.trim().trim_start_matches("- ").split(" #").next()?;
+    let (name, value) = line.split_once(['=', ':']).filter(|_| !line.starts_with('#'))?;
+    let value = value.trim();
+    let unquoted = ['"', '\''].into_iter().find_map(|it| value.strip_prefix(it)?.strip_suffix(it));
+    Some((name.trim(), unquoted.unwrap_or(value)))
+}

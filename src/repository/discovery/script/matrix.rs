@@ -1,0 +1,98 @@
+//! The rows of a GitHub matrix and the items of an Ansible loop.
+
+use std::collections::BTreeMap;
+
+use swarm_plan_core::yaml::Node;
+
+use crate::repository::discovery::placeholder;
+use crate::repository::discovery::script::scope::{TURNS, expressions};
+use crate::repository::discovery::script::{entries, scalar};
+
+/// The values of one turn, by names such as `matrix.target.host`.
+pub(super) type Values = BTreeMap<String, String>;
+
+/// One turn of a matrix or a loop.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Row {
+    pub(super) values: Values,
+    /// The names and values that tell it from the other rows of a matrix.
+    pub(super) branches: Vec<(String, String)>,
+}
+
+/// Returns the scalars in a node, each under `name` followed by its keys.
+pub(super) fn flatten(name: &str, node: &Node) -> Values {
+    match node.as_map() {
+        Some(map) => map
+            .entries
+            .iter()
+            .take(64)
+            .flat_map(|it| flatten(&format!("{name}.{}", it.key.text), &it.node))
+            .collect(),
+        None => [(
+            spelling(name),
+            scalar(node).map_or_else(placeholder::unknown, |it| expressions(&it)),
+        )]
+        .into(),
+    }
+}
+
+/// Returns the name under which a value is kept. The keys of a matrix have any letter case.
+pub(super) fn spelling(name: &str) -> String {
+    let is_of_matrix = name.get(..7).is_some_and(|it| it.eq_ignore_ascii_case("matrix."));
+    if is_of_matrix { name.to_lowercase() } else { name.to_owned() }
+}
+
+/// Returns the first scalar of a node, by which people know a row.
+fn title(node: &Node) -> String {
+    entries(Some(node))
+        .first()
+        .map_or_else(|| scalar(node).unwrap_or_default(), |it| title(&it.node))
+}
+
+/// Returns the rows of a matrix after its `exclude` and `include`. A key whose list is computed has no value.
+pub(super) fn rows(matrix: &Node) -> Vec<Row> {
+    let list =
+        |key: &str| matrix.get(key).and_then(Node::as_list).unwrap_or_default().iter().take(TURNS);
+    let axes = entries(Some(matrix))
+        .iter()
+        .filter(|it| !matches!(it.key.text.as_str(), "include" | "exclude"));
+    let mut rows = vec![Row::default(); usize::from(axes.clone().next().is_some())];
+    for axis in axes.filter(|it| it.node.as_list().is_some()).take(16) {
+        let name = format!("matrix.{}", axis.key.text);
+        let pairs = rows.iter().flat_map(|row| list(&axis.key.text).map(move |it| (row, it)));
+        let longer = pairs.take(TURNS).map(|(row, node)| {
+            let mut row = row.clone();
+            row.values.extend(flatten(&name, node));
+            row.branches.push((name.clone(), title(node)));
+            row
+        });
+        rows = longer.collect();
+    }
+    for excluded in list("exclude").map(|it| flatten("matrix", it)) {
+        rows.retain(|row| {
+            !excluded
+                .iter()
+                .all(|(name, it)| placeholder::is_known(it) && row.values.get(name) == Some(it))
+        });
+    }
+    // An entry of `include` extends the rows whose original values it keeps, or else is a row of its own.
+    let originals = rows.clone();
+    let has_computed_axis = entries(Some(matrix)).iter().any(|it| it.node.as_list().is_none());
+    for node in list("include").filter(|_| !has_computed_axis) {
+        let (values, mut is_used) = (flatten("matrix", node), false);
+        for (row, original) in rows.iter_mut().zip(&originals) {
+            if values
+                .iter()
+                .all(|(name, value)| original.values.get(name).is_none_or(|it| it == value))
+            {
+                row.values.extend(values.clone());
+                is_used = true;
+            }
+        }
+        if !is_used {
+            let key = entries(Some(node)).first().map_or("", |it| it.key.text.as_str());
+            rows.push(Row { values, branches: vec![(format!("matrix.{key}"), title(node))] });
+        }
+    }
+    rows
+}

@@ -1,0 +1,227 @@
+//! Finds the deploys in scripts, workflows, documents and the files of deploy tools.
+
+mod ansible;
+mod batch;
+pub(super) mod budget;
+mod build_action;
+mod code;
+mod doco_cd;
+mod document;
+pub(super) mod gitlab;
+mod just;
+mod komodo;
+pub(super) mod make;
+mod matrix;
+mod portainer;
+mod powershell;
+mod reusable;
+mod scope;
+mod swarm_cd;
+mod terraform;
+mod text;
+mod written;
+mod yaml;
+
+use std::sync::LazyLock;
+
+use memchr::memmem;
+
+pub(super) use text::read_script;
+
+use swarm_plan_core::yaml::{Entry, Node, Value};
+
+use crate::analysis::not_checked::GivenUp;
+use crate::repository::discovery::kind::{Kind, kind};
+use crate::repository::discovery::path;
+use crate::repository::discovery::script_facts::{DeployCommand, Place, ScriptFacts};
+use crate::repository::discovery::shell::{Runner, State};
+use crate::repository::discovery::world::World;
+
+/// A file that can contain deploys.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Script {
+    pub(super) path: String,
+    pub(super) kind: Kind,
+    pub(super) text: String,
+}
+
+/// Reads the file in which a tool lists its stacks.
+struct ToolReader {
+    /// Returns whether a file belongs to the tool, given its path and its text.
+    recognizes: fn(&str, &str) -> bool,
+    find_deploys: fn(&World, &Script, &mut ScriptFacts),
+}
+
+const TOOL_READERS: [ToolReader; 4] =
+    [doco_cd::READER, komodo::READER, portainer::READER, swarm_cd::READER];
+
+/// Returns whether `text` contains `stack deploy`, possibly written as a list of words.
+pub(crate) fn mentions_deploy(text: &str) -> bool {
+    // Each line of a long script is searched, so the searchers are built once.
+    static WORDS: LazyLock<[memmem::Finder; 2]> =
+        LazyLock::new(|| ["stack", "docker deploy"].map(memmem::Finder::new));
+    let bytes = text.as_bytes();
+    let after = |at: usize| {
+        let rest = &bytes[at.min(bytes.len())..];
+        let gap = rest.iter().take(24).take_while(|it| !it.is_ascii_alphanumeric()).count();
+        gap > 0 && (rest[gap..].starts_with(b"deploy") || rest[gap..].starts_with(b"up"))
+    };
+    WORDS[0].find_iter(bytes).any(|at| after(at + 5)) || WORDS[1].find(bytes).is_some()
+}
+
+/// Returns whether `text` contains a command that creates or updates services.
+pub(crate) fn mentions_rollout(text: &str) -> bool {
+    mentions_deploy(text)
+        || ["service create", "service scale", "service update"].iter().any(|it| text.contains(it))
+}
+
+/// Returns whether `text` contains a command that removes a stack.
+pub(super) fn mentions_removal(text: &str) -> bool {
+    ["stack rm", "stack remove", "stack down"].iter().any(|it| text.contains(it))
+}
+
+/// Returns the targets of a Makefile or a justfile, with their commands.
+pub(crate) fn recipes(kind: Kind, text: &str) -> Vec<make::Rule> {
+    if kind == Kind::Just { just::rules(text) } else { make::rules(text) }
+}
+
+/// Returns the word with which a shell script or a Makefile is called.
+pub(super) fn command_name(path: &str) -> &str {
+    if kind(path) == Some(Kind::Make) { "make" } else { path::name(path) }
+}
+
+/// Returns whether `text` has `command` as a whole word.
+pub(super) fn calls(text: &str, command: &str) -> bool {
+    let is_name = |it: char| it.is_alphanumeric() || matches!(it, '_' | '-');
+    // Most texts lack the word, and `contains` needs no searcher to be built.
+    !command.is_empty()
+        && text.contains(command)
+        && memmem::find_iter(text.as_bytes(), command).any(|at| {
+            !text[..at].ends_with(is_name) && !text[at + command.len()..].starts_with(is_name)
+        })
+}
+
+/// Returns whether `text` names one of the repository's deploy scripts.
+pub(super) fn starts(world: &World, text: &str) -> bool {
+    world.has_call(text)
+}
+
+/// Returns whether `text` can have a command that writes a stack file or a file that a stack needs.
+pub(super) fn may_write(world: &World, text: &str) -> bool {
+    text.contains("sed -i") || world.mentions_stack_file(text) || world.mentions_missing(text)
+}
+
+/// Returns whether a file can name stack files without a command, as those of tools and actions do.
+pub(super) fn lists(path: &str, kind: Kind, text: &str) -> bool {
+    let has = |word: &&str| memmem::find(text.as_bytes(), word.as_bytes()).is_some();
+    let has_action = || has(&"uses:") && yaml::ACTIONS.iter().any(has);
+    kind == Kind::Terraform && has(&terraform::STACK)
+        || kind == Kind::Yaml && (yaml::KEYS.iter().any(has) || has_action())
+        || tool_reader(path, kind, text).is_some()
+}
+
+fn tool_reader(path: &str, kind: Kind, text: &str) -> Option<&'static ToolReader> {
+    let readers: &[ToolReader] =
+        if matches!(kind, Kind::Yaml | Kind::Data | Kind::Code) { &TOOL_READERS } else { &[] };
+    readers.iter().find(|it| (it.recognizes)(path, text))
+}
+
+/// Fills the empty `facts` with those of one file, within their budget.
+pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
+    facts.begin_run(script.path.clone());
+    facts.is_example = script.kind == Kind::Document;
+    if script.text.len() > budget::MAX_SCRIPT {
+        facts.budget.exceed();
+    } else if let Some(reader) = tool_reader(&script.path, script.kind, &script.text) {
+        (reader.find_deploys)(world, script, facts);
+    } else {
+        match script.kind {
+            Kind::Yaml if gitlab::is_pipeline(&script.path) => {
+                yaml::find_deploys_in_jobs(world, script, facts);
+            }
+            Kind::Yaml => yaml::find_deploys(world, script, facts),
+            Kind::Make => make::find_deploys(world, script, facts),
+            Kind::Just => just::find_deploys(world, script, facts),
+            Kind::Document => document::find_deploys(world, script, facts),
+            Kind::Shell => {
+                let place = Place::whole(&script.path, &script.text);
+                Runner::new(world, &place, facts).script(start(&script.path), &script.text);
+            }
+            Kind::Terraform => terraform::find_deploys(world, script, facts),
+            Kind::Code => code::find_deploys(world, script, facts),
+            Kind::Data => {}
+        }
+    }
+    if facts.budget.is_exceeded() {
+        facts.logins.clear();
+        facts.deploys.iter_mut().for_each(|it| it.others = true);
+        find_plain_deploys(world, script, facts);
+        if script.kind != Kind::Document && mentions_deploy(&script.text) {
+            let reason = "it is too long to follow, so only plain deploy commands are read";
+            facts.given_up.push(GivenUp { path: script.path.clone(), line: None, reason });
+        }
+    }
+}
+
+/// Reads the lines of a script that is too long to follow one by one, and adds the deploys that they spell out.
+/// The rest of the script may export any variable.
+fn find_plain_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
+    facts.budget.renew();
+    facts.is_auxiliary = false;
+    let (first, mut state) = (facts.deploys.len(), start(&script.path));
+    state.others = true;
+    let lines = script.text.lines().zip(1..).filter(|it| it.0.len() < 4000);
+    let commands = lines.filter(|(it, _)| {
+        mentions_deploy(it) && !it.contains(['$', '`', '{']) || it.contains("sed -i")
+    });
+    for (line, number) in commands.take(100) {
+        facts.begin_run(format!("{}:{number}", script.path));
+        let place = Place {
+            text: line.to_owned(),
+            is_document: facts.is_example,
+            ..Place::line_of(&script.path, number)
+        };
+        Runner::new(world, &place, facts).script(state.clone(), line);
+    }
+    let (found, more) = facts.deploys.split_at(first);
+    let is_new = |new: &&DeployCommand| {
+        new.name.is_some() && !found.iter().any(|it| it.line == new.line && it.path == new.path)
+    };
+    let more: Vec<DeployCommand> = more.iter().filter(is_new).cloned().collect();
+    facts.deploys.splice(first.., more);
+}
+
+/// Returns the state in which a script starts: in its own directory, or in one above it.
+fn start(path: &str) -> State {
+    let mut state = State::default();
+    state.folders = path::ancestors(path::folder(path)).into();
+    let own = path::rooted(path);
+    for name in ["0", "BASH_SOURCE", "BASH_SOURCE[0]"] {
+        state.variables.insert(name, &own);
+    }
+    state
+}
+
+/// Returns a string, an integer or a boolean as text. Other numbers lose their spelling, as `1.10` does.
+fn scalar(node: &Node) -> Option<String> {
+    match &node.value {
+        Value::Text(text) => Some(text.clone()),
+        Value::Int(number) => Some(number.to_string()),
+        Value::Bool(flag) => Some(flag.to_string()),
+        _ => None,
+    }
+}
+
+/// Returns the entries of a mapping, or none for any other value.
+pub(super) fn entries(node: Option<&Node>) -> &[Entry] {
+    node.and_then(Node::as_map).map_or(&[], |it| &it.entries)
+}
+
+/// Parses a boolean as Ansible and actions spell it.
+fn flag(text: &str) -> Option<bool> {
+    match text.to_ascii_lowercase().as_str() {
+        "true" | "yes" | "on" | "1" => Some(true),
+        "false" | "no" | "off" | "0" => Some(false),
+        _ => None,
+    }
+}

@@ -1,0 +1,53 @@
+//! The app templates of Portainer: JSON that names stack files in Git repositories.
+
+use swarm_plan_core::source::{self, SourceId};
+use swarm_plan_core::yaml::{self, Node};
+
+use crate::deployers::{Method, Tool};
+use crate::repository::discovery::path;
+use crate::repository::discovery::script::{Script, ToolReader, scalar};
+use crate::repository::discovery::script_facts::{Place, ScriptFacts, Wanted};
+use crate::repository::discovery::shell::State;
+use crate::repository::discovery::world::World;
+
+pub(super) const READER: ToolReader = ToolReader {
+    recognizes: |path, text| {
+        matches!(path.rsplit_once('.'), Some((_, "json"))) && text.contains("\"stackfile\"")
+    },
+    find_deploys,
+};
+
+/// The `type` of a template for a Swarm stack. Other types are containers and Compose stacks.
+const SWARM_STACK: &str = "2";
+
+fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
+    let root = yaml::parse_json(SourceId::default(), &script.text).root;
+    let lines = source::Source::new("", script.text.as_str());
+    // Version 1 is a bare list.
+    for template in root.get("templates").unwrap_or(&root).as_list().unwrap_or_default() {
+        let Some(file) = template.get("repository").and_then(|it| it.get("stackfile")) else {
+            continue;
+        };
+        // The file can be in another repository, so only its exact path counts.
+        let path = path::join("", file.as_text().unwrap_or_default().trim_start_matches('/'));
+        let is_stack =
+            world.stack_files.get(&path).is_some_and(|it| it.has_services && !it.is_template);
+        if !is_stack || template.get("type").and_then(scalar).as_deref() != Some(SWARM_STACK) {
+            continue;
+        }
+        let mut state = State::default();
+        state.others = true;
+        let name = template.get("name").and_then(Node::as_text).map(stack_name);
+        let place = Place::line_of(&script.path, lines.line_of(file.span().start()) + 1);
+        let method = Method::with_tool(Tool::Portainer);
+        // Templates are offered, not deployed together.
+        facts.begin_run(format!("{}:{}", script.path, place.lines[0]));
+        facts.deploy(&place, 0, &state, name, vec![Wanted::Exact(path)], method);
+    }
+}
+
+/// Normalizes the name of a stack as Portainer does.
+pub(super) fn stack_name(name: &str) -> String {
+    name.to_lowercase()
+        .replace(|it: char| !it.is_ascii_alphanumeric() && !matches!(it, '-' | '_'), "")
+}

@@ -1,0 +1,332 @@
+//! The context of a command in YAML: variables, directories, and the values of matrices and loops.
+
+use std::rc::Rc;
+
+use swarm_plan_core::yaml::{Entry, Map, Node, Value};
+
+use crate::deployers::loaded::Syntax;
+use crate::repository::discovery::path;
+use crate::repository::discovery::placeholder;
+use crate::repository::discovery::programs::only_reads;
+use crate::repository::discovery::script::ansible;
+use crate::repository::discovery::script::budget::{Budget, SEARCH};
+use crate::repository::discovery::script::matrix::{self, Row};
+use crate::repository::discovery::script::scalar;
+use crate::repository::discovery::script::text::Dialect;
+use crate::repository::discovery::script::written::Written;
+use crate::repository::discovery::shell::Output;
+use crate::repository::discovery::shell::State;
+use crate::repository::discovery::world::Among;
+use crate::repository::discovery::world::World;
+
+/// The maximum number of combinations of the values of matrices and loops.
+pub(super) const TURNS: usize = 300;
+
+/// The maximum number of directories in which a command can run.
+const MAX_DIRECTORIES: usize = 64;
+
+/// The context of a command.
+#[derive(Clone, Default)]
+pub(super) struct Scope {
+    pub(super) state: State,
+    /// The rows of each matrix and loop.
+    pub(super) choices: Vec<Rc<[Row]>>,
+    /// The language of the commands.
+    pub(super) dialect: Dialect,
+    /// Whether variables have the values that the file gives them, as in a Taskfile or a playbook. In a
+    /// pipeline, only literal values are known.
+    pub(super) has_final_values: bool,
+}
+
+impl Scope {
+    /// Applies the entries of a mapping that affect the commands next to and below them.
+    pub(super) fn enter(&mut self, map: &Map, world: &World, budget: &Budget) {
+        // `env` can use `vars`, and takes precedence over `dotenv`.
+        let rank = |entry: &&Entry| {
+            ["vars", "dotenv"].iter().position(|it| *it == entry.key.text).unwrap_or(2)
+        };
+        let mut entries: Vec<&Entry> = map.entries.iter().collect();
+        entries.sort_by_key(rank);
+        for entry in entries {
+            let is_copied = ["vars", "dotenv", "env", "environment", "variables", "secrets"]
+                .contains(&&*entry.key.text);
+            if !budget.spend(32 + if is_copied { self.state.size() / 4 } else { 0 }) {
+                return;
+            }
+            if let Some(text) = scalar(entry.node.get("name").unwrap_or(&entry.node)) {
+                self.enter_trail(&entry.key.text, expressions(&text), map);
+            }
+            if entry.key.text == "dotenv" && self.has_final_values {
+                self.read_dotenv(&entry.node, world, budget);
+            } else if entry.key.text == "with_fileglob" {
+                self.choose_files(&entry.node, world, budget);
+            } else {
+                surround(&entry.key.text, &entry.node, self, budget);
+            }
+        }
+    }
+
+    /// Applies an entry of `map` that says where or under which condition its commands run.
+    fn enter_trail(&mut self, key: &str, value: String, map: &Map) {
+        let has = |keys: &[&str]| keys.iter().any(|it| map.get(it).is_some());
+        match key {
+            "environment" if has(&["steps", "script", "uses"]) => {
+                self.state.trail.environment = Some(value);
+            }
+            "hosts" | "delegate_to" => self.state.trail.host = ansible::group(&value),
+            // The inputs of an action that runs a script over SSH.
+            "host" if has(&["script", "command"]) => {
+                self.state.trail.host = Some(value);
+                let passed = map.get("envs").and_then(Node::as_text).unwrap_or_default();
+                for name in self.state.known_values().keys() {
+                    if !passed.split(',').any(|it| it.trim() == name) {
+                        self.state.set_literal(name, None);
+                    }
+                }
+            }
+            // Conditions that compare the same value with different ones are alternatives.
+            "if" | "when" => {
+                let text = map.get(key).and_then(Node::as_text).unwrap_or_default();
+                if let Some((left, right)) =
+                    text.find("==").or(text.find("!=")).map(|it| text.split_at(it))
+                {
+                    let trim = |it: &str| it.trim_matches([' ', '$', '{', '}']).to_owned();
+                    self.state.trail.take(trim(left), trim(right));
+                }
+            }
+            _ => {}
+        }
+    }
+
+    /// Reads the `dotenv` of Task. The first file takes precedence, and missing ones are skipped.
+    fn read_dotenv(&mut self, list: &Node, world: &World, budget: &Budget) {
+        for file in list.as_list().unwrap_or_default().iter().rev().filter_map(Node::as_text) {
+            let file = self.state.resolve(&expressions(file), budget);
+            let file = placeholder::settled(&file).unwrap_or_default();
+            let mut candidates = self.state.folders.iter().map(|it| path::join(it, &file));
+            match candidates.find(|it| world.has_file(it)) {
+                Some(file) => self.state.read_env_file(world, &file, Syntax::Dotenv, budget),
+                None => self.state.miss_env_file(&file),
+            }
+        }
+    }
+
+    /// Applies what a step has written to `$GITHUB_ENV`. It `is_certain` if no condition decides that.
+    pub(super) fn receive(
+        &mut self,
+        written: &Output,
+        is_certain: bool,
+        world: &World,
+        budget: &Budget,
+    ) {
+        let lines = written.text.iter().flat_map(|it| it.lines());
+        // The output of a program can set any variable.
+        let is_open = written.text.is_none() && written.sources.is_empty();
+        let mut unknown = Written { is_open, ..Written::default() };
+        for line in lines.clone().filter(|it| !it.contains('=')) {
+            match line.split_once("<<") {
+                Some((name, _)) => unknown.names.extend([name.to_owned()]),
+                None => unknown.is_open |= !placeholder::is_known(line) && unknown.names.is_empty(),
+            }
+        }
+        unknown.apply(&mut self.state);
+        for (name, value) in lines.filter_map(|it| it.split_once('=')) {
+            self.state.given.insert(name.trim());
+            self.state.variables.insert(name.trim(), value);
+            self.state.set_literal(
+                name.trim(),
+                Some(value).filter(|it| is_certain && placeholder::is_known(it)),
+            );
+        }
+        // A filter may remove the quotes, which GitHub would keep.
+        let syntax = if written.is_changed { Syntax::Dotenv } else { Syntax::Lines };
+        let mut programs = written.processing.filters.iter().filter_map(|it| it.first());
+        let is_certain = is_certain
+            && programs.all(|it| matches!(it.as_str(), "sed" | "xargs") || only_reads(it, &[""]));
+        for source in &written.sources {
+            let found = world.find_without_namesakes(&source.folders, &source.path);
+            match found.first().filter(|_| is_certain && placeholder::is_known(&source.path)) {
+                Some(file) => self.state.read_env_file(world, &file.path, syntax, budget),
+                None => Written { is_open: true, ..Written::default() }.apply(&mut self.state),
+            }
+        }
+    }
+
+    fn set_variable(&mut self, entry: &Entry, is_reference: bool, budget: &Budget) {
+        let name = &entry.key.text;
+        if self.has_final_values {
+            let value = scalar(&entry.node).unwrap_or_default();
+            self.state.export(name, &self.state.resolve(&expressions(&value), budget));
+            // Filters and functions are not evaluated.
+            if value.contains("{{") && value.contains(['|', '(']) {
+                self.state.set_literal(name, None);
+            }
+        } else {
+            self.state.given.insert(name);
+            if let Some(value) = scalar(&entry.node) {
+                self.state
+                    .variables
+                    .insert(name, &self.state.resolve_exactly(&expressions(&value)));
+            }
+            // Other systems than GitHub expand `$NAME` in a value.
+            let is_plain = |it: &String| !is_reference && !it.contains(['$', '`']);
+            let value =
+                exact(&entry.node).filter(is_plain).map(|it| self.state.resolve_exactly(&it));
+            self.state.set_literal(name, value.as_deref());
+        }
+    }
+
+    /// Adds a loop over the files of Ansible's `with_fileglob`.
+    fn choose_files(&mut self, patterns: &Node, world: &World, budget: &Budget) {
+        let patterns = patterns.as_list().unwrap_or(std::slice::from_ref(patterns)).iter();
+        let folders: Vec<String> = self
+            .state
+            .folders
+            .iter()
+            .flat_map(|it| [path::join(it, "files"), it.clone()])
+            .collect();
+        let patterns = patterns
+            .filter_map(Node::as_text)
+            .take_while(|_| budget.spend(SEARCH + world.search_cost()));
+        let files = patterns.flat_map(|it| {
+            world.find(&folders, &self.state.resolve(&expressions(it), budget), Among::Files)
+        });
+        let rows = files.take(TURNS).map(|it| Row {
+            values: [("item".to_owned(), path::rooted(&it.path))].into(),
+            ..Row::default()
+        });
+        choose(rows.collect(), self);
+    }
+}
+
+/// Returns a scalar with a placeholder for each expression, or `None` if one has an operator or a function.
+pub(super) fn exact(node: &Node) -> Option<String> {
+    let text = scalar(node)?;
+    let is_name =
+        |it: &str| it.trim().chars().all(|it| it.is_ascii_alphanumeric() || "._-".contains(it));
+    let is_plain =
+        text.split("{{").skip(1).all(|it| it.split_once("}}").is_some_and(|it| is_name(it.0)));
+    is_plain.then(|| expressions(&text)).filter(|it| !it.contains(path::ROOTED))
+}
+
+fn surround(key: &str, node: &Node, scope: &mut Scope, budget: &Budget) {
+    match key {
+        "env" | "environment" | "variables" | "secrets" => {
+            let names = |text: &str| text.split('=').next().unwrap_or_default().trim().to_owned();
+            match &node.value {
+                Value::Map(map) => {
+                    map.entries
+                        .iter()
+                        .for_each(|it| scope.set_variable(it, key == "secrets", budget));
+                }
+                Value::List(items) => {
+                    scope.state.given.extend(items.iter().filter_map(Node::as_text).map(names));
+                }
+                Value::Text(it) if it.contains("{{") => scope.state.others = true,
+                _ => {}
+            }
+        }
+        "vars" => {
+            for it in node.as_map().map_or(&[][..], |it| &it.entries) {
+                if let Some(value) = scalar(&it.node) {
+                    scope.state.variables.insert(&it.key.text, &expressions(&value));
+                }
+            }
+        }
+        "working-directory" | "chdir" | "dir" | "directory" => {
+            if let Some(it) = node.as_text() {
+                let folder = expressions(it);
+                let before = scope.state.folders.clone();
+                scope.state.folders = before
+                    .iter()
+                    .map(|it| path::join(it, &folder))
+                    .chain(before.to_vec())
+                    .take(MAX_DIRECTORIES)
+                    .collect::<Vec<_>>()
+                    .into();
+            }
+        }
+        "args" | "defaults" | "run" => {
+            for it in node.as_map().map_or(&[][..], |it| &it.entries) {
+                if matches!(it.key.text.as_str(), "chdir" | "working-directory" | "run" | "shell") {
+                    surround(&it.key.text, &it.node, scope, budget);
+                }
+            }
+        }
+        "runs-on" if node.as_text().is_some_and(|it| it.starts_with("windows")) => {
+            scope.dialect = Dialect::PowerShell;
+        }
+        // In a playbook, `shell` is a command.
+        "shell" => {
+            if let Some(shell) = node.as_text().filter(|it| !it.contains(' ')) {
+                scope.dialect = Dialect::from_name(shell);
+            }
+        }
+        "strategy" => choose(node.get("matrix").map(matrix::rows).unwrap_or_default(), scope),
+        "loop" | "with_items" | "with_list" => {
+            let items = node.as_list().unwrap_or_default().iter().take(TURNS);
+            choose(
+                items
+                    .map(|it| Row { values: matrix::flatten("item", it), ..Row::default() })
+                    .collect(),
+                scope,
+            );
+        }
+        _ => {}
+    }
+}
+
+fn choose(rows: Vec<Row>, scope: &mut Scope) {
+    if !rows.is_empty() {
+        scope.choices.push(rows.into());
+    }
+}
+
+/// Returns a state for each combination of choices.
+pub(super) fn turns(scope: &Scope, budget: &Budget) -> Vec<State> {
+    let mut states = vec![scope.state.clone()];
+    for rows in &scope.choices {
+        let pairs = states.iter().flat_map(|state| rows.iter().map(move |row| (state, row)));
+        let size = |row: &Row| row.values.values().map(|it| 64 + it.len()).sum::<usize>();
+        let pairs =
+            pairs.take(TURNS).take_while(|(state, row)| budget.spend(state.size() + size(row)));
+        let next = pairs.map(|(state, row)| {
+            let mut state = state.clone();
+            for (name, value) in &row.values {
+                state.variables.insert(name, value);
+                state
+                    .set_literal(name, Some(value.as_str()).filter(|it| placeholder::is_known(it)));
+            }
+            for (name, value) in &row.branches {
+                state.trail.take(name, value);
+            }
+            state
+        });
+        states = next.collect();
+    }
+    for state in &mut states {
+        state.settle(budget);
+        let resolve = |it: &Option<String>| it.as_ref().map(|it| state.resolve(it, budget));
+        let resolved = (resolve(&state.trail.host), resolve(&state.trail.environment));
+        (state.trail.host, state.trail.environment) = resolved;
+    }
+    states
+}
+
+/// Replaces `${{ name }}` and `{{ name }}` with placeholders for their values.
+pub(super) fn expressions(text: &str) -> String {
+    let (mut done, mut rest) = (String::new(), text);
+    while let Some(start) = rest.find("{{") {
+        let Some(end) = rest[start..].find("}}").map(|it| start + it) else { break };
+        done.push_str(rest[..start].trim_end_matches('$'));
+        let inner = rest[start + 2..end].trim().trim_matches('-').trim();
+        let name = inner.split('|').next().unwrap_or_default().trim();
+        let name = name.trim_start_matches("env.").trim_start_matches('.');
+        done.push_str(&match name {
+            "github.workspace" | "playbook_dir" | "ROOT_DIR" => path::rooted(""),
+            _ => placeholder::variable(&matrix::spelling(name), None),
+        });
+        rest = &rest[end + 2..];
+    }
+    done + rest
+}

@@ -1,0 +1,76 @@
+//! The stacks of swarm-cd: `stacks.yaml`, or `stacks` in `config.yaml`.
+
+use swarm_plan_core::source::{self, SourceId};
+use swarm_plan_core::yaml::{self, Entry, Node};
+
+use crate::deployers::{Method, Tool, template};
+use crate::repository::discovery::path;
+use crate::repository::discovery::script::{Script, ToolReader, read_script, start};
+use crate::repository::discovery::script_facts::{Place, ScriptFacts, Wanted};
+use crate::repository::discovery::world::{Among, World};
+
+pub(super) const READER: ToolReader = ToolReader { recognizes, find_deploys };
+
+fn recognizes(path: &str, text: &str) -> bool {
+    matches!(path.rsplit_once('.'), Some((_, "yml" | "yaml")))
+        && text.contains("compose_file")
+        && stacks(&yaml::parse(SourceId::default(), text).root).next().is_some()
+}
+
+/// Returns the entries that describe stacks.
+fn stacks(root: &Node) -> impl Iterator<Item = &Entry> {
+    let entries =
+        root.get("stacks").unwrap_or(root).as_map().into_iter().flat_map(|it| &it.entries);
+    entries.filter(|it| it.node.get("repo").is_some() && it.node.get("compose_file").is_some())
+}
+
+fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
+    let root = yaml::parse(SourceId::default(), &script.text).root;
+    let lines = source::Source::new("", script.text.as_str());
+    let state = start(&script.path);
+    let keeps_names = !rotates(world, &script.path);
+    for stack in stacks(&root) {
+        let text =
+            |key: &str| stack.node.get(key).and_then(Node::as_text).filter(|it| !it.is_empty());
+        let Some(file) = text("compose_file") else { continue };
+        let line = stack.node.get("compose_file").map_or(0, |it| lines.line_of(it.span().start()));
+        let locate = |file| world.find(&state.folders, file, Among::Files).into_iter().next();
+        let mut method = Method { keeps_names, ..Method::with_tool(Tool::SwarmCd) };
+        let mut wanted = Wanted::File(state.source(file));
+        let mut partial = None;
+        if let Some(values_file) = text("values_file")
+            && let Some(file) = locate(file).map(|it| it.path)
+        {
+            let values_file = locate(values_file).map_or(values_file.to_owned(), |it| it.path);
+            let read = |path: &str| world.has_file(path).then(|| world.tree.text(path)).flatten();
+            let (template, values) =
+                (read(&file).unwrap_or_default(), read(&values_file).unwrap_or_default());
+            if !facts.budget.spend(8 * (template.len() + values.len())) {
+                return;
+            }
+            let rendered = template::render(&template, &values);
+            let document = yaml::parse(SourceId::default(), &rendered.text);
+            // If the text is invalid because of what we could not evaluate, the file is left out.
+            if rendered.is_complete || document.errors.is_empty() && document.duplicates.is_empty()
+            {
+                partial = (!rendered.is_complete)
+                    .then(|| format!("`{file}` is a template that cannot be evaluated completely"));
+                method.values_file = Some(values_file);
+                wanted = Wanted::Exact(file);
+            }
+        }
+        let (place, name) = (Place::line_of(&script.path, line + 1), Some(stack.key.text.clone()));
+        if let Some(deploy) = facts.deploy(&place, 0, &state, name, vec![wanted], method) {
+            deploy.partial = partial;
+        }
+    }
+}
+
+/// Returns the setting `auto_rotate` from the configuration next to the list of stacks.
+fn rotates(world: &World, list: &str) -> bool {
+    let configs = ["config.yaml", "config.yml"].map(|it| path::join(path::folder(list), it));
+    let texts =
+        configs.iter().filter(|it| world.has_file(it)).filter_map(|it| read_script(world.tree, it));
+    let mut roots = texts.map(|it| yaml::parse(SourceId::default(), &it).root);
+    roots.all(|it| it.get("auto_rotate").and_then(Node::as_bool) != Some(false))
+}

@@ -1,0 +1,116 @@
+//! Terraform: the commands of its provisioners and the stacks of Portainer's provider, with the values of its variables.
+
+use std::collections::BTreeMap;
+
+use crate::deployers::{Method, Tool};
+use crate::repository::discovery::path;
+use crate::repository::discovery::placeholder;
+use crate::repository::discovery::script::{Script, code, flag, portainer, read_script, start};
+use crate::repository::discovery::script_facts::{Place, ScriptFacts, Wanted};
+use crate::repository::discovery::shell::Output;
+use crate::repository::discovery::world::World;
+
+/// The start of a stack in Portainer's provider.
+pub(super) const STACK: &str = "resource \"portainer_stack\"";
+
+pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
+    let folder = path::folder(&script.path);
+    let mut values = BTreeMap::new();
+    for name in world.below(folder, false).filter(|it| !it.contains('/')) {
+        if matches!(name.rsplit_once('.'), Some((_, "tf" | "tfvars"))) {
+            read(
+                &read_script(world.tree, &path::join(folder, name)).unwrap_or_default(),
+                &mut values,
+            );
+        }
+    }
+    let mut text = script.text.replace("${path.module}", &path::rooted(folder));
+    text = text.replace("${path.root}", &path::rooted(folder));
+    for (name, value) in &values {
+        for kind in ["var", "local"] {
+            let reference = format!("${{{kind}.{name}}}");
+            if facts.budget.spend(text.len() / 16) && text.contains(&reference) {
+                text = facts.budget.replace(&text, &reference, value);
+            }
+        }
+    }
+    for (at, _) in
+        text.match_indices(STACK).filter(|(at, _)| *at == 0 || text[..*at].ends_with('\n'))
+    {
+        let block = text[at..].split("\n}").next().unwrap_or_default();
+        if !facts.budget.spend(at / 16 + 16 * block.len()) {
+            return;
+        }
+        let place = Place::line_of(&script.path, text[..at].matches('\n').count() + 1);
+        portainer_stack(block, &values, &place, facts);
+    }
+    code::find_deploys(world, &Script { text, ..script.clone() }, facts);
+}
+
+/// Reads one `portainer_stack`. `values` has the variables of its module.
+fn portainer_stack(
+    block: &str,
+    values: &BTreeMap<String, String>,
+    place: &Place,
+    facts: &mut ScriptFacts,
+) {
+    let (mut arguments, mut depth) = (BTreeMap::new(), 0_usize);
+    for line in block.lines().skip(1) {
+        if let Some((name, value)) = line.split_once('=').filter(|_| depth == 0) {
+            arguments.insert(name.trim(), value.trim());
+        }
+        depth = (depth + line.matches('{').count()).saturating_sub(line.matches('}').count());
+    }
+    // The value is the first string of the expression, as in `file("stack.yml")`.
+    let text = |name: &str| {
+        let value = arguments.get(name)?;
+        let variable = value.split_once('.').and_then(|it| values.get(it.1)).cloned();
+        let string = value.split('"').nth(1).map(code::filled);
+        Some(string.or(variable).unwrap_or_else(|| placeholder::variable(value, None)))
+    };
+    let keys = ["stack_file_path", "file_path_in_repository", "stack_file_content"];
+    let Some(file) = keys.into_iter().find_map(text) else { return };
+    let mut state = start(&place.path);
+    match text("deployment_type").as_deref() {
+        Some("swarm") => {}
+        Some("standalone") => return facts.started.push(state.source(&file)),
+        _ => return,
+    }
+    state.others = true;
+    state.trail.host = text("endpoint_id").map(|it| format!("portainer/{it}"));
+    let mut method = Method::with_tool(Tool::Portainer);
+    method.flags.prune = arguments.get("prune").and_then(|it| flag(it));
+    let name = text("name")
+        .map(|it| if placeholder::is_known(&it) { portainer::stack_name(&it) } else { it });
+    let mut output = Output { sources: vec![state.source(&file)], ..Output::default() };
+    let wanted = if arguments.get(keys[2]).is_some_and(|it| it.starts_with("templatefile")) {
+        output.processing.filters.push(vec!["templatefile".to_owned()]);
+        Wanted::Printed(output)
+    } else {
+        Wanted::File(state.source(&file))
+    };
+    // Terraform applies all files of a module together.
+    facts.run = format!("{}/", path::folder(&place.path));
+    facts.deploy(place, 0, &state, name, vec![wanted], method);
+}
+
+/// Adds the assignments `name = "value"` and the defaults of `variable` blocks to `values`.
+fn read(text: &str, values: &mut BTreeMap<String, String>) {
+    let mut variable = None;
+    for line in text.lines().map(str::trim) {
+        if let Some(rest) = line.strip_prefix("variable ") {
+            variable = rest.split('"').nth(1).map(str::to_owned);
+        }
+        let Some((name, value)) = line.split_once('=') else { continue };
+        let name = name.split(' ').rfind(|it| !it.is_empty() && *it != "{").unwrap_or_default();
+        let Some(value) = value.split('"').nth(1).filter(|it| !it.contains('$')) else { continue };
+        match (&variable, name) {
+            (Some(variable), "default") => {
+                values.entry(variable.clone()).or_insert_with(|| value.to_owned());
+            }
+            _ => {
+                values.insert(name.to_owned(), value.to_owned());
+            }
+        }
+    }
+}

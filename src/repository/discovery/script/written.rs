@@ -1,0 +1,79 @@
+//! Finds the variables that commands append to a file which later steps or jobs load.
+
+use std::collections::BTreeSet;
+
+use swarm_plan_core::yaml::Node;
+
+use crate::repository::discovery::path;
+use crate::repository::discovery::script::budget::Budget;
+use crate::repository::discovery::script::read_script;
+use crate::repository::discovery::script::reusable::own_path;
+use crate::repository::discovery::shell::{State, is_name};
+use crate::repository::discovery::world::World;
+
+/// The most files of one step that are searched.
+const MAX_FILES: usize = 16;
+
+/// Variables that get values which are not known.
+#[derive(Debug, Default)]
+pub(super) struct Written {
+    pub(super) names: BTreeSet<String>,
+    /// Whether any other variable may be among them.
+    pub(super) is_open: bool,
+}
+
+impl Written {
+    /// Returns what a step of a GitHub workflow may add to `$GITHUB_ENV` through its action, or through
+    /// the files that it runs.
+    pub(super) fn by_step(step: &Node, world: &World, budget: &Budget) -> Self {
+        let text = |key: &str| step.get(key).and_then(Node::as_text).unwrap_or_default();
+        let words = text("run").split(|it: char| it.is_whitespace() || "\"';&|()".contains(it));
+        let words = words.map(|it| if it == "make" { "./Makefile" } else { it });
+        let paths = words.filter(|it| it.contains(['.', '/']));
+        let mut files: Vec<_> = paths.map(|it| path::join(text("working-directory"), it)).collect();
+        let mut written = Self::default();
+        if let Some(action) = own_path(text("uses")) {
+            let folder = path::join("", action);
+            files.extend(
+                world.below(&folder, false).take(MAX_FILES).map(|it| path::join(&folder, it)),
+            );
+        } else {
+            let script = step.get("with").and_then(|it| it.get("script")?.as_text());
+            let name = path::name(text("uses").split('@').next().unwrap_or_default());
+            written.is_open = name.split(['-', '_']).any(|it| matches!(it, "env" | "dotenv"))
+                || script.is_some_and(|it| it.contains("exportVariable"));
+        }
+        let files = files.iter().filter(|it| world.has_file(it)).take(MAX_FILES);
+        let texts = files.filter_map(|it| read_script(world.tree, it));
+        for text in texts.take_while(|it| budget.spend(it.len() / 16)) {
+            written.add_lines(&text, "GITHUB_ENV");
+            written.is_open |= text.contains("exportVariable");
+        }
+        written
+    }
+
+    /// Adds what the lines of a script that mention `file` may write to it. Only `echo NAME=…` shows a name.
+    pub(super) fn add_lines(&mut self, script: &str, file: &str) {
+        for line in script.lines().filter(|it| it.contains(file) && !it.trim().starts_with('#')) {
+            let echoed = line.split("echo ").skip(1).map(|it| {
+                let name = it.trim_start_matches([' ', '"', '\'']).split(['=', '<']).next();
+                name.filter(|it| is_name(it)).map(str::to_owned)
+            });
+            match echoed.collect::<Option<Vec<_>>>().filter(|it| !it.is_empty()) {
+                Some(names) => self.names.extend(names),
+                None => self.is_open |= !line.trim().starts_with("cat ") || line.contains('>'),
+            }
+        }
+    }
+
+    /// Makes the variables unknown in a state.
+    pub(super) fn apply(&self, state: &mut State) {
+        for name in &self.names {
+            state.forget(name);
+        }
+        if self.is_open {
+            state.others = true;
+            state.forget_literals();
+        }
+    }
+}

@@ -1,0 +1,597 @@
+//! Finds deploys in YAML files such as workflows and playbooks: both shell commands and entries
+//! that name stack files.
+
+use rustc_hash::FxHashSet;
+use swarm_plan_core::image::facts::Expiry;
+use swarm_plan_core::source::Sources;
+use swarm_plan_core::yaml::{self, Map, Node, Value};
+
+use crate::deployers::{Flags, Login, Method, ResolveImage, Tool};
+use crate::repository::discovery::builds::mentions_build;
+use crate::repository::discovery::path;
+use crate::repository::discovery::placeholder;
+use crate::repository::discovery::programs::{mentions_renderer, only_reads};
+use crate::repository::discovery::script::gitlab::{self, Pipeline};
+use crate::repository::discovery::script::reusable::with_inputs;
+use crate::repository::discovery::script::scope::{Scope, expressions, turns};
+use crate::repository::discovery::script::written::Written;
+use crate::repository::discovery::script::{
+    Script, ansible, build_action, flag, may_write, mentions_deploy, mentions_removal, portainer,
+    scalar, start, starts,
+};
+use crate::repository::discovery::script_facts::{Place, ScriptFacts, Wanted};
+use crate::repository::discovery::shell::{FileEdit, Output, Runner, State, Trail};
+use crate::repository::discovery::words::words;
+use crate::repository::discovery::world::World;
+
+/// Parts of the names of actions that deploy a stack or build an image.
+pub(super) const ACTIONS: [&str; 9] = [
+    "portainer",
+    "deploy-swarm",
+    "docker-swarm",
+    "docker-stack-",
+    "swarm-stack",
+    "stack-deploy",
+    "swarm-deploy",
+    "deploy-stack",
+    "build-push-action",
+];
+
+/// The keys that hold the name of a stack.
+const NAMES: [&str; 5] = ["stack_name", "stack-name", "stackName", "stack", "name"];
+
+/// Keys under which lists and actions name the file of a stack.
+pub(super) const KEYS: [&str; 12] = [
+    "compose_file",
+    "compose-file",
+    "composeFile",
+    "stack_file",
+    "stack-file",
+    "stackFile",
+    "stack-definition",
+    "stack_file_path",
+    "stack_file_name",
+    "docker_compose_file",
+    "docker_stack",
+    "deployment_file",
+];
+
+pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
+    let mut sources = Sources::default();
+    let document = yaml::parse(sources.add(&script.path, &script.text), &script.text);
+    let mut state = start(&script.path);
+    if is_workflow(&script.path) {
+        state.folders = vec![String::new()].into();
+    }
+    if let Some((role, _)) = script.path.rsplit_once("/tasks/") {
+        state.variables.insert("role_path", &path::rooted(role));
+        if mentions_deploy(&script.text) || script.text.contains("docker_stack") {
+            state.trail.host = ansible::group_of_role(world, role, &facts.budget);
+        }
+    }
+    let is_taskfile = path::name(&script.path).to_ascii_lowercase().starts_with("taskfile");
+    let has_final_values = is_taskfile || document.root.as_list().is_some();
+    let states = with_inputs(world, &[script.path.as_str()], &document.root, &state, &facts.budget);
+    let mut reader = Reader::new(world, &script.path, &sources, facts);
+    for (caller, mut state) in states.into_iter().enumerate() {
+        state.trail.take("caller", caller);
+        reader.node(&document.root, &Scope { state, has_final_values, ..Scope::default() }, "");
+    }
+}
+
+/// Like [`find_deploys`], for a pipeline of GitLab. Each job is a run.
+pub(super) fn find_deploys_in_jobs(world: &World, script: &Script, facts: &mut ScriptFacts) {
+    for pipeline in gitlab::build(world, script, &facts.budget) {
+        read_jobs(world, script, &pipeline, facts);
+    }
+}
+
+fn read_jobs(world: &World, script: &Script, pipeline: &Pipeline, facts: &mut ScriptFacts) {
+    let mut reader = Reader::new(world, &script.path, &pipeline.sources, facts);
+    for job in &pipeline.jobs {
+        reader.facts.begin_run(format!("{} {}", script.path, job.name));
+        for (number, variables) in job.variants.iter().enumerate() {
+            let mut state = start(&script.path);
+            state.folders = vec![String::new()].into();
+            variables.apply(job.environment.as_deref(), &mut state, &reader.facts.budget);
+            state.trail.take("variant", number);
+            reader.trail = Trail::default();
+            let scope = Scope { state, ..Scope::default() };
+            for lines in &job.scripts {
+                reader.script(&lines.iter().collect::<Vec<_>>(), &scope);
+            }
+        }
+    }
+}
+
+fn is_workflow(path: &str) -> bool {
+    path.starts_with('.') || !path.contains('/')
+}
+
+struct Reader<'r, 't> {
+    world: &'r World<'t>,
+    path: &'r str,
+    /// The file, followed by those that it includes.
+    sources: &'r Sources,
+    /// The indexes of the items and entries that lead to the current node.
+    route: Vec<usize>,
+    /// What the earlier steps of the run have done.
+    trail: Trail,
+    /// The number of scripts and modules that were interpreted.
+    steps: usize,
+    /// Whether the file names a file that a stack needs and the repository lacks.
+    mentions_missing: bool,
+    facts: &'r mut ScriptFacts,
+}
+
+impl<'r, 't> Reader<'r, 't> {
+    fn new(
+        world: &'r World<'t>,
+        path: &'r str,
+        sources: &'r Sources,
+        facts: &'r mut ScriptFacts,
+    ) -> Self {
+        let mentions_missing = sources.all().any(|it| world.mentions_missing(&it.1.text));
+        let (route, trail) = (Vec::new(), Trail::default());
+        Self { world, path, sources, route, trail, steps: 0, mentions_missing, facts }
+    }
+
+    /// Returns the one-based line on which a node starts.
+    fn line(&self, node: &Node) -> usize {
+        self.sources.get(node.span().source).line_of(node.span().start()) + 1
+    }
+
+    /// Reads the item or entry at `index` of the current node.
+    fn child(&mut self, index: usize, node: &Node, scope: &Scope, key: &str) {
+        self.route.push(index);
+        self.node(node, scope, key);
+        self.route.pop();
+    }
+
+    /// Returns a state for each combination of the scope's choices, after the earlier steps of the run.
+    fn turns(&self, scope: &Scope) -> Vec<State> {
+        let mut states = turns(scope, &self.facts.budget);
+        for state in &mut states {
+            state.trail.resume(&self.trail);
+        }
+        states
+    }
+
+    /// Interprets one step of the run.
+    fn run(&mut self, place: &Place, scope: &Scope) {
+        self.steps += 1;
+        for (turn, state) in self.turns(scope).into_iter().enumerate() {
+            let after = Runner::new(self.world, place, self.facts).script(state, &place.text);
+            match State::common_trail(&after) {
+                Some(trail) if turn == 0 => self.trail.resume(&trail),
+                Some(trail) => self.trail.add_removals(&trail),
+                None => {}
+            }
+        }
+    }
+
+    fn node(&mut self, node: &Node, scope: &Scope, key: &str) {
+        if !self.facts.budget.spend(64 + node.as_text().map_or(0, str::len)) {
+            return;
+        }
+        match &node.value {
+            Value::Text(text) if key != "name" && self.matters(text) => {
+                self.script(&[node], scope);
+            }
+            Value::List(items) => {
+                if items.iter().all(|it| it.as_map().is_none() && it.as_list().is_none()) {
+                    if key == "argv" || is_argv(items) {
+                        self.argv(items, scope);
+                    } else {
+                        self.script(&items.iter().collect::<Vec<_>>(), scope);
+                    }
+                    return;
+                }
+                let mut scope = scope.clone();
+                for (index, item) in items.iter().enumerate() {
+                    let (before, steps, conditions) =
+                        (self.trail.clone(), self.steps, self.facts.conditions);
+                    self.child(index, item, &scope, key);
+                    if steps == self.steps {
+                        self.trail.wait();
+                    } else if item.get("if").or_else(|| item.get("when")).is_some() {
+                        self.trail.intersect(&before);
+                    }
+                    let is_certain =
+                        item.get("if").is_none() && self.facts.conditions == conditions;
+                    if key == "steps" {
+                        Written::by_step(item, self.world, &self.facts.budget)
+                            .apply(&mut scope.state);
+                    }
+                    let handed_on = std::mem::take(&mut self.facts.handed_on);
+                    // The rows of a matrix share the scope, but each can write its own values.
+                    let rows: usize =
+                        scope.choices.iter().map(|it| it.len()).fold(1, usize::saturating_mul);
+                    for written in &handed_on {
+                        let is_certain = is_certain
+                            && (rows == 1
+                                || handed_on.iter().filter(|it| *it == written).count() >= rows);
+                        scope.receive(written, is_certain, self.world, &self.facts.budget);
+                    }
+                }
+            }
+            Value::Map(map) => self.map(map, scope, key),
+            _ => {}
+        }
+    }
+
+    fn map(&mut self, map: &Map, outer: &Scope, name: &str) {
+        let mut scope = outer.clone();
+        scope.enter(map, self.world, &self.facts.budget);
+        if let Some(index) = map.entries.iter().position(|it| it.key.text.ends_with("docker_stack"))
+        {
+            self.module(index, &map.entries[index].node, &scope);
+            return;
+        }
+        let action = map.get("uses").and_then(Node::as_text).unwrap_or_default().to_lowercase();
+        self.record_login(&action, map.get("with"), &scope);
+        if let Some(inputs) = map.get("with")
+            && self.action(&action, inputs, &scope)
+        {
+            return;
+        }
+        if let Some(uses) = map.get("uses")
+            && deploys_unnamed_file(&action, map.get("with"))
+        {
+            self.entry(uses, &scope, None, "", &Method::default());
+        }
+        self.record_step(map, &action, name, &scope);
+        let mut record_write = |module: &str, argument: &dyn Fn(&str) -> Option<String>| {
+            let place = Place::line_of(self.path, 1);
+            for state in self.turns(&scope) {
+                ansible::record_write(module, argument, &place, &state, self.facts);
+            }
+        };
+        if map.get("dest").or_else(|| map.get("regexp")).is_some() {
+            record_write(name, &|key| map.get(key).and_then(scalar).map(|it| expressions(&it)));
+        }
+        // The arguments of a module can also be one string, as in `template: src=a dest=b`.
+        let writes = |module: &str| module.ends_with("template") || module.ends_with("copy");
+        for entry in map.entries.iter().filter(|it| writes(&it.key.text)) {
+            let Some(text) = entry.node.as_text().map(expressions) else { continue };
+            record_write(&entry.key.text, &|key| {
+                text.split_whitespace()
+                    .find_map(|it| it.strip_prefix(key)?.strip_prefix('='))
+                    .map(|it| it.replace(['"', '\''], ""))
+            });
+        }
+        self.listed(map, &scope, name);
+        // CI systems run `before_script` and `script` in the same shell.
+        let parts = ["before_script", "script"].map(|it| map.get(it).and_then(Node::as_list));
+        if let [Some(before), Some(script)] = parts {
+            self.script(&before.iter().chain(script).collect::<Vec<_>>(), &scope);
+        }
+        for (index, it) in map.entries.iter().enumerate() {
+            if let ([Some(_), Some(_)], "before_script" | "script") = (parts, &*it.key.text) {
+                continue;
+            }
+            // A job is at the top level, or directly under `jobs` or the `tasks` of a Taskfile.
+            if self.route.is_empty() || self.route.len() == 1 && matches!(name, "jobs" | "tasks") {
+                self.facts.begin_run(format!("{} {}", self.path, it.key.text));
+                self.trail = Trail::default();
+            }
+            self.child(index, &it.node, &scope, &it.key.text);
+        }
+    }
+
+    /// Interprets the strings in `nodes` as consecutive lines of one shell script.
+    fn script(&mut self, nodes: &[&Node], scope: &Scope) {
+        let (mut text, mut lines) = (String::new(), Vec::new());
+        let mut all: Vec<(&Node, &str)> = Vec::new();
+        for it in nodes {
+            flat(it, &mut all);
+        }
+        if !all.iter().any(|it| it.1.contains("docker") || self.matters(it.1)) {
+            return;
+        }
+        // The lines can come from several files. The place is in the one that deploys.
+        let main = all.iter().find(|it| mentions_deploy(it.1)).or(all.last());
+        let path = main.map_or(self.path, |it| self.sources.get(it.0.span().source).name.as_str());
+        let path = path.to_owned();
+        for (node, it) in all {
+            let first = self.line(node);
+            let written = self.sources.get(node.span().source).text.get(node.span().start()..);
+            let is_block = written.is_some_and(|it| it.starts_with(['|', '>']));
+            for (at, line) in it.lines().enumerate() {
+                text.push_str(&expressions(line));
+                text.push('\n');
+                lines.push(first + at + usize::from(is_block));
+            }
+        }
+        let text = scope.dialect.translate(text);
+        let place = Place { path, is_document: false, text, lines };
+        self.run(&place, scope);
+    }
+
+    /// Returns whether `text` can be a command that deploys, or prepares a deploy.
+    fn matters(&self, text: &str) -> bool {
+        mentions_deploy(text)
+            || prepares_deploy(text)
+            || starts(self.world, text)
+            || text.contains(' ') && (may_write(self.world, text) || self.may_get_stack(text))
+            // The path can be in a variable.
+            || self.mentions_missing && text.contains(['>', '|']) && text.contains('$')
+    }
+
+    /// Whether a command names the copy of a stack file, or ends in the directory of one.
+    fn may_get_stack(&self, text: &str) -> bool {
+        let mut copies = self.facts.made.iter().map(|it| path::name(&it.file.path));
+        let folder = path::join("", text.split_whitespace().next_back().unwrap_or_default());
+        let mut names = self.world.stack_files.keys().filter(|it| it.starts_with(&folder));
+        text.contains(".y") && copies.any(|it| it.contains(".y") && text.contains(it))
+            || names.any(|it| path::folder(it) == folder)
+    }
+
+    /// Interprets a command that is written as a list of words.
+    fn argv(&mut self, items: &[Node], scope: &Scope) {
+        let words: Vec<String> = items
+            .iter()
+            .filter_map(Node::as_text)
+            .map(|word| {
+                let word = expressions(word);
+                if word.contains([' ', '"', '$']) { format!("'{word}'") } else { word }
+            })
+            .collect();
+        let text = words.join(" ");
+        let Some(first) = items.first().filter(|_| mentions_deploy(&text)) else { return };
+        let lines = vec![self.line(first)];
+        let place = Place { path: self.path.to_owned(), is_document: false, text, lines };
+        self.run(&place, scope);
+    }
+
+    /// Reads the arguments of `docker_stack`, which are the entry at `index` of the current task.
+    fn module(&mut self, index: usize, arguments: &Node, scope: &Scope) {
+        let route = [&self.route[..], &[index]].concat();
+        let place = Place::line_of(self.path, self.line(arguments));
+        self.steps += 1;
+        for state in self.turns(scope) {
+            if let Some((name, waits)) = ansible::removal(arguments, &state, &self.facts.budget) {
+                self.trail.remove(&name, state.trail.target(), place.removal(0, waits));
+            }
+            let Some(task) =
+                ansible::task(arguments, self.path, &route, &state, &self.facts.budget)
+            else {
+                continue;
+            };
+            if let Some(deploy) =
+                self.facts.deploy(&place, 0, &state, task.name, task.files, task.method)
+            {
+                deploy.partial = task.partial;
+            }
+        }
+    }
+
+    /// Records the files that an action or a module of Ansible gets, unless it is understood.
+    fn record_step(&mut self, map: &Map, action: &str, key: &str, scope: &Scope) {
+        let (program, inputs) = match map.get("with").and_then(Node::as_map) {
+            Some(inputs) => (action.split('@').next(), inputs),
+            None if scope.has_final_values
+                && map.get("path").is_some()
+                && map.get("regexp").is_none() =>
+            {
+                (key.rsplit('.').next(), map)
+            }
+            None => return,
+        };
+        let Some(program) = program.filter(|it| !only_reads(it, &[""])) else { return };
+        // Under one of these keys, the file is deployed.
+        let inputs = inputs
+            .entries
+            .iter()
+            .filter(|it| !KEYS.contains(&it.key.text.as_str()))
+            .filter_map(|it| it.node.as_text());
+        for input in inputs.filter(|it| it.contains(".y") && !mentions_deploy(it)) {
+            for word in expressions(input).split([',', '\n', ' ', '"', '\'']) {
+                self.facts.unread_step(&scope.state, program, word);
+            }
+        }
+    }
+
+    /// Records the files that an action fills in, or that its inputs name as its output.
+    fn record_writes(&mut self, action: &str, inputs: &Node, state: &State) {
+        let place = Place::line_of(self.path, 1);
+        for input in inputs.as_map().into_iter().flat_map(|it| &it.entries) {
+            let value = expressions(input.node.as_text().unwrap_or_default());
+            if input.key.text.contains("output") {
+                self.facts.made(&place, state.source(&value), Output::default());
+            }
+            let fills_in = |it: &&str| {
+                it.contains(".y") && (action.contains("replace") || action.contains("jinja"))
+            };
+            for file in value.split([',', '\n', ' ', '"', '[', ']']).filter(fills_in) {
+                let (run, file, words) =
+                    (self.facts.run.clone(), state.source(file), vec![action.to_owned()]);
+                self.facts.edits.push(FileEdit { run, file, is_in_place: true, words });
+            }
+        }
+    }
+
+    /// Records the images that an action builds or computes the tags of.
+    fn record_builds(&mut self, action: &str, inputs: &Node, scope: &Scope) {
+        if let Some(action) = build_action::Action::named(action) {
+            action.record(inputs, &self.turns(scope), self.world, self.facts);
+        }
+    }
+
+    /// Records the login to a registry that an action makes.
+    fn record_login(&mut self, action: &str, inputs: Option<&Node>, scope: &Scope) {
+        let input = |name: &str| {
+            let text = expressions(&scalar(inputs?.get(name)?)?);
+            Some(scope.state.resolve(&text, &self.facts.budget))
+        };
+        let known = |text: String| placeholder::is_known(&text).then_some(text);
+
+        let login = if action.starts_with("aws-actions/amazon-ecr-login") {
+            Login::of_cloud(Expiry::Ecr)
+        } else if action.starts_with("docker/login-action") {
+            let registry = input("registry").unwrap_or_else(|| "docker.io".to_owned());
+            if registry.contains(".dkr.ecr.") {
+                // The action exchanges an access key for a password.
+                Login { registry: known(registry), ..Login::of_cloud(Expiry::Ecr) }
+            } else {
+                let password = input("password").unwrap_or_default();
+                Login::new(known(registry), input("username").and_then(known), &password)
+            }
+        } else {
+            return;
+        };
+        self.facts.logins.push(login);
+    }
+
+    /// Reads the inputs of an action. Returns whether the action deploys a stack.
+    fn action(&mut self, action: &str, inputs: &Node, scope: &Scope) -> bool {
+        let node = |names: &[&str]| names.iter().find_map(|it| inputs.get(it));
+        let input = |names: &[&str]| node(names).and_then(scalar).map(|it| expressions(&it));
+        self.record_writes(action, inputs, &scope.state);
+        self.record_builds(action, inputs, scope);
+        let is_portainer = action.contains("portainer");
+        if !is_portainer && !["stack", "swarm"].iter().any(|it| action.contains(it)) {
+            return false;
+        }
+        let is_file = |it: &String| it.contains(".y") || !placeholder::is_known(it);
+        let Some(files) = input(&["file"]).filter(is_file).or_else(|| input(&KEYS)) else {
+            return false;
+        };
+        let switch = |names: &[&str]| input(names).and_then(|it| flag(&it));
+        if switch(&["standalone"]) == Some(true) {
+            return true;
+        }
+        let flags = Flags {
+            prune: switch(&["prune", "prune-stack", "prune_stack"]),
+            resolve_image: input(&["resolve_image"]).as_deref().and_then(ResolveImage::from_name),
+            with_registry_auth: switch(&["registry_auth", "with_registry_auth"]),
+        };
+        let method =
+            Method { tool: is_portainer.then_some(Tool::Portainer), flags, ..Method::default() };
+        let mut scope = scope.clone();
+        let server = ["host", "remote_host", "url", "portainer-host", "portainer_url"];
+        let endpoint = ["endpoint", "endpoint-id", "endpoint_id"];
+        if let Some(host) = input(&server) {
+            scope.state.trail.host =
+                Some(format!("{host}/{}", input(&endpoint).unwrap_or_default()));
+        }
+        let mut keys = inputs.as_map().into_iter().flat_map(|it| &it.entries);
+        scope.state.others |= is_portainer || keys.any(|it| it.key.text.contains("env"));
+        if is_portainer {
+            // Portainer does not see the variables of the workflow.
+            scope.state.forget_literals();
+        }
+        let name = input(&NAMES).map(|name| {
+            if is_portainer && placeholder::is_known(&name) {
+                portainer::stack_name(&name)
+            } else {
+                name
+            }
+        });
+        self.entry(node(&KEYS).unwrap_or(inputs), &scope, name.as_deref(), &files, &method);
+        true
+    }
+
+    /// Reads an entry of a list of stacks, in a format that no known tool defines.
+    fn listed(&mut self, map: &Map, scope: &Scope, name: &str) {
+        let has = |it: &str| map.get(it).is_some();
+        let is_swarm =
+            has("repo") || has("branch") || has("stack_name") || has("stack-name") || has("stack");
+        for entry in &map.entries {
+            let key = entry.key.text.as_str();
+            // The variables of an Ansible role can list stacks with `name` and `compose`.
+            let is_pair = key == "compose" && has("name") && name.contains("stack");
+            if !is_pair
+                && (!KEYS.contains(&key) || key.to_lowercase().starts_with("compose") && !is_swarm)
+            {
+                continue;
+            }
+            let Some(file) = entry.node.as_text().map(expressions) else { continue };
+            let named =
+                NAMES.iter().find_map(|it| map.get(it)).and_then(Node::as_text).map(expressions);
+            let named =
+                named.or_else(|| (has("repo") && !name.is_empty()).then(|| name.to_owned()));
+            let mut scope = scope.clone();
+            scope.state.others |= map.entries.iter().any(|it| it.key.text.contains("env"));
+            self.entry(&entry.node, &scope, named.as_deref(), &file, &Method::default());
+        }
+    }
+
+    /// Records a deploy of `files`, which are separated by commas or whitespace.
+    fn entry(
+        &mut self,
+        node: &Node,
+        scope: &Scope,
+        name: Option<&str>,
+        files: &str,
+        method: &Method,
+    ) {
+        let place = Place::line_of(self.path, self.line(node));
+        for state in self.turns(scope) {
+            let files = state.resolve(files, &self.facts.budget);
+            let files = files.split([',', '\n', ' ']).filter(|it| !it.is_empty());
+            let files = files.map(|it| Wanted::File(state.source(it))).collect();
+            let name = name.map(|it| state.resolve(it, &self.facts.budget));
+            self.facts.deploy(&place, 0, &state, name, files, method.clone());
+        }
+    }
+}
+
+/// Whether an action without a known input for the stack file deploys to a swarm, as far as its name tells.
+fn deploys_unnamed_file(action: &str, inputs: Option<&Node>) -> bool {
+    /// These have stacks too.
+    const CLOUDS: [&str; 8] =
+        ["aws", "azure", "cdk", "cfn", "cloudformation", "pulumi", "spacelift", "terraform"];
+
+    // The commands of a local action, and those in the inputs, are read where they are written.
+    let mut texts = super::entries(inputs).iter().filter_map(|it| it.node.as_text());
+    if action.starts_with('.') || texts.any(mentions_deploy) {
+        return false;
+    }
+
+    let name = words(action.split('@').next().unwrap_or_default());
+    let has = |word: &str| name.iter().any(|it| it == word);
+    let deploys = name.iter().any(|it| it.contains("deploy"));
+    if has("swarm") || has("portainer") {
+        deploys || has("stack")
+    } else {
+        has("stack") && (deploys || has("docker")) && !CLOUDS.into_iter().any(has)
+    }
+}
+
+/// Returns whether a command can log in, set a variable, choose a context, remove a stack, or render or edit a stack file, for
+/// a deploy in a later step.
+fn prepares_deploy(text: &str) -> bool {
+    [
+        "docker login",
+        "ecr get-login",
+        "acr login",
+        "context use",
+        "yq -i",
+        "GITHUB_ENV",
+        "network create",
+    ]
+    .iter()
+    .any(|it| text.contains(it))
+        || mentions_renderer(text)
+        || mentions_removal(text)
+        || mentions_build(text)
+        || text.contains("service update")
+        || text.contains("compose ")
+            && (text.contains(" config") || text.contains(" build") || text.contains(" push"))
+}
+
+/// Collects the strings of a list, including those of nested lists, which aliases often create.
+fn flat<'n>(node: &'n Node, found: &mut Vec<(&'n Node, &'n str)>) {
+    match &node.value {
+        Value::Text(text) => found.push((node, text)),
+        Value::List(items) => items.iter().for_each(|it| flat(it, found)),
+        _ => {}
+    }
+}
+
+/// Whether a list holds the words of one command.
+fn is_argv(items: &[Node]) -> bool {
+    let words: FxHashSet<&str> = items.iter().filter_map(Node::as_text).collect();
+    words.contains("stack") && words.contains("deploy")
+}

@@ -1,0 +1,436 @@
+//! The facts collected from a repository's scripts and documents.
+
+use std::collections::BTreeSet;
+use std::hash::Hash;
+use std::rc::Rc;
+
+use indexmap::IndexSet;
+use rustc_hash::{FxBuildHasher, FxHashMap};
+
+use crate::analysis::not_checked::GivenUp;
+use crate::deployers::{Login, Method, Removal};
+use crate::repository::discovery::Evidence;
+use crate::repository::discovery::builds::BuildFacts;
+use crate::repository::discovery::path;
+use crate::repository::discovery::placeholder;
+use crate::repository::discovery::route::Branch;
+use crate::repository::discovery::script::budget::{Budget, SEARCH};
+use crate::repository::discovery::shell::{
+    Exported, FileEdit, Output, ParsedScripts, Source, State, Trail,
+};
+use crate::repository::discovery::steps::UnreadStep;
+
+/// The most versions of one generated file that are followed.
+const MAX_VERSIONS: usize = 16;
+
+/// The deploys and related commands found so far, in the order in which they were read.
+#[derive(Debug, Default)]
+pub(super) struct ScriptFacts {
+    pub(super) deploys: Vec<DeployCommand>,
+    /// The files that scripts generate, with their sources.
+    pub(super) made: Vec<Made>,
+    /// The run that is being read. See [`crate::repository::discovery::Route::run`].
+    pub(super) run: String,
+    /// The number of deploys before the current run.
+    first_of_run: usize,
+    /// The number of undecided conditions so far in the current run.
+    pub(super) conditions: usize,
+    /// The scripts and Make targets that the run has called and that have not returned yet.
+    pub(super) calls: Vec<String>,
+    /// Whether the file that is being read is documentation.
+    pub(super) is_example: bool,
+    /// Whether that file names no deploy and no script that leads to one.
+    pub(super) is_auxiliary: bool,
+    /// What a workflow step writes to `$GITHUB_ENV` for later steps.
+    pub(super) handed_on: Vec<Output>,
+    /// Files that Compose starts.
+    pub(super) started: Vec<Source>,
+    /// The builds and pushes of images.
+    pub(super) builds: BuildFacts,
+    /// Commands that can edit a YAML file in place.
+    pub(super) edits: Vec<FileEdit>,
+    /// The commands that are not understood, once for each file that they get.
+    pub(super) steps: Vec<UnreadStep>,
+    /// The number of running loops whose list could not be read.
+    pub(super) unread_loops: usize,
+    /// The logins so far in the file that is being read.
+    pub(super) logins: Vec<Login>,
+    /// The overlay networks that this file has created so far.
+    pub(super) networks: BTreeSet<String>,
+    /// The files of deploy tools that have a mistake, so that their deploys are unknown.
+    pub(super) unreadable: Vec<String>,
+    /// The scripts that were not followed to their end.
+    pub(super) given_up: Vec<GivenUp>,
+    pub(super) budget: Rc<Budget>,
+    pub(super) parsed: ParsedScripts,
+}
+
+/// The text of a script, with a mapping to the lines of the file that contains it.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Place {
+    pub(super) path: String,
+    /// Whether the text is documentation, of which a reader may run only some commands.
+    pub(super) is_document: bool,
+    pub(super) text: String,
+    /// The one-based line in the file for each line of `text`.
+    pub(super) lines: Vec<usize>,
+}
+
+/// A deploy command, with its paths not yet resolved.
+#[derive(Clone, Debug)]
+pub(super) struct DeployCommand {
+    pub(super) path: String,
+    pub(super) line: usize,
+    pub(super) is_document: bool,
+    pub(super) evidence: Evidence,
+    pub(super) name: Option<String>,
+    pub(super) files: Vec<Wanted>,
+    pub(super) env_files: Vec<String>,
+    pub(super) given: BTreeSet<String>,
+    pub(super) others: bool,
+    /// Whether a command that was not understood may have set or exported variables.
+    pub(super) is_opaque: bool,
+    /// Whether a loop over a list that could not be read chooses its files.
+    pub(super) has_unread_list: bool,
+    pub(super) method: Method,
+    /// Why only a part of the stack is known, as a clause such as "`a.yml` is a template".
+    pub(super) partial: Option<String>,
+    pub(super) run: String,
+    pub(super) position: usize,
+    pub(super) trail: Trail,
+    pub(super) reached: Reached,
+}
+
+/// How a run gets to a deploy command.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Reached {
+    /// The run starts in the script or the target that has the command.
+    Directly,
+    /// Another script or target calls it.
+    ByCall,
+    /// Documentation shows how to call it.
+    ByExample,
+}
+
+/// One of the files that are deployed together.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(super) enum Wanted {
+    File(Source),
+    /// The output of a program.
+    Printed(Output),
+    /// A path of the tree that need not look like a stack file, such as a playbook or a template.
+    Exact(String),
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(super) struct Made {
+    /// The path of the script that generates the file.
+    pub(super) by: String,
+    pub(super) file: Source,
+    pub(super) from: Output,
+    /// When the file is written, if its variables are replaced.
+    pub(super) moment: Option<Moment>,
+}
+
+/// A point in a run.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(super) struct Moment {
+    pub(super) run: String,
+    /// The number of deploys of the run before it.
+    position: usize,
+    /// The conditions on the way, each with the alternative that is taken.
+    branches: Vec<Rc<Branch>>,
+}
+
+impl Moment {
+    /// Returns the number of earlier deploys, if a run can pass this point and then reach `deploy`.
+    pub(super) fn before(&self, deploy: &DeployCommand) -> Option<usize> {
+        let differs = |own: &Rc<Branch>| {
+            deploy
+                .trail
+                .branches
+                .iter()
+                .any(|it| it.condition == own.condition && it.arm != own.arm)
+        };
+        (self.run == deploy.run
+            && self.position <= deploy.position
+            && !self.branches.iter().any(differs))
+        .then_some(self.position)
+    }
+}
+
+impl Place {
+    /// Creates the place for a whole file.
+    pub(super) fn whole(path: &str, text: &str) -> Self {
+        let lines = (1..=text.split('\n').count()).collect();
+        Self { path: path.to_owned(), is_document: false, text: text.to_owned(), lines }
+    }
+
+    /// Creates the place of an entry in a list of stacks. `line` is one-based.
+    pub(super) fn line_of(path: &str, line: usize) -> Self {
+        Self { path: path.to_owned(), lines: vec![line], ..Self::default() }
+    }
+
+    /// Describes a removal by the command at offset `at`.
+    pub(super) fn removal(&self, at: usize, waits: bool) -> Removal {
+        Removal { path: self.path.clone(), line: self.line(at), waits }
+    }
+
+    /// Returns the line in the file of the command at offset `at`. For a command with several
+    /// lines, this is the first that mentions `stack` or `deploy`.
+    pub(super) fn line(&self, at: usize) -> usize {
+        let at = at.min(self.text.len());
+        let before = memchr::memchr_iter(b'\n', &self.text.as_bytes()[..at]).count();
+        let names = |it: &&str| it.contains("stack") || it.contains("deploy");
+        let lines: Vec<&str> = self.text.split('\n').skip(before).take(30).collect();
+        let on = lines.iter().position(names).unwrap_or_default();
+        self.lines.get(before + on).copied().unwrap_or(1)
+    }
+}
+
+impl DeployCommand {
+    /// Returns the paths of the deployed files, or of those that they are generated from, as they are written.
+    pub(super) fn paths(&self) -> impl Iterator<Item = &String> {
+        self.files.iter().flat_map(|it| match it {
+            Wanted::File(Source { path, .. }) | Wanted::Exact(path) => vec![path],
+            Wanted::Printed(output) => output.sources.iter().map(|it| &it.path).collect(),
+        })
+    }
+
+    /// Returns the environment of the command.
+    pub(super) fn exported(&self) -> Exported {
+        Exported {
+            values: self.method.variables.clone(),
+            loaded: self.method.loaded.clone(),
+            given: self.given.clone(),
+            others: self.others,
+            env_files: self.env_files.clone(),
+            absent_env_files: self.method.absent_env_files.clone(),
+        }
+    }
+
+    fn is_known(&self) -> bool {
+        self.paths().chain(&self.name).all(|it| placeholder::is_known(it))
+    }
+}
+
+impl ScriptFacts {
+    pub(super) fn with_budget(budget: Rc<Budget>) -> Self {
+        Self { budget, ..Self::default() }
+    }
+
+    /// Keeps only the last of equal writes and starts, which each path through a script repeats.
+    pub(super) fn without_repetitions(mut self) -> Self {
+        keep_last(&mut self.made);
+        keep_last(&mut self.steps);
+        keep_last(&mut self.started);
+        self
+    }
+
+    /// Joins the facts of the scripts of a repository.
+    pub(super) fn of_all<'a>(scripts: impl Iterator<Item = &'a Self>) -> Self {
+        let mut all = Self::default();
+        for it in scripts {
+            all.deploys.extend_from_slice(&it.deploys);
+            all.made.extend_from_slice(&it.made);
+            all.started.extend_from_slice(&it.started);
+            all.builds.extend(&it.builds);
+            all.edits.extend_from_slice(&it.edits);
+            all.steps.extend_from_slice(&it.steps);
+            all.unreadable.extend_from_slice(&it.unreadable);
+            all.given_up.extend_from_slice(&it.given_up);
+        }
+        all.drop_uncalled();
+        all
+    }
+
+    /// Starts a run. The deploys that follow belong to it.
+    pub(super) fn begin_run(&mut self, run: String) {
+        (self.run, self.first_of_run, self.conditions) = (run, self.deploys.len(), 0);
+        // The logins of other jobs show that a registry is private, but not which password this run sends.
+        for login in &mut self.logins {
+            login.expiry = None;
+        }
+    }
+
+    /// Returns the number of another undecided condition of the run.
+    pub(super) fn next_condition(&mut self) -> usize {
+        self.conditions += 1;
+        self.conditions
+    }
+
+    /// Drops what a script or target would deploy without its parameters, if a caller supplies them.
+    fn drop_uncalled(&mut self) {
+        let (mut called, mut rest): (Vec<_>, Vec<_>) =
+            self.deploys.drain(..).enumerate().partition(|it| it.1.reached == Reached::ByCall);
+        let mut by_place: FxHashMap<(String, usize), Vec<usize>> = FxHashMap::default();
+        for (index, (_, it)) in called.iter().enumerate() {
+            by_place.entry((it.path.clone(), it.line)).or_default().push(index);
+        }
+        rest.retain(|(_, own)| {
+            let indexes = by_place.get(&(own.path.clone(), own.line));
+            let mut is_kept = true;
+            for &index in indexes.into_iter().flatten().filter(|_| own.reached == Reached::Directly)
+            {
+                let call = &mut called[index].1;
+                if call.name == own.name && call.paths().eq(own.paths()) || !own.is_known() {
+                    is_kept = false;
+                    // Every target of a Makefile can also be run by itself.
+                    if call.run.starts_with(&own.path) && own.method.removal.is_none() {
+                        call.method.removal = None;
+                    }
+                }
+            }
+            is_kept
+        });
+        rest.append(&mut called);
+        rest.sort_by_key(|it| it.0);
+        self.deploys.extend(rest.into_iter().map(|it| it.1));
+    }
+
+    /// Returns what a generated file can contain when `deploy` reads it. Several commands can render it, each with
+    /// its own variables. `last` is the last of them in all scripts.
+    pub(super) fn versions<'f>(
+        &'f self,
+        last: &'f Made,
+        deploy: &DeployCommand,
+    ) -> Vec<&'f Output> {
+        if last.moment.is_none() {
+            return vec![&last.from];
+        }
+        let is_same = |it: &&Made| {
+            it.file.path == last.file.path && it.moment.is_some() && !it.from.sources.is_empty()
+        };
+        let mut all: Vec<&Made> = self.made.iter().filter(is_same).collect();
+        let position = |it: &Made| it.moment.as_ref()?.before(deploy);
+        let latest = all.iter().filter_map(|it| position(it)).max();
+        all.retain(|it| position(it) == latest);
+        let model = latest.and(all.last().copied()).unwrap_or(last);
+        let has_own_files = |it: &&Made| {
+            !deploy.env_files.is_empty()
+                && it.from.renderings.iter().all(|it| it.exported.env_files == deploy.env_files)
+        };
+        if all.iter().any(has_own_files) {
+            all.retain(has_own_files);
+        } else {
+            all.retain(|it| it.from.sources == model.from.sources);
+        }
+        all.into_iter().rev().take(MAX_VERSIONS).rev().map(|it| &it.from).collect()
+    }
+
+    /// Like [`Self::made`], for a command that runs in `state`.
+    pub(super) fn wrote(&mut self, place: &Place, state: &State, path: &str, from: Output) {
+        let count = self.made.len();
+        self.made(place, state.source(path), from);
+        if self.made.get(count).is_some_and(|it| !it.from.renderings.is_empty()) {
+            self.made[count].moment = Some(self.moment(state));
+        }
+    }
+
+    fn moment(&self, state: &State) -> Moment {
+        let position = self.deploys.len() - self.first_of_run;
+        Moment { run: self.run.clone(), position, branches: state.trail.branches.clone() }
+    }
+
+    /// Records that a program that is not understood gets a word, if that can be the path of a stack file.
+    pub(super) fn unread_step(&mut self, state: &State, program: &str, word: &str) {
+        let path = word.rsplit('=').next().unwrap_or(word).trim_end_matches('/');
+        self.builds.rewrite(path);
+        let is_path = word.contains(".y") || word.contains('/') || !placeholder::is_known(word);
+        // A script that leads to no deploy has no step before one.
+        let counts = !self.is_example && !self.is_auxiliary;
+        if is_path && counts && !path.contains(' ') && self.budget.spend(256 + path.len()) {
+            let (file, moment) = (state.source(path), self.moment(state));
+            self.steps.push(UnreadStep { program: program.to_owned(), file, moment });
+        }
+    }
+
+    /// Records that a script writes a file.
+    pub(super) fn made(&mut self, place: &Place, file: Source, mut from: Output) {
+        if !self.budget.spend(256 + file.path.len() + from.size()) {
+            return;
+        }
+        let is_copy = from.sources.iter().any(|it| path::name(&it.path) == path::name(&file.path));
+        if from.is_changed || !is_copy {
+            self.builds.rewrite(&file.path);
+        }
+        from.processing.saved_as.push(path::name(&file.path).to_owned());
+        if file.path == placeholder::variable("GITHUB_ENV", None) {
+            self.handed_on.push(from);
+        } else if !matches!(file.path.as_str(), "/dev/null" | "" | "&1" | "&2") {
+            self.made.push(Made { by: place.path.clone(), file, from, moment: None });
+        }
+    }
+
+    /// Records a deploy whose command starts at the byte offset `at`, unless the budget is exceeded.
+    pub(super) fn deploy(
+        &mut self,
+        place: &Place,
+        at: usize,
+        state: &State,
+        name: Option<String>,
+        files: Vec<Wanted>,
+        mut method: Method,
+    ) -> Option<&mut DeployCommand> {
+        let file_costs = files.iter().map(|file| match file {
+            Wanted::File(Source { path, .. }) | Wanted::Exact(path) => SEARCH / 4 + 64 * path.len(),
+            Wanted::Printed(output) => SEARCH / 4 + 64 * output.size(),
+        });
+        let cost = SEARCH / 2
+            + state.size() / 2
+            + at / 16
+            + 64 * (self.logins.len() + self.networks.len());
+        if !self.budget.spend(cost + file_costs.sum::<usize>()) {
+            return None;
+        }
+        let Exported { values, loaded, given, others, env_files, absent_env_files } =
+            Exported::of(state, place.is_document);
+        (method.variables, method.loaded, method.absent_env_files) =
+            (values, loaded, absent_env_files);
+        method.created_networks.clone_from(&self.networks);
+        method.logins.clone_from(&self.logins);
+        if !self.is_example {
+            method.removal = method.removal.or_else(|| state.trail.removal(name.as_deref()?));
+        }
+        let line = place.line(at);
+        self.deploys.push(DeployCommand {
+            // The commands of a document can be alternatives.
+            run: if place.is_document {
+                format!("{}:{line}", place.path)
+            } else {
+                self.run.clone()
+            },
+            position: self.deploys.len() - self.first_of_run,
+            trail: Trail::clone(&state.trail),
+            reached: match (self.calls.is_empty(), self.is_example) {
+                (true, _) => Reached::Directly,
+                (false, false) => Reached::ByCall,
+                (false, true) => Reached::ByExample,
+            },
+            path: place.path.clone(),
+            line,
+            is_document: place.is_document,
+            evidence: if place.is_document || self.is_example {
+                Evidence::Described
+            } else {
+                Evidence::Deployed
+            },
+            name,
+            files,
+            env_files,
+            given,
+            others,
+            is_opaque: state.is_opaque,
+            has_unread_list: self.unread_loops > 0,
+            method,
+            partial: None,
+        });
+        self.deploys.last_mut()
+    }
+}
+
+/// Removes each item that occurs again later.
+fn keep_last<T: Eq + Hash>(items: &mut Vec<T>) {
+    let distinct: IndexSet<T, FxBuildHasher> = items.drain(..).rev().collect();
+    items.extend(distinct.into_iter().rev());
+}

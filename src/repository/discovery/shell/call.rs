@@ -1,0 +1,139 @@
+//! Follows the calls of other scripts and of Makefiles in the repository.
+
+use swarm_plan_core::shell::{Target, Unwrapped, Variables, is_name};
+
+use crate::repository::discovery::kind::{Kind, kind};
+use crate::repository::discovery::path;
+use crate::repository::discovery::placeholder;
+use crate::repository::discovery::programs::{Action, mentions_renderer};
+use crate::repository::discovery::script::{make, mentions_deploy};
+use crate::repository::discovery::script_facts::Place;
+use crate::repository::discovery::shell::docker::{options, positionals};
+use crate::repository::discovery::shell::run::Runner;
+use crate::repository::discovery::shell::state::{Output, State};
+
+/// The maximum depth of scripts and targets that call each other.
+const MAX_CALL_DEPTH: usize = 8;
+
+impl Runner<'_, '_> {
+    /// Returns whether the command calls a script or a Makefile that deploys, and follows it if so.
+    pub(super) fn follow_call(
+        &mut self,
+        state: &mut State,
+        words: &[String],
+        command: &Unwrapped,
+    ) -> bool {
+        let (wrappers, own) = words.split_at(command.start);
+        let Some((program, arguments)) = own.split_first() else { return false };
+        // Without arguments, an example adds nothing to the script.
+        if self.place.is_document && arguments.is_empty()
+            || !self.world.is_command(path::name(program))
+        {
+            return false;
+        }
+        let is_make = path::name(program) == "make";
+        let file = if is_make {
+            self.makefile(state, arguments)
+        } else {
+            let found = self.find(state, program).into_iter().next().map(|it| it.path);
+            let is_path = command.target == Target::ScriptFile || program.contains(['/', '.']);
+            found.filter(|it| is_path && kind(it) == Some(Kind::Shell))
+        };
+        let Some((path, text)) = file.as_ref().and_then(|it| Some((it, self.world.script(it)?)))
+        else {
+            return false;
+        };
+        // A script that renders the files in its arguments is a filter like any other.
+        let renders = !is_make
+            && (mentions_renderer(text) || text.contains("stack config"))
+            && !text.contains("sed -i");
+        if renders
+            && (self.captures > 0 || arguments.iter().any(|it| it.contains(".y")))
+            && !mentions_deploy(text)
+        {
+            return false;
+        }
+        let call = if is_make { format!("{path} {}", arguments.join(" ")) } else { path.clone() };
+        if call == self.place.path
+            || self.facts.calls.contains(&call)
+            || self.facts.calls.len() >= MAX_CALL_DEPTH
+            || !self.facts.budget.spend(state.size() + 8 * text.len())
+        {
+            return true;
+        }
+        let mut inner = state_of_callee(state, wrappers, command.variables());
+        self.facts.calls.push(call);
+        let after = if is_make {
+            let with_value = ["-C", "--directory", "-f", "--file"];
+            let call =
+                make::Call { words: positionals(arguments, &with_value), nesting: self.nesting };
+            let folder = path::folder(path);
+            let is_beside = options(arguments, &with_value[2..]).is_empty();
+            inner.folders.splice(0..0, is_beside.then(|| folder.to_owned()));
+            inner.folders.extend(path::ancestors(folder));
+            vec![make::call(self.world, path, text, inner, &call, self.facts)]
+        } else {
+            self.run_script(inner, path, text, arguments)
+        };
+        self.facts.calls.pop();
+        state.resume(&after);
+        true
+    }
+
+    fn run_script(
+        &mut self,
+        mut state: State,
+        path: &str,
+        text: &str,
+        arguments: &[String],
+    ) -> Vec<State> {
+        state.folders.extend(path::ancestors(path::folder(path)));
+        for name in ["0", "BASH_SOURCE", "BASH_SOURCE[0]"] {
+            state.variables.insert(name, &path::rooted(path));
+        }
+        for (at, it) in arguments.iter().enumerate() {
+            state.variables.insert(&(at + 1).to_string(), it);
+        }
+        if !arguments.is_empty() {
+            state.variables.insert("@", &arguments.join(" "));
+        }
+        let place = Place::whole(path, text);
+        let mut runner = Runner::new(self.world, &place, self.facts);
+        runner.nesting = self.nesting;
+        runner.script(state, text)
+    }
+
+    /// Returns the path of the file that `make` reads.
+    fn makefile(&self, state: &State, arguments: &[String]) -> Option<String> {
+        let directory = options(arguments, &["-C", "--directory"]).pop().unwrap_or_default();
+        let mut names = options(arguments, &["-f", "--file"]);
+        if names.is_empty() {
+            names = Action::of("make").command_files().iter().map(ToString::to_string).collect();
+        }
+        let folders = state.folders.iter().map(|it| path::join(it, &directory));
+        let mut files = folders.flat_map(|it| names.iter().map(move |name| path::join(&it, name)));
+        files.find(|it| self.world.has_file(it))
+    }
+}
+
+/// Returns the state in which a script starts behind the words of its `wrappers`.
+fn state_of_callee(caller: &State, wrappers: &[String], variables: Variables) -> State {
+    let mut state = State { output: Output::default(), ..caller.clone() };
+    state.start_process();
+    state.variables.retain(|it, _| caller.given.contains(it));
+    for (name, value) in caller.known_values() {
+        state.variables.insert(&name, &value);
+    }
+
+    if variables != Variables::Kept {
+        state.forget_literals();
+    }
+    for (name, value) in wrappers.iter().filter_map(|it| it.split_once('=')) {
+        if is_name(name) {
+            state.set(name, value);
+            state.give(name);
+            state.set_literal(name, placeholder::is_known(value).then_some(value));
+        }
+    }
+    state
+}

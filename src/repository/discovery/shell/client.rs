@@ -1,0 +1,105 @@
+//! Reads which swarm a Docker command of a script reaches.
+
+use crate::deployers::command::SwarmSelection;
+use crate::repository::discovery::shell::docker::{options, ssh_destination};
+use crate::repository::discovery::shell::state::State;
+use crate::repository::discovery::{path, placeholder};
+
+/// One call of the Docker client. Its strings can have unknown parts.
+pub(super) struct Client<'a> {
+    state: &'a State,
+    /// The words from `docker` up to the arguments of its command.
+    words: &'a [String],
+    /// The destination of the `ssh` that runs the client.
+    remote: Option<String>,
+    host: Option<String>,
+    context: Option<String>,
+}
+
+impl<'a> Client<'a> {
+    /// Reads the words of a command that precede its arguments.
+    pub(super) fn read(state: &'a State, words: &'a [String]) -> Self {
+        // The value of an option can look like the program, as in `--context docker-prod`.
+        let is_value = |at: usize| {
+            let previous = at.checked_sub(1).map_or("", |it| words[it].as_str());
+            words[at].starts_with('-')
+                || matches!(previous, "-H" | "--host" | "-c" | "--context" | "--config")
+        };
+        let candidates =
+            || (0..words.len()).rev().filter(|it| path::name(&words[*it]).starts_with("docker"));
+        // `sudo` has an option `-H` without a value.
+        let at = candidates().find(|it| !is_value(*it)).or_else(|| candidates().next_back());
+        let (wrappers, words) = words.split_at(at.unwrap_or_default());
+        let remote = ssh_destination(wrappers);
+        let variable = |name: &str| {
+            let assigned = wrappers.iter().find_map(|it| it.strip_prefix(name)?.strip_prefix('='));
+            let is_exported = remote.is_none() && state.given.contains(name);
+            let exported = is_exported.then(|| {
+                placeholder::resolve(&state.value(name), |it| {
+                    state.variables.get(it).map(str::to_owned)
+                })
+            });
+            assigned.map(str::to_owned).or(exported).filter(|it| !it.is_empty())
+        };
+        let option = |names: [&str; 2]| options(words, &names).pop();
+        let (context, host) = match (option(["--context", "-c"]), option(["--host", "-H"])) {
+            (None, None) => (variable("DOCKER_CONTEXT"), variable("DOCKER_HOST")),
+            named => named,
+        };
+        Self { state, words, remote, host, context }
+    }
+
+    /// Returns the state with the target of the command.
+    pub(super) fn aimed(self) -> State {
+        let mut state = self.state.clone();
+        if let Some(host) = self.host.filter(|it| !it.starts_with("unix:")).or(self.remote) {
+            (state.trail.host, state.trail.context) = (Some(host), None);
+        }
+        if self.context.is_some() {
+            state.trail.context = self.context;
+        }
+        state
+    }
+
+    /// Returns the options with which another command reaches the same swarm. Returns `None` if the client runs
+    /// on another machine, whose contexts and addresses mean nothing here.
+    pub(super) fn selection(&self) -> Option<SwarmSelection> {
+        if self.remote.is_some() || self.state.trail.host.is_some() {
+            return None;
+        }
+        let known =
+            |name: &str| options(self.words, &[name]).pop().filter(|it| placeholder::is_known(it));
+        let flags = self.words.iter().filter(|it| matches!(it.as_str(), "--tls" | "--tlsverify"));
+        let files = ["--tlscacert", "--tlscert", "--tlskey"].into_iter();
+        let files = files.filter_map(|name| Some(format!("{name}={}", known(name)?)));
+        // The client refuses both options together, and prefers `DOCKER_HOST` to any other context.
+        let context = self.context.as_ref().or(self.state.trail.context.as_ref());
+        Some(SwarmSelection {
+            host: self.host.clone(),
+            context: context.filter(|_| self.host.is_none()).cloned(),
+            config: known("--config"),
+            tls: flags.cloned().chain(files).collect(),
+            is_read: false,
+        })
+    }
+}
+
+/// Gives the variables in a selection their `values`. What stays unknown, or may have a password, becomes a
+/// placeholder for the user to fill in.
+pub(in crate::repository::discovery) fn bind_selection(
+    swarm: &SwarmSelection,
+    values: &[(String, String)],
+) -> SwarmSelection {
+    let bind = |text: &str, unknown: &str| {
+        let text = placeholder::bind(text, values);
+        let has_password = text.rsplit_once('@').is_some_and(|(login, _)| {
+            login.split_once("://").map_or(login, |it| it.1).contains(':')
+        });
+        if placeholder::is_known(&text) && !has_password { text } else { unknown.to_owned() }
+    };
+    SwarmSelection {
+        host: swarm.host.as_deref().map(|it| bind(it, SwarmSelection::SOME_HOST)),
+        context: swarm.context.as_deref().map(|it| bind(it, SwarmSelection::SOME_CONTEXT)),
+        ..swarm.clone()
+    }
+}

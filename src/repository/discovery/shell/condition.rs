@@ -1,0 +1,77 @@
+//! Evaluates the conditions of `if` statements as far as their values are known.
+
+use swarm_plan_core::shell::command::{Command, Simple};
+
+use crate::repository::discovery::placeholder::{self, Part};
+use crate::repository::discovery::shell::run::Runner;
+use crate::repository::discovery::shell::state::State;
+
+impl Runner<'_, '_> {
+    /// Evaluates a condition, or returns `None` if its result cannot be determined.
+    pub(super) fn holds(&mut self, state: &mut State, head: &[Command]) -> Option<bool> {
+        let words = self.test(state, head)?;
+        let is_negated = words.first().is_some_and(|it| it == "!");
+        let words: Vec<&str> =
+            words.iter().skip(usize::from(is_negated)).map(String::as_str).collect();
+        let answer = match words.as_slice() {
+            [a, "=" | "==", b] if placeholder::is_known(a) && placeholder::is_known(b) => {
+                if b.contains('*') { None } else { Some(a == b) }
+            }
+            [a, "!=", b] if placeholder::is_known(a) && placeholder::is_known(b) => {
+                if b.contains('*') { None } else { Some(a != b) }
+            }
+            ["-z", a] if placeholder::is_known(a) && !a.is_empty() => Some(false),
+            ["-n", a] if placeholder::is_known(a) && !a.is_empty() => Some(true),
+            ["-f" | "-e" | "-r" | "-s", path] => {
+                let is_there = !self.find(state, path).is_empty();
+                is_there.then_some(true)
+            }
+            _ => None,
+        };
+        answer.map(|it| it != is_negated)
+    }
+
+    /// Returns the values that unknown variables must have if a condition is true, as in
+    /// `[ "$1" = production ]`.
+    pub(super) fn condition(
+        &mut self,
+        state: &mut State,
+        head: &[Command],
+    ) -> Vec<(String, String)> {
+        let Some(words) = self.test(state, head) else { return Vec::new() };
+        let [variable, sign, value] = words.as_slice() else { return Vec::new() };
+        match placeholder::parts(variable).as_slice() {
+            [Part::Variable(name, _)]
+                if matches!(sign.as_str(), "=" | "==") && placeholder::is_known(value) =>
+            {
+                vec![((*name).to_owned(), value.clone())]
+            }
+            _ => Vec::new(),
+        }
+    }
+
+    /// Returns the expanded arguments if the condition is a single `[`, `[[` or `test` command.
+    fn test(&mut self, state: &mut State, head: &[Command]) -> Option<Vec<String>> {
+        let [Command::Simple(Simple { words, .. })] = head else { return None };
+        let (first, rest) = words.split_first()?;
+        if !matches!(first.as_str(), "[" | "[[" | "test") {
+            return None;
+        }
+        let rest = rest.iter().filter(|it| !matches!(it.as_str(), "]" | "]]"));
+        Some(rest.map(|it| self.string(state, it)).collect())
+    }
+}
+
+/// Returns whether a condition asks Docker if a stack exists, as `docker stack ls | grep -q shop` does.
+pub(super) fn asks_for_stack(head: &[Command]) -> bool {
+    head.iter().any(|command| match command {
+        Command::Simple(it) => {
+            let text = it.words.join(" ");
+            ["stack ls", "stack list", "stack ps", "stack services"]
+                .iter()
+                .any(|it| text.contains(it))
+        }
+        Command::Pipe(inner) | Command::Group { body: inner, .. } => asks_for_stack(inner),
+        _ => false,
+    })
+}

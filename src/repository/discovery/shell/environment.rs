@@ -1,0 +1,253 @@
+//! Variables that a script sets and exports.
+
+use swarm_plan_core::memo::Memo;
+use swarm_plan_core::shell::{is_name, quote};
+
+use crate::deployers::shell_file::Formula;
+use crate::repository::discovery::script::budget::{Budget, SEARCH};
+use crate::repository::discovery::script::gitlab;
+use crate::repository::discovery::shell::load::Usage;
+use crate::repository::discovery::shell::relevant::used;
+use crate::repository::discovery::shell::run::{Runner, distinct};
+use crate::repository::discovery::shell::state::{Output, State};
+use crate::repository::discovery::world::{Among, Match};
+use crate::repository::discovery::{path, placeholder};
+
+/// The longest path that is looked up, in bytes.
+pub(super) const MAX_PATH: usize = 1024;
+
+impl Runner<'_, '_> {
+    /// Runs `NAME=value`, `NAME+=value` or `NAME=(a b)`. Returns the name, or `None` for any other word.
+    pub(super) fn assign(&mut self, state: &mut State, word: &str) -> Option<String> {
+        let end = word.find('=')?;
+        let (left, right) = (&word[..end], &word[end + 1..]);
+        let adds = left.ends_with('+');
+        let left = left.trim_end_matches('+');
+        let (name, key) = match left.split_once('[') {
+            Some((name, key)) => (name, Some(key.trim_end_matches(']'))),
+            None => (left, None),
+        };
+        if !is_name(name) {
+            return None;
+        }
+        // `NAME=${NAME:-value}` expects the variable to be exported already.
+        if !right.contains(name) || !used(right).any(|it| it == name) {
+            state.declare(name);
+        }
+        let formula =
+            if adds { exact(state, &format!("${{{name}}}{right}")) } else { exact(state, right) };
+        let formula = formula.filter(|it| key.is_none() && self.facts.budget.spend(it.0.len()));
+        let literal = formula.as_ref().and_then(Formula::value);
+        if state.exports_all {
+            state.give(name);
+        }
+        // `NAME=${NAME:-value}` leaves the value of an env file as it is.
+        if literal.is_some()
+            && self.env_file.is_none()
+            && state.from_files.get(name).is_some()
+            && state.literal(name) == literal.as_deref()
+        {
+            return Some(name.to_owned());
+        }
+        if self.env_file.is_none() && !self.relevant.contains(name) {
+            state.set_literal(name, literal.as_deref());
+            return Some(name.to_owned());
+        }
+        if let Some(key) = key {
+            let (key, value) = (self.string(state, key), self.string(state, right));
+            entry(state, name, &key, &value, &self.facts.budget);
+            return Some(name.to_owned());
+        }
+        let value = if let Some(value) = literal.as_ref().filter(|_| !adds) {
+            value.clone()
+        } else if let Some(list) = right.strip_prefix('(') {
+            let list = list.trim_end_matches(')').to_owned();
+            self.array(state, name, &list)
+        } else {
+            self.string(state, right)
+        };
+        let value = match state.variables.get(name) {
+            Some(old) if adds && right.starts_with('(') => format!("{old} {value}"),
+            Some(old) if adds => format!("{old}{value}"),
+            _ => value,
+        };
+        if self.facts.budget.allocate(value.len()) {
+            state.set(name, &value);
+            match &self.env_file {
+                Some(path) => state.set_from_file(name, path, formula.as_ref()),
+                None => state.set_literal(name, literal.as_deref()),
+            }
+        }
+        Some(name.to_owned())
+    }
+
+    /// Returns the value of a variable. If the script never sets it, it is recorded as an input and
+    /// a placeholder is returned.
+    pub(super) fn read(&mut self, state: &State, name: &str) -> String {
+        if let Some(value) = state.variables.get(name) {
+            let fits = self.facts.budget.spend(4 * value.len());
+            return if fits { value.to_owned() } else { placeholder::unknown() };
+        }
+        if name.starts_with(|it: char| it.is_ascii_alphabetic() || it == '_') {
+            self.inputs.insert(name.to_owned());
+            // GitLab passes all variables from the project's settings to every job.
+            let is_in_job = self.place.path.contains("gitlab")
+                || self.facts.calls.is_empty() && self.facts.run.starts_with(gitlab::PIPELINE);
+            self.has_more |= is_in_job && !name.starts_with("CI_");
+        }
+        match name {
+            "WORKSPACE" | "CI_PROJECT_DIR" | "GITHUB_WORKSPACE" | "CI_WORKSPACE"
+            | "DRONE_WORKSPACE" => path::rooted(""),
+            "PWD" => path::rooted(state.folders.first().map_or("", |it| it)),
+            _ => placeholder::variable(name, None),
+        }
+    }
+
+    /// Returns the elements of an array joined by spaces. Elements with a key are also stored as
+    /// separate variables.
+    fn array(&mut self, state: &mut State, name: &str, list: &str) -> String {
+        let mut elements = Vec::new();
+        let mut rest = list;
+        loop {
+            rest = rest.trim_start();
+            if let Some(comment) = rest.strip_prefix('#') {
+                rest = comment.find('\n').map_or("", |it| &comment[it..]);
+                continue;
+            }
+            let length = quote::word(rest);
+            if length == 0 {
+                break;
+            }
+            if self.facts.budget.is_exceeded() {
+                break;
+            }
+            let (word, after) = rest.split_at(length);
+            rest = after;
+            if let Some((key, value)) = word.strip_prefix('[').and_then(|it| it.split_once("]=")) {
+                let (key, value) = (self.string(state, key), self.string(state, value));
+                entry(state, name, &key, &value, &self.facts.budget);
+                elements.push(value);
+            } else {
+                for it in self.fields(state, word) {
+                    self.values(state, &it, &mut elements);
+                }
+            }
+        }
+        elements.join(" ")
+    }
+
+    /// Interprets `export`, which makes variables visible to programs.
+    pub(super) fn export(&mut self, mut state: State, words: &[String]) -> Vec<State> {
+        if words.first().is_some_and(|it| it == "-n") {
+            for name in words {
+                state.given.0.remove(name);
+            }
+            return vec![state];
+        }
+        let mut states = vec![state];
+        let mut assigned: Vec<&str> = Vec::new();
+        for word in words.iter().filter(|it| !it.starts_with('-')) {
+            states =
+                distinct(states.into_iter().flat_map(|it| self.export_word(it, word)).collect());
+            let Some((name, value)) = word.split_once('=') else { continue };
+            // The shell expands all arguments before it assigns the first.
+            if self.facts.budget.spend(assigned.len())
+                && used(value).any(|it| assigned.contains(&it.as_str()))
+            {
+                for state in &mut states {
+                    state.set_literal(name, None);
+                }
+            }
+            assigned.push(name);
+        }
+        states
+    }
+
+    /// Interprets one unexpanded argument of `export` or `env`.
+    fn export_word(&mut self, mut state: State, word: &str) -> Vec<State> {
+        if let Some(name) = self.assign(&mut state, word) {
+            state.give(&name);
+            return vec![state];
+        }
+        for it in self.fields(&mut state, word) {
+            if let Some(output) = self.output_in(&state, &it) {
+                return if word.starts_with('"') {
+                    self.load(state, &output, Usage::Unknown)
+                } else {
+                    self.export_output(state, &output)
+                };
+            }
+            match it.split_once('=') {
+                Some((name, _)) if is_name(name) => state.forget(name),
+                None if is_name(&it) => state.give(&it),
+                _ if placeholder::is_known(&it) => {}
+                // A loop exports the lines of its input.
+                _ if !state.input.sources.is_empty() => {
+                    let input = Output::clone(&std::mem::take(&mut state.input));
+                    return self.load(state, &input, Usage::Unknown);
+                }
+                _ => {
+                    // `export $(command)` can set any variable.
+                    state.others |= it == placeholder::unknown();
+                    state.forget_literals();
+                }
+            }
+        }
+        vec![state]
+    }
+
+    /// Returns the files of the tree that a path can refer to.
+    pub(super) fn find(&self, state: &State, path: &str) -> Vec<Match> {
+        let cost = if placeholder::is_known(path) { SEARCH / 8 } else { SEARCH };
+        if path.len() > MAX_PATH || !self.facts.budget.spend(cost + 64 * path.len()) {
+            return Vec::new();
+        }
+        // The script may have copied the file here, and a document or a call can assume another directory.
+        let name = path::name(path);
+        let is_copy = || {
+            self.facts
+                .made
+                .iter()
+                .flat_map(|it| &it.from.sources)
+                .any(|it| path::name(&it.path) == name)
+        };
+        if self.place.is_document || self.world.is_command(name) || is_copy() {
+            return self.world.find(&state.folders, path, Among::Files);
+        }
+        self.world.find_without_namesakes(&state.folders, path)
+    }
+}
+
+/// Returns the exact value of the word after `NAME=`, as far as the state has its variables.
+fn exact(state: &State, word: &str) -> Option<Formula> {
+    /// A function assigns the same words in each call.
+    static FORMULAS: Memo<Option<Formula>> = Memo::new();
+
+    // A pipeline fills in its expressions before the shell reads the word.
+    let is_of_pipeline = |name: &str| name.starts_with("matrix.") || name.starts_with("inputs.");
+    let word = placeholder::resolve(word, |name| {
+        let value =
+            state.literal(name).filter(|it| is_of_pipeline(name) && quote::word(it) == it.len());
+        value.map(str::to_owned)
+    });
+
+    let formula = FORMULAS.of(word.as_bytes(), || {
+        // The absolute path of the repository is not known.
+        let is_known = placeholder::is_known(&word) && !word.contains(path::ROOTED);
+        if is_known { Formula::of_word(&word) } else { None }
+    });
+    state.evaluate(&formula?)
+}
+
+/// Sets an element of an associative array, which is stored as a variable of its own.
+fn entry(state: &mut State, name: &str, key: &str, value: &str, budget: &Budget) {
+    let list = format!("!{name}");
+    let keys = state.variables.get(&list).unwrap_or_default();
+    if !budget.allocate(keys.len() + key.len() + value.len()) {
+        return;
+    }
+    let is_listed = keys.split(' ').any(|it| it == key);
+    let keys = if is_listed { keys.to_owned() } else { format!("{keys} {key}") };
+    state.variables.insert(&list, keys.trim());
+    state.variables.insert(&format!("{name}[{key}]"), value);
+}

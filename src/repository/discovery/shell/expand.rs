@@ -1,0 +1,410 @@
+//! Shell word expansion: variables, command substitution, braces and field splitting.
+
+use std::borrow::Cow;
+
+use swarm_plan_core::shell::quote;
+
+use crate::repository::discovery::path;
+use crate::repository::discovery::placeholder::{self, Part};
+use crate::repository::discovery::script::budget::MAX_VALUE;
+use crate::repository::discovery::shell::run::{NESTING, Runner};
+use crate::repository::discovery::shell::state::{Output, State};
+use crate::repository::discovery::world::is_specific;
+
+/// The longest word in which braces are expanded, in bytes.
+const MAX_BRACES: usize = 2048;
+
+/// The fields that the expansion of a word has produced so far.
+#[derive(Default)]
+struct Fields {
+    done: Vec<String>,
+    current: String,
+    /// Whether the current word exists, though it may be empty.
+    is_open: bool,
+}
+
+impl Fields {
+    fn push(&mut self, text: &str) {
+        self.current.push_str(text);
+        self.is_open = true;
+    }
+
+    /// Appends an unquoted value, splitting it into fields at whitespace.
+    fn split(&mut self, value: &str) {
+        // A placeholder cannot be split, so the words of its default take its place.
+        let is_list = |it: &Part| matches!(it, Part::Variable(_, Some(it)) if it.contains(' '));
+        if !placeholder::is_known(value)
+            && placeholder::parts(value).iter().any(is_list)
+            && let Some(words) = placeholder::settled(value)
+        {
+            return self.split(&words);
+        }
+        let mut parts = value.split([' ', '\t', '\n']).peekable();
+        while let Some(it) = parts.next() {
+            if !it.is_empty() {
+                self.push(it);
+            }
+            if parts.peek().is_some() {
+                self.end();
+            }
+        }
+    }
+
+    fn end(&mut self) {
+        if std::mem::take(&mut self.is_open) {
+            self.done.push(std::mem::take(&mut self.current));
+        }
+    }
+}
+
+impl Runner<'_, '_> {
+    /// Expands a word into fields.
+    pub(super) fn fields(&mut self, state: &mut State, word: &str) -> Vec<String> {
+        let mut fields = Fields::default();
+        let word = self.resolved(state, word);
+        for it in braces(&word) {
+            self.expand(state, &it, false, &mut fields);
+            fields.end();
+        }
+        fields.done
+    }
+
+    /// Like [`Self::fields`], but without splitting, as in an assignment.
+    pub(super) fn string(&mut self, state: &mut State, word: &str) -> String {
+        let mut fields = Fields::default();
+        let word = self.resolved(state, word);
+        self.expand(state, &word, true, &mut fields);
+        fields.current
+    }
+
+    /// Fills in the placeholders that a word has from the file around the script.
+    fn resolved<'a>(&self, state: &State, word: &'a str) -> Cow<'a, str> {
+        if placeholder::is_known(word) {
+            word.into()
+        } else {
+            state.resolve(word, &self.facts.budget).into()
+        }
+    }
+
+    fn expand(&mut self, state: &mut State, word: &str, is_quoted: bool, out: &mut Fields) {
+        if self.nesting >= NESTING {
+            self.facts.budget.exceed();
+        }
+        if !self.facts.budget.spend(32 + 16 * word.len()) {
+            return;
+        }
+        self.nesting += 1;
+        let mut rest = word;
+        while let Some(first) = rest.chars().next() {
+            let plain =
+                rest.bytes().take_while(|it| !quote::is_special(*it) && !matches!(it, b'<' | b'>'));
+            let length = match plain.count() {
+                0 => quote::step(rest).max(first.len_utf8()),
+                length => length,
+            };
+            let (piece, after) = rest.split_at(length.min(rest.len()));
+            rest = after;
+            match first {
+                '\\' => out.push(piece[1..].trim_start_matches('\n')),
+                '\'' => out.push(piece[1..].trim_end_matches('\'')),
+                '"' => {
+                    let inner = piece[1..].strip_suffix('"').unwrap_or(&piece[1..]);
+                    out.is_open = true;
+                    let is_list = matches!(inner, "$@" | "${@}") || inner.ends_with("[@]}");
+                    self.inside(state, inner, !is_list, out);
+                }
+                '`' | '$' => {
+                    let skipped = self.dollar(state, piece, rest, is_quoted, out);
+                    rest = &rest[skipped..];
+                }
+                '<' | '>' if rest.starts_with('(') => {
+                    let length = 1 + quote::bracket(&rest[1..]);
+                    let inner = rest[1..length].strip_suffix(')').unwrap_or(&rest[1..length]);
+                    let printed = self.printed(state, inner);
+                    self.facts.budget.spend(printed.size());
+                    self.streams.push(printed);
+                    out.push(&placeholder::stream(self.streams.len() - 1));
+                    rest = &rest[length..];
+                }
+                _ => out.push(piece),
+            }
+        }
+        self.nesting -= 1;
+    }
+
+    /// Expands the text between double quotes, in which single quotes have no special meaning.
+    fn inside(&mut self, state: &mut State, text: &str, is_quoted: bool, out: &mut Fields) {
+        let mut rest = text;
+        while let Some(at) = rest.find(['$', '`', '\\']) {
+            out.push(&rest[..at]);
+            rest = &rest[at..];
+            let length = quote::step(rest).max(1);
+            let (piece, after) = rest.split_at(length.min(rest.len()));
+            rest = after;
+            if let Some(escaped) = piece.strip_prefix('\\') {
+                let is_escape = escaped.starts_with(['$', '`', '"', '\\', '\n']);
+                out.push(if is_escape { escaped.trim_start_matches('\n') } else { piece });
+            } else {
+                let skipped = self.dollar(state, piece, rest, is_quoted, out);
+                rest = &rest[skipped..];
+            }
+        }
+        out.push(rest);
+        if text.is_empty() {
+            out.is_open = true;
+        }
+    }
+
+    /// Expands `$name`, `${…}`, `$(…)` or a command in backticks. Returns the number of bytes of
+    /// `after` that it consumed.
+    fn dollar(
+        &mut self,
+        state: &mut State,
+        piece: &str,
+        after: &str,
+        is_quoted: bool,
+        out: &mut Fields,
+    ) -> usize {
+        let mut skipped = 0;
+        let value = if let Some(inner) = piece.strip_prefix('`') {
+            self.substituted(state, inner.trim_end_matches('`'))
+        } else if piece.starts_with("$((") {
+            placeholder::unknown()
+        } else if let Some(inner) = piece.strip_prefix("$(") {
+            self.substituted(state, inner.strip_suffix(')').unwrap_or(inner))
+        } else if let Some(inner) = piece.strip_prefix("${") {
+            self.parameter(state, inner.strip_suffix('}').unwrap_or(inner))
+        } else {
+            let name = after.len()
+                - after
+                    .trim_start_matches(|it: char| it.is_ascii_alphanumeric() || it == '_')
+                    .len();
+            skipped = match after.chars().next() {
+                Some(it) if it.is_ascii_digit() || "@*#?$!-".contains(it) => 1,
+                _ => name,
+            };
+            if skipped == 0 {
+                out.push("$");
+                return 0;
+            }
+            self.read(state, &after[..skipped])
+        };
+        if value.len() > MAX_VALUE || out.current.len() > MAX_VALUE {
+            self.facts.budget.exceed();
+        }
+        if !self.facts.budget.spend(value.len()) {
+            return skipped;
+        }
+        if is_quoted {
+            out.push(&value);
+        } else {
+            let count = out.done.len();
+            out.split(&value);
+            self.facts.budget.spend(32 * (out.done.len() - count));
+        }
+        skipped
+    }
+
+    /// Expands the inside of `${…}`, including operators such as `:-` and `%`.
+    fn parameter(&mut self, state: &mut State, text: &str) -> String {
+        if self.facts.budget.is_exceeded() {
+            return placeholder::unknown();
+        }
+        if let Some(name) = text.strip_prefix('!') {
+            let keys = name.strip_suffix("[@]").or_else(|| name.strip_suffix("[*]"));
+            return keys.map_or_else(placeholder::unknown, |it| state.value(&format!("!{it}")));
+        }
+        let end = text
+            .find(|it: char| !(it.is_ascii_alphanumeric() || it == '_'))
+            .unwrap_or(text.len())
+            .max(usize::from(text.starts_with(['@', '*'])));
+        let (name, mut rest) = text.split_at(end);
+        let mut name = name.to_owned();
+        if let Some((key, after)) = rest.strip_prefix('[').and_then(|it| it.split_once(']')) {
+            rest = after;
+            let key = self.string(state, key);
+            if !matches!(key.as_str(), "@" | "*" | "0") {
+                name = format!("{name}[{key}]");
+            }
+        }
+        if name.is_empty() {
+            return placeholder::unknown();
+        }
+        let set = state
+            .variables
+            .get(&name)
+            .filter(|it| self.facts.budget.spend(it.len()))
+            .map(str::to_owned);
+        if let Some(word) = rest.strip_prefix(":-").or_else(|| rest.strip_prefix('-')) {
+            return self.or_default(state, &name, set, word);
+        }
+        if let Some(word) = rest.strip_prefix(":=").or_else(|| rest.strip_prefix('=')) {
+            if let Some(value) = state.literal(&name).filter(|it| !it.is_empty()) {
+                return value.to_owned();
+            }
+            let value = self.or_default(state, &name, set, word);
+            state.set(&name, &value);
+            return value;
+        }
+        if let Some(word) = rest.strip_prefix(":+").or_else(|| rest.strip_prefix('+')) {
+            return if set.is_some() { self.string(state, word) } else { String::new() };
+        }
+        let value = self.read(state, &name);
+        let operator = rest.trim_start_matches([':', '?']);
+        if rest.starts_with([':', '?']) || operator.is_empty() {
+            return value;
+        }
+        if !placeholder::is_known(&value) {
+            return trimmed_hole(&value, rest);
+        }
+        let doubled = rest.len() > 1 && rest.as_bytes()[0] == rest.as_bytes()[1];
+        let word = rest.get(1 + usize::from(doubled)..).unwrap_or_default().to_owned();
+        match rest.as_bytes()[0] {
+            b'%' => {
+                let word = self.string(state, &word);
+                cut(&value, &word, doubled, true)
+            }
+            b'#' => {
+                let word = self.string(state, &word);
+                cut(&value, &word, doubled, false)
+            }
+            b'/' => {
+                let (from, to) = word.split_once('/').unwrap_or((&word, ""));
+                let (from, to) = (self.string(state, from), self.string(state, to));
+                match (from.is_empty(), doubled) {
+                    (true, _) => value,
+                    (_, true) => self.facts.budget.replace(&value, &from, &to),
+                    _ => value.replacen(&from, &to, 1),
+                }
+            }
+            b',' => value.to_lowercase(),
+            b'^' => value.to_uppercase(),
+            _ => placeholder::unknown(),
+        }
+    }
+
+    fn or_default(
+        &mut self,
+        state: &mut State,
+        name: &str,
+        set: Option<String>,
+        word: &str,
+    ) -> String {
+        let set = set.filter(|it| !it.is_empty());
+        set.unwrap_or_else(|| {
+            let word = self.string(state, word);
+            placeholder::variable(name, Some(&word))
+        })
+    }
+
+    /// Returns the result of the command substitution `$(script)`.
+    fn substituted(&mut self, state: &mut State, script: &str) -> String {
+        let printed = self.printed(state, script);
+        if let Some(text) = printed.text {
+            return text.trim_end_matches('\n').to_owned();
+        }
+        let word = match printed.sources.first() {
+            Some(it) if !placeholder::is_known(&it.path) && is_specific(path::name(&it.path)) => {
+                placeholder::excerpt(&placeholder::shown(&it.path).replace('*', "_"))
+            }
+            Some(it) if printed.is_changed => placeholder::excerpt(&it.path),
+            Some(it) => placeholder::content(&it.path),
+            None => return placeholder::unknown(),
+        };
+        self.substitutions.insert(word.clone(), printed);
+        word
+    }
+
+    /// Interprets a script in a subshell and returns its output.
+    pub(in crate::repository::discovery) fn printed(
+        &mut self,
+        state: &State,
+        script: &str,
+    ) -> Output {
+        if !self.facts.budget.spend(state.copied_size(state.addresses())) {
+            return Output::default();
+        }
+        let inner = State { output: Output::default(), ..state.clone() };
+        self.captures += 1;
+        let states = self.nested(vec![inner], script);
+        self.captures -= 1;
+        states.into_iter().next().map(|it| it.output).unwrap_or_default()
+    }
+}
+
+/// Returns the placeholder for an unknown value with a prefix or suffix removed, as in
+/// `${file%.yml}`. It is named after the variable and the operator, so equal expressions get equal
+/// placeholders.
+fn trimmed_hole(value: &str, operator: &str) -> String {
+    match placeholder::parts(value).as_slice() {
+        [Part::Variable(name, _)] if operator.starts_with(['%', '#']) => {
+            placeholder::variable(&format!("{name}{operator}"), None)
+        }
+        _ => placeholder::unknown(),
+    }
+}
+
+/// Cuts what matches a pattern off the start or the end of a value.
+fn cut(value: &str, pattern: &str, is_longest: bool, at_end: bool) -> String {
+    let Some(star) = pattern.find('*') else {
+        let cut = if at_end { value.strip_suffix(pattern) } else { value.strip_prefix(pattern) };
+        return cut.unwrap_or(value).to_owned();
+    };
+    let (before, after) = (&pattern[..star], pattern[star + 1..].trim_start_matches('*'));
+    let kept = match (at_end, before.is_empty(), after.is_empty()) {
+        // The suffix operators, as in `%.*` and `%%.*`.
+        (true, false, true) if is_longest => value.find(before).map(|it| &value[..it]),
+        (true, false, true) => value.rfind(before).map(|it| &value[..it]),
+        // The prefix operators, as in `#*/` and `##*/`.
+        (false, true, false) if is_longest => {
+            value.rfind(after).map(|it| &value[it + after.len()..])
+        }
+        (false, true, false) => value.find(after).map(|it| &value[it + after.len()..]),
+        _ => None,
+    };
+    kept.unwrap_or(value).to_owned()
+}
+
+/// Performs brace expansion, which turns `{a,b}.yml` into `a.yml` and `b.yml`.
+fn braces(word: &str) -> Vec<Cow<'_, str>> {
+    let mut found = vec![Cow::from(word)];
+    if word.len() > MAX_BRACES || !word.contains(',') {
+        return found;
+    }
+    // Each iteration expands one pair of braces in every word.
+    for _ in 0..4 {
+        let mut next = Vec::new();
+        for it in &found {
+            match brace(it) {
+                Some((start, end)) if next.len() < 1000 => {
+                    let choices = it[start + 1..end].split(',');
+                    next.extend(
+                        choices
+                            .map(|one| format!("{}{one}{}", &it[..start], &it[end + 1..]).into()),
+                    );
+                }
+                _ => next.push(it.clone()),
+            }
+        }
+        if next == found {
+            break;
+        }
+        found = next;
+    }
+    found
+}
+
+/// Returns the offsets of the first unquoted pair of braces that contains a comma.
+fn brace(word: &str) -> Option<(usize, usize)> {
+    let mut at = 0;
+    while at < word.len() {
+        if word[at..].starts_with('{') {
+            let end = at + word[at..].find('}')?;
+            if word[at..end].contains(',') && !word[at..end].contains(['$', '"', '\'', ' ']) {
+                return Some((at, end));
+            }
+        }
+        at += quote::step(&word[at..]).max(1);
+    }
+    None
+}

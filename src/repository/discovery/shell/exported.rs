@@ -1,0 +1,170 @@
+//! The variables that a program gets, and which program supplies each variable of a stack file.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+use std::sync::Arc;
+
+use crate::deployers::loaded::Loaded;
+use crate::deployers::shell_file::Formula;
+use crate::repository::discovery::shell::run::Runner;
+use crate::repository::discovery::shell::{State, used};
+
+/// The environment of one command.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub(in crate::repository::discovery) struct Exported {
+    /// The exact values that scripts set.
+    pub(in crate::repository::discovery) values: BTreeMap<String, String>,
+    pub(in crate::repository::discovery) loaded: Arc<Loaded>,
+    /// The names of all variables that are known to be set.
+    pub(in crate::repository::discovery) given: BTreeSet<String>,
+    /// Whether there may be more.
+    pub(in crate::repository::discovery) others: bool,
+    pub(in crate::repository::discovery) env_files: Vec<String>,
+    pub(in crate::repository::discovery) absent_env_files: Vec<String>,
+}
+
+/// A command that replaces the variables of a stack file before the deploy reads it.
+#[derive(Debug, PartialEq, Eq, Hash)]
+pub(in crate::repository::discovery) struct Rendering {
+    pub(in crate::repository::discovery) exported: Exported,
+    renderer: Renderer,
+}
+
+/// The program of a [`Rendering`].
+#[derive(Debug, PartialEq, Eq, Hash)]
+pub(super) enum Renderer {
+    /// `docker stack config`, which prints a `$` in a value as it is.
+    Docker,
+    Compose,
+    /// Replaces `$NAME` and `${NAME}` in the text, but no `${NAME:-default}`. Its argument can limit the names.
+    Envsubst(Option<BTreeSet<String>>),
+}
+
+impl Runner<'_, '_> {
+    /// Returns the rendering by a program that runs in `state`.
+    pub(super) fn rendering(&self, state: &State, renderer: Renderer) -> Rc<Rendering> {
+        self.facts.budget.spend(state.size() / 2);
+        Rc::new(Rendering { exported: Exported::of(state, self.place.is_document), renderer })
+    }
+}
+
+impl Rendering {
+    fn replaces(&self, name: &str, has_operator: bool) -> bool {
+        match &self.renderer {
+            Renderer::Envsubst(names) => {
+                !has_operator && names.as_ref().is_none_or(|it| it.contains(name))
+            }
+            Renderer::Docker | Renderer::Compose => true,
+        }
+    }
+
+    /// Whether a value is still the same after the deploy has parsed and interpolated the rendered text.
+    fn keeps(&self, value: &str) -> bool {
+        match self.renderer {
+            Renderer::Compose => true,
+            Renderer::Docker => !value.contains('$'),
+            Renderer::Envsubst(_) => {
+                !value.contains(['$', '"', '\'', '\\', '\n'])
+                    && !value.contains(" #")
+                    && !value.starts_with(['[', '{'])
+                    && value.trim() == value
+            }
+        }
+    }
+}
+
+impl Exported {
+    /// Returns what a program gets in `state`. The values in a document are only examples.
+    pub(in crate::repository::discovery) fn of(state: &State, is_document: bool) -> Self {
+        let mut values = if is_document { BTreeMap::new() } else { state.known_values() };
+        let mut loaded = Loaded { files: state.loaded_files.to_vec(), ..Loaded::default() };
+        let mut env_files = state.env_files.to_vec();
+        for (name, entry) in state.from_files.iter().filter(|it| state.given.contains(it.0)) {
+            let Some((path, formula)) = entry.split_once('\0') else { continue };
+            values.remove(name);
+            loaded.values.insert(name.to_owned(), (path.to_owned(), Formula(formula.to_owned())));
+            if env_files.iter().all(|it| it != path) {
+                env_files.push(path.to_owned());
+            }
+        }
+        Self {
+            values,
+            loaded: Arc::new(loaded),
+            given: state.given.iter().map(str::to_owned).collect(),
+            others: state.others,
+            env_files,
+            absent_env_files: state.absent_env_files.to_vec(),
+        }
+    }
+
+    fn formula(&self, name: &str) -> Option<Formula> {
+        let own = self.values.get(name).map(|it| Formula::literal(it));
+        own.or_else(|| Some(self.loaded.values.get(name)?.1.clone()))
+    }
+
+    /// Gives a variable the value that it has in `source`, or none.
+    fn take(&mut self, name: &str, source: Option<&Self>) {
+        let loaded = &mut Arc::make_mut(&mut self.loaded).values;
+        self.values.remove(name);
+        loaded.remove(name);
+        self.values
+            .extend(source.and_then(|it| Some((name.to_owned(), it.values.get(name)?.clone()))));
+        loaded.extend(
+            source.and_then(|it| Some((name.to_owned(), it.loaded.values.get(name)?.clone()))),
+        );
+    }
+
+    /// Returns the variables of a stack that a command with this environment deploys. `files` has the text of each stack
+    /// file, and its renderings in order. A variable whose uses get different values is unknown.
+    pub(in crate::repository::discovery) fn after(
+        &self,
+        files: &[(Arc<str>, Vec<&Rendering>)],
+    ) -> Self {
+        let mut all = self.clone();
+        for Rendering { exported, renderer } in files.iter().flat_map(|it| &it.1).rev() {
+            all.given.extend(exported.given.iter().cloned());
+            all.others |= exported.others;
+            all.env_files.extend_from_slice(&exported.env_files);
+            all.absent_env_files.retain(|it| !exported.absent_env_files.contains(it));
+            all.absent_env_files.extend_from_slice(&exported.absent_env_files);
+            Arc::make_mut(&mut all.loaded).add_files(&exported.loaded.files);
+            // These also fill in the names without a value under `environment`.
+            if matches!(renderer, Renderer::Docker | Renderer::Compose) {
+                for name in &exported.given {
+                    all.take(name, Some(exported));
+                }
+            }
+        }
+        let mut sources: BTreeMap<String, Option<&Self>> = BTreeMap::new();
+        for (text, renderings) in files {
+            for (name, has_operator) in references(text) {
+                let source = match renderings.iter().find(|it| it.replaces(&name, has_operator)) {
+                    Some(it) => {
+                        let value = it.exported.formula(&name).and_then(|it| it.value());
+                        value.is_none_or(|value| it.keeps(&value)).then_some(&it.exported)
+                    }
+                    None => Some(self),
+                };
+                let formula = |it: Option<&Self>| it?.formula(&name);
+                let first = sources.entry(name.clone()).or_insert(source);
+                if formula(*first) != formula(source) {
+                    *first = None;
+                }
+            }
+        }
+        for (name, source) in sources {
+            all.take(&name, source);
+        }
+        all
+    }
+}
+
+/// Returns the variables of a stack file, each with whether an operator such as `:-` follows it.
+fn references(text: &str) -> impl Iterator<Item = (String, bool)> {
+    let lines = text.lines().filter(|it| !it.trim_start().starts_with('#'));
+    lines.flat_map(|it| it.split('$').skip(1)).filter_map(|after| {
+        let name = used(&format!("${after}")).next()?;
+        let rest = after.strip_prefix('{').and_then(|it| it.strip_prefix(&name));
+        Some((name, rest.is_some_and(|it| !it.starts_with('}'))))
+    })
+}

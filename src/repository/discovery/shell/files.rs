@@ -1,0 +1,222 @@
+//! Interprets the programs that copy, write, edit or filter files.
+
+use crate::repository::discovery::path::{self, is_yaml};
+use crate::repository::discovery::placeholder;
+use crate::repository::discovery::programs::{Action, asks_to_write, is_own_program, only_reads};
+use crate::repository::discovery::script::budget::SEARCH;
+use crate::repository::discovery::shell::FileEdit;
+use crate::repository::discovery::shell::docker::{options, positionals};
+use crate::repository::discovery::shell::exported::Renderer;
+use crate::repository::discovery::shell::filter::filtered;
+use crate::repository::discovery::shell::relevant::used;
+use crate::repository::discovery::shell::run::Runner;
+use crate::repository::discovery::shell::state::{Output, Source, State};
+use crate::repository::discovery::steps::is_understood;
+
+impl Runner<'_, '_> {
+    /// Interprets a program as one that copies files, or transforms its input into its output.
+    pub(super) fn filter(&mut self, state: &mut State, program: &str, words: &[String]) {
+        let action = Action::of(program);
+        if let Action::Copies(with_value) = action {
+            return self.copy(state, &positionals(words, with_value));
+        }
+        let mut printed = std::mem::take(&mut *state.input);
+        self.record_edits(state, program, words);
+        if printed.text.is_some() && matches!(program, "sed" | "grep" | "egrep") {
+            self.facts.budget.spend(words.iter().map(|it| SEARCH / 2 + 256 * it.len()).sum());
+        }
+        let text = printed.text.as_ref().filter(|it| self.facts.budget.spend(16 * it.len()));
+        // The unknown parts of a text may match a pattern.
+        let selects = program.ends_with("grep")
+            && !words.iter().any(|it| it.starts_with('-') && it.contains('v'));
+        let known = text
+            .filter(|it| !selects || placeholder::is_known(it))
+            .and_then(|it| filtered(program, words, it));
+        if let Some(text) = known.filter(|_| program != "tee") {
+            state.output = Output { text: Some(text), ..printed };
+            return;
+        }
+        let leaves_out = program == "grep" && words.iter().any(|it| it.starts_with("-v"));
+        let is_plain = leaves_out || matches!(action, Action::Passes | Action::SplitsWords);
+        if !is_plain {
+            printed.text = None;
+            printed.is_changed = true;
+        }
+        if action == Action::Renders {
+            let format = words.iter().find(|it| it.contains('$') && placeholder::is_known(it));
+            printed.renderings.push(
+                self.rendering(state, Renderer::Envsubst(format.map(|it| used(it).collect()))),
+            );
+        }
+        let mut targets = written_files(program, words);
+        // A script of the repository that gets a new temporary file writes it.
+        let is_new = |it: &&String| {
+            path::is_temporary(it) && self.facts.made.iter().all(|made| made.file.path != **it)
+        };
+        targets.extend(words.last().filter(|_| is_own_program(program)).filter(is_new).cloned());
+        let is_file = |it: &&String| {
+            !it.starts_with('-')
+                && !it.contains([' ', '\n'])
+                && (it.contains(['.', '/']) || program == "cat")
+                && !it.starts_with("s/")
+        };
+        let mut inputs: Vec<&String> = words.iter().filter(is_file).collect();
+        for target in &targets {
+            if let Some(at) = inputs.iter().rposition(|it| *it == target) {
+                inputs.remove(at);
+            }
+        }
+        // An address is not a file of the repository.
+        inputs.retain(|_| !matches!(program, "curl" | "wget"));
+        let sources: Vec<Source> = inputs.into_iter().map(|it| state.source(it)).collect();
+        if !matches!(program, "cat" | "tee") {
+            let arguments = words.iter().filter(|it| !is_yaml(it)).cloned();
+            printed
+                .processing
+                .filters
+                .push([program.to_owned()].into_iter().chain(arguments).collect());
+        }
+        if !sources.is_empty() {
+            printed.text = None;
+            printed.sources.extend(sources);
+        }
+        for it in targets {
+            self.facts.wrote(self.place, state, &it, printed.clone());
+        }
+        state.output = printed;
+    }
+
+    /// Records the copies of all `paths` but the last, which is the target.
+    fn copy(&mut self, state: &State, paths: &[&String]) {
+        let Some((target, sources)) = paths.split_last() else { return };
+        // Strip the `host:` prefix of a remote target.
+        let (is_local, target) =
+            target.split_once(':').map_or((true, target.as_str()), |it| (false, it.1));
+        let is_here = || {
+            self.world.has_folder(&path::join(state.folders.first().map_or("", |it| it), target))
+        };
+        let is_folder = target.ends_with('/')
+            || sources.len() > 1
+            || matches!(target, "" | "." | "~")
+            || is_local && is_here();
+        for it in sources {
+            let from = Output { sources: vec![state.source(it)], ..Output::default() };
+            let own = path::name(it.rsplit(':').next().unwrap_or_default());
+            let name = if is_folder && !target.is_empty() {
+                format!("{}/{own}", target.trim_end_matches('/'))
+            } else {
+                (if is_folder { own } else { target }).to_owned()
+            };
+            self.facts.made(self.place, state.source(&name), from);
+        }
+    }
+
+    /// Records the files and the directory that a program of unknown effect gets.
+    fn record_unread_step(&mut self, state: &State, program: &str, words: &[String]) {
+        let is_interpreter = is_own_program(program) && !program.contains('.');
+        let is_script = |it: &str| it.contains('.') && !it.contains([' ', '=']) && !is_yaml(it);
+        let step = match words.first() {
+            Some(script) if is_interpreter && is_script(script) => path::name(script),
+            _ => program,
+        };
+
+        // The last word can be a directory, unless it is a target. Most tools that get `.` only read it.
+        let has_targets = matches!(Action::of(program), Action::RunsTargets(_));
+        let is_here = |word: &str| matches!(word, "." | "./");
+        let directory = match words.last() {
+            Some(last) if is_here(last) && asks_to_write(words) => Some("./".to_owned()),
+            Some(last) if !has_targets && !last.contains('.') => Some(format!("{last}/")),
+            _ => None,
+        };
+
+        let is_in_deploy = !self.facts.is_example && !self.facts.is_auxiliary;
+        for word in words.iter().filter(|it| !is_here(it)).chain(&directory) {
+            self.facts.unread_step(state, step, word);
+
+            // It may also create a file that a stack needs.
+            let file = word.rsplit('=').next().unwrap_or(word);
+            if is_in_deploy && file.contains('.') && self.world.mentions_missing(path::name(file)) {
+                self.facts.made(self.place, state.source(file), Output::default());
+            }
+        }
+    }
+
+    /// Records a command that can edit the YAML files among its arguments.
+    fn record_edits(&mut self, state: &State, program: &str, words: &[String]) {
+        let is_option = |it: &String| {
+            let letters = it.strip_prefix('-').unwrap_or_default();
+            letters.starts_with("-in")
+                || letters.trim_start_matches(['E', 'r', 'p', '0']).starts_with('i')
+        };
+        let is_in_place = matches!(program, "sed" | "yq" | "perl") && words.iter().any(is_option);
+        let only_prints =
+            matches!(Action::of(program), Action::Edits | Action::Queries | Action::Renders)
+                && !words.iter().any(is_option);
+        if !is_in_place && !only_prints && !only_reads(program, words) {
+            self.record_unread_step(state, program, words);
+        }
+        if !is_in_place && !is_own_program(program) {
+            return;
+        }
+        for word in words {
+            self.facts.builds.rewrite(word);
+        }
+        // The last word of an edit in place is a file, even if its name is not known.
+        let last = words
+            .last()
+            .filter(|it| is_in_place && (!placeholder::is_known(it) || path::is_temporary(it)));
+        let (files, mut arguments): (Vec<_>, Vec<_>) =
+            words.iter().partition(|it| is_yaml(it) || Some(*it) == last);
+        let is_extended = words
+            .iter()
+            .any(|it| is_option(it) && !it.starts_with("--") && it.contains(['E', 'r']));
+        arguments.retain(|it| !is_option(it));
+        let start = [program].into_iter().chain(is_extended.then_some("-E")).map(str::to_owned);
+        let words: Vec<String> = start.chain(arguments.into_iter().cloned()).collect();
+        for file in files {
+            if self.facts.budget.spend(words.iter().map(|it| SEARCH / 4 + it.len()).sum()) {
+                if is_in_place && !is_understood(&words) {
+                    self.facts.unread_step(state, program, file);
+                }
+                let (run, file) = (self.facts.run.clone(), state.source(file));
+                self.facts.edits.push(FileEdit { run, file, words: words.clone(), is_in_place });
+            }
+        }
+    }
+}
+
+/// Returns the files and directories that a program writes according to its arguments.
+fn written_files(program: &str, words: &[String]) -> Vec<String> {
+    let plain = positionals(words, &[]);
+    let has_letter = |letter: char| {
+        words.iter().any(|it| it.starts_with('-') && !it.starts_with("--") && it.contains(letter))
+    };
+    // The value of a short option, which can be the last of a group such as `-fsSLo`.
+    let value = |letter: char| {
+        let is_option =
+            |it: &str| it.starts_with('-') && !it.starts_with("--") && it.ends_with(letter);
+        words.windows(2).filter(|it| is_option(&it[0])).map(|it| it[1].clone()).collect::<Vec<_>>()
+    };
+    let downloads = || {
+        let addresses = plain.iter().filter(|it| it.contains('/'));
+        addresses.map(|it| path::name(it).trim_end_matches(".git").to_owned()).collect()
+    };
+    let named =
+        options(words, &["-o", "--output", "--out", "-out", "-keyout", "--output-document"]);
+    match (program, plain.as_slice()) {
+        ("tee" | "touch", _) => plain.into_iter().cloned().collect(),
+        ("curl", _) if has_letter('O') => downloads(),
+        ("curl", _) if named.is_empty() => value('o'),
+        ("wget", _) if has_letter('O') => value('O'),
+        ("wget", _) if named.is_empty() => downloads(),
+        ("git", [command, _, directory]) if *command == "clone" => vec![(*directory).clone()],
+        ("git", [command, ..]) if *command == "clone" => downloads(),
+        ("htpasswd", [file, ..]) if has_letter('c') => vec![(*file).clone()],
+        ("ssh-keygen", _) => {
+            value('f').into_iter().flat_map(|it| [format!("{it}.pub"), it]).collect()
+        }
+        ("unzip", _) => value('d'),
+        ("tar", _) if words.first().is_some_and(|it| it.contains('x')) => value('C'),
+        _ => named,
+    }
+}

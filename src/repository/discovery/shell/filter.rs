@@ -1,0 +1,300 @@
+//! Simulates text filters in pipelines, such as `sed`, `grep` and `cut`.
+
+use std::sync::Arc;
+
+use regex::Regex;
+
+use crate::repository::discovery::pattern::compiled;
+use crate::repository::discovery::placeholder::{self, Part};
+use crate::repository::discovery::script::budget::MAX_VALUE;
+
+/// The maximum number of commands in one `sed` script.
+const MAX_COMMANDS: usize = 32;
+
+/// Returns what a program prints for an input, or `None` if that is not known.
+pub(super) fn filtered(program: &str, words: &[String], text: &str) -> Option<String> {
+    let (options, arguments): (Vec<&str>, Vec<&str>) =
+        words.iter().map(String::as_str).partition(|it| it.starts_with('-'));
+    // The letters of the short options. A long option yields a dash.
+    let letters: String = options.iter().map(|it| &it[1..]).collect();
+    match program {
+        "cat" | "sort" | "tee" | "uniq" | "xargs" => Some(text.to_owned()),
+        "sed" if letters.chars().all(|it| "Ere".contains(it)) => {
+            sed(&arguments.join("\n"), letters.contains(['E', 'r']), text)
+        }
+        "grep" | "egrep"
+            if !arguments.is_empty() && letters.chars().all(|it| "vEehs".contains(it)) =>
+        {
+            let is_extended = program == "egrep" || letters.contains('E');
+            let count = if letters.contains('e') { MAX_COMMANDS } else { 1 };
+            let patterns = arguments.iter().map(|it| regex(it, is_extended));
+            let patterns: Vec<Arc<Regex>> =
+                (arguments.len() <= count).then(|| patterns.collect::<Option<_>>())??;
+            Some(keep_lines(text, |_, line| {
+                patterns.iter().any(|it| it.is_match(line)) != letters.contains('v')
+            }))
+        }
+        "tail" => {
+            let first: usize =
+                words.concat().trim_start_matches("-n").strip_prefix('+')?.parse().ok()?;
+            Some(keep_lines(text, |number, _| number >= first))
+        }
+        // `yq 'del(.name)'` deletes a top-level key.
+        "yq" => {
+            let script =
+                arguments.into_iter().filter(|it| !matches!(*it, "e" | "eval")).collect::<Vec<_>>();
+            let [script] = script[..] else { return None };
+            let key = script.trim().strip_prefix("del(.")?.strip_suffix(')')?;
+            let is_scalar = matches!(key, "name" | "version");
+            is_scalar.then(|| keep_lines(text, |_, line| line.split(':').next() != Some(key)))
+        }
+        "tr" if options == ["-d"] => {
+            let [characters] = arguments[..] else { return None };
+            let is_plain = characters.len() < 16 && !characters.contains(['\\', '[', '-']);
+            is_plain.then(|| text.replace(|it| characters.contains(it), ""))
+        }
+        "tr" => {
+            let [from, to] = words else { return None };
+            let sign = |it: &str| match it {
+                "\\n" => Some('\n'),
+                _ => it.chars().next().filter(|_| it.chars().count() == 1),
+            };
+            Some(text.replace(sign(from)?, &sign(to)?.to_string()))
+        }
+        "cut" => {
+            let option = |name: &str| {
+                let at = words.iter().position(|it| it.starts_with(name))?;
+                Some(&words[at][name.len()..])
+                    .filter(|it| !it.is_empty())
+                    .or_else(|| words.get(at + 1).map(String::as_str))
+            };
+            let (sign, field) = (option("-d")?, option("-f")?.parse::<usize>().ok()?);
+            let line = |it: &str| it.split(sign).nth(field.checked_sub(1)?).map(str::to_owned);
+            text.lines().map(line).collect::<Option<Vec<_>>>().map(|it| it.join("\n"))
+        }
+        _ => None,
+    }
+}
+
+/// Returns what `xargs` prints without a command: the words of its input, without their quotes.
+pub(super) fn xargs(arguments: &[String], text: &str) -> Option<String> {
+    let arguments = arguments.iter().filter(|it| !matches!(it.as_str(), "-r" | "-a" | "echo"));
+    match arguments.map(String::as_str).collect::<String>().as_str() {
+        "-0" => return Some(text.to_owned()),
+        "-d\\n" | "-d\n" | "-rd\\n" => return Some(text.replace('\n', " ")),
+        "" | "-L1" | "-n1" => {}
+        _ => return None,
+    }
+    let (mut words, mut rest) = (String::new(), text.chars());
+    while let Some(character) = rest.next() {
+        match character {
+            '"' | '\'' => {
+                let (inner, after) =
+                    rest.as_str().split_once(character).filter(|it| !it.0.contains('\n'))?;
+                words.push_str(inner);
+                rest = after.chars();
+            }
+            '\\' => words.push(rest.next()?),
+            '\n' => words.push(' '),
+            it => words.push(it),
+        }
+    }
+    Some(words)
+}
+
+/// Returns the lines for which `keep` holds, given the number of a line, counted from one, and its text.
+fn keep_lines(text: &str, keep: impl Fn(usize, &str) -> bool) -> String {
+    let kept = text.lines().enumerate().filter(|(index, line)| keep(index + 1, line));
+    kept.map(|(_, line)| line).collect::<Vec<_>>().join("\n")
+}
+
+fn regex(pattern: &str, is_extended: bool) -> Option<Arc<Regex>> {
+    let pattern = if is_extended { pattern.to_owned() } else { extended(pattern) };
+    let pattern = Some(pattern).filter(|it| it.len() < 1024)?;
+    compiled(pattern, 1 << 18)
+}
+
+/// Splits `text` at the first unescaped delimiter.
+fn split_at_delimiter(text: &str, delimiter: char) -> Option<(&str, &str)> {
+    let mut is_escaped = false;
+    text.split_once(|character| {
+        let is_delimiter = character == delimiter && !is_escaped;
+        is_escaped = character == '\\' && !is_escaped;
+        is_delimiter
+    })
+}
+
+/// Runs a script of the commands `d` and `s`, each with an optional line number or pattern as its address.
+fn sed(mut script: &str, is_extended: bool, text: &str) -> Option<String> {
+    let mut text = text.to_owned();
+    for _ in 0..MAX_COMMANDS {
+        script = script.trim_start_matches([';', '\n', ' ']);
+        if script.is_empty() {
+            return Some(text);
+        }
+        let command = script.trim_start_matches(|it: char| it.is_ascii_digit());
+        let number: Option<usize> = script[..script.len() - command.len()].parse().ok();
+        let (pattern, command) = match command.strip_prefix('/') {
+            Some(rest) => {
+                let (pattern, command) = split_at_delimiter(rest, '/')?;
+                (Some(regex(pattern, is_extended)?), command.trim_start())
+            }
+            None => (None, command.trim_start()),
+        };
+        let applies = |line_number: usize, line: &str| {
+            number.is_none_or(|it| it == line_number)
+                && pattern.as_ref().is_none_or(|it| it.is_match(line))
+        };
+        if let Some(rest) = command.strip_prefix('d') {
+            (text, script) = (keep_lines(&text, |number, line| !applies(number, line)), rest);
+        } else {
+            (text, script) = substitute(command.strip_prefix('s')?, is_extended, &text, applies)?;
+        }
+    }
+    None
+}
+
+/// Runs `/from/to/g` on the lines to which it applies. Returns the result and the rest of the script.
+fn substitute<'s>(
+    script: &'s str,
+    is_extended: bool,
+    text: &str,
+    applies: impl Fn(usize, &str) -> bool,
+) -> Option<(String, &'s str)> {
+    let delimiter = script.chars().next()?;
+    let (from, rest) = split_at_delimiter(&script[delimiter.len_utf8()..], delimiter)?;
+    let (to, rest) = split_at_delimiter(rest, delimiter)?;
+    let pattern = regex(from, is_extended)?;
+    let mut replacement = to.replace('$', "$$").replace('&', "${0}").replace("\\/", "/");
+    for group in 1..10 {
+        replacement = replacement.replace(&format!("\\{group}"), &format!("${{{group}}}"));
+    }
+    let is_global = rest.starts_with('g');
+    let mut result = Vec::new();
+    let mut size = 0;
+    for (index, line) in text.lines().enumerate() {
+        // Each byte can be a match, and each byte of the replacement can repeat one.
+        if size + (line.len() + 1).saturating_mul(to.len() + 1) > MAX_VALUE {
+            return None;
+        }
+        let count = usize::from(!is_global);
+        let line = if applies(index + 1, line) {
+            pattern.replacen(line, count, &replacement)
+        } else {
+            line.into()
+        };
+        size += line.len() + 1;
+        result.push(line);
+    }
+    Some((result.join("\n"), &rest[usize::from(is_global)..]))
+}
+
+/// An `s` command of `sed` or Perl.
+pub(in crate::repository::discovery) struct Substitution {
+    /// The lines to which it applies, or `None` for all.
+    pub(in crate::repository::discovery) address: Option<Arc<Regex>>,
+    /// An unknown part of the pattern matches any word.
+    pub(in crate::repository::discovery) pattern: Arc<Regex>,
+}
+
+/// Returns the substitutions of a command, or `None` if they are not known. A `c` command replaces whole lines.
+pub(in crate::repository::discovery) fn substitutions(
+    program: &str,
+    words: &[String],
+) -> Option<Vec<Substitution>> {
+    let (options, scripts): (Vec<&String>, Vec<&String>) =
+        words.iter().partition(|it| it.starts_with('-'));
+    let is_extended = program == "perl" || options.iter().any(|it| it.contains(['E', 'r']));
+    let compile = |pattern: &str| {
+        let parts = placeholder::parts(pattern);
+        parts.iter().find(|it| matches!(it, Part::Known(_)))?;
+        let pieces = parts.into_iter().map(|it| match it {
+            Part::Known(text) if is_extended => text.to_owned(),
+            Part::Known(text) => extended(text),
+            _ => r"[[:word:]]+".to_owned(),
+        });
+        regex(&pieces.collect::<String>(), true)
+    };
+    let mut found = Vec::new();
+    let commands = scripts.iter().flat_map(|it| it.lines()).take(MAX_COMMANDS);
+    for mut rest in commands.filter(|_| matches!(program, "sed" | "perl")) {
+        while !rest.is_empty() && found.len() < 8 * MAX_COMMANDS {
+            rest = rest.trim_start_matches(|it: char| it.is_ascii_digit() || "; ,{}".contains(it));
+            if let Some((_, after)) =
+                rest.strip_prefix('/').and_then(|it| split_at_delimiter(it, '/'))
+                && after.starts_with(',')
+            {
+                // The end of a range says nothing about the lines in it.
+                rest = after[1..]
+                    .strip_prefix('/')
+                    .and_then(|it| split_at_delimiter(it, '/'))
+                    .map_or("", |it| it.1);
+                continue;
+            }
+            let addressed = rest.strip_prefix('/').and_then(|it| split_at_delimiter(it, '/'));
+            let address = addressed.and_then(|it| compile(it.0));
+            let mut command = addressed.map_or(rest, |it| it.1).trim_start().chars();
+            match (command.next(), command.next()) {
+                (Some('s'), Some(delimiter)) if delimiter.is_ascii_punctuation() => {
+                    let Some((from, after)) = split_at_delimiter(command.as_str(), delimiter)
+                    else {
+                        break;
+                    };
+                    let Some((_, after)) = split_at_delimiter(after, delimiter) else { break };
+                    let from =
+                        if delimiter == '|' { from.replace("\\|", "[|]") } else { from.to_owned() };
+                    found.push(Substitution { address, pattern: compile(&from)? });
+                    rest = after.split_once(';').map_or("", |it| it.1);
+                }
+                (Some('c'), _) if address.is_some() => {
+                    found.push(Substitution { address, pattern: regex(".+", true)? });
+                    break;
+                }
+                _ => rest = rest.split_once(';').map_or("", |it| it.1),
+            }
+        }
+    }
+    Some(found).filter(|it| !it.is_empty())
+}
+
+/// Converts a basic regular expression to an extended one, in which brackets need no backslash.
+fn extended(pattern: &str) -> String {
+    let (mut done, mut rest) = (String::new(), pattern.chars());
+    while let Some(it) = rest.next() {
+        match it {
+            '\\' => match rest.next() {
+                Some(it @ ('(' | ')' | '{' | '}' | '|' | '+' | '?')) => done.push(it),
+                Some(it) => done.extend(['\\', it]),
+                None => {}
+            },
+            '(' | ')' | '{' | '}' | '|' | '+' | '?' => done.extend(['\\', it]),
+            // This is an anchor only at the end of a pattern or a group.
+            '$' if rest.as_str().starts_with(|it| it != '\\') => done.extend(['\\', it]),
+            _ => done.push(it),
+        }
+    }
+    done
+}
+
+#[cfg(test)]
+mod tests {
+    use super::filtered;
+
+    #[test]
+    fn filters_match_the_real_programs() {
+        for (program, words, text, want) in [
+            ("sed", vec!["s/\\.yml$//"], "a.yml\nb.yml", Some("a\nb")),
+            ("sed", vec!["-E", "s|:| -c x/|g"], "a:b:c", Some("a -c x/b -c x/c")),
+            ("sed", vec!["-n", "p"], "a", None),
+            ("sed", vec!["-e", "/^a/d", "-e", "/c/s/\"//g"], "a\n\"b\"\n\"c\"", Some("\"b\"\nc")),
+            ("sed", vec!["/a/,/b/d"], "a", None),
+            ("grep", vec!["-v", "^a"], "a\nba", Some("ba")),
+            ("tail", vec!["-n", "+2"], "a\nb", Some("b")),
+            ("tr", vec![",", " "], "a,b", Some("a b")),
+            ("cut", vec!["-d.", "-f1"], "a.yml\nb.yml", Some("a\nb")),
+        ] {
+            let words: Vec<String> = words.into_iter().map(str::to_owned).collect();
+            assert_eq!(filtered(program, &words, text).as_deref(), want, "{program} {words:?}");
+        }
+    }
+}

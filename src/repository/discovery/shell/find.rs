@@ -1,0 +1,114 @@
+//! Simulates `find` on the files of the repository.
+
+use regex::Regex;
+
+use crate::repository::discovery::path;
+use crate::repository::discovery::script::budget::SEARCH;
+use crate::repository::discovery::shell::run::Runner;
+use crate::repository::discovery::shell::state::State;
+
+impl Runner<'_, '_> {
+    /// Returns the paths that `find` prints. Each starts with the directory as the command spells
+    /// it.
+    pub(super) fn searched(&self, state: &State, words: &[String]) -> Vec<String> {
+        let folder = words.first().filter(|it| !it.starts_with('-')).map_or(".", |it| it);
+        let folder = folder.trim_end_matches('/');
+        let wants_folders = words.windows(2).any(|it| it[0] == "-type" && it[1] == "d");
+        let size: usize = words.iter().map(String::len).sum();
+        let cost = words.len() * (SEARCH / 4 + self.world.search_cost()) + 64 * size;
+        if !self.facts.budget.spend(cost) {
+            return Vec::new();
+        }
+        let conditions = Conditions::new(folder, words);
+        for at in &*state.folders {
+            let top = path::join(at, folder);
+            let below = self.world.below(&top, wants_folders);
+            let named = below.map(|it| format!("{folder}/{it}"));
+            let found: Vec<String> = named.filter(|it| conditions.hold(it)).collect();
+            if !found.is_empty() {
+                return found;
+            }
+        }
+        Vec::new()
+    }
+}
+
+/// A test on a path, such as `-name`.
+type Condition<'w> = Box<dyn Fn(&str) -> bool + 'w>;
+
+/// The tests of one `find` command, compiled once for all paths.
+struct Conditions<'w> {
+    all: Vec<Condition<'w>>,
+    /// Alternatives joined by `-o`, of which at least one must match.
+    any: Vec<Condition<'w>>,
+}
+
+impl<'w> Conditions<'w> {
+    fn new(folder: &'w str, words: &'w [String]) -> Self {
+        let depth = move |path: &str| path[folder.len()..].matches('/').count();
+        // As an approximation, any `-o` makes all name and path tests alternatives.
+        let has_choice = words.iter().any(|it| matches!(it.as_str(), "-o" | "-or"));
+        let mut found = Self { all: Vec::new(), any: Vec::new() };
+        for (at, pair) in words.windows(2).enumerate() {
+            let value = pair[1].as_str();
+            let (holds, is_name): (Condition, bool) = match pair[0].as_str() {
+                "-name" | "-iname" => {
+                    let fits = fits(value);
+                    (Box::new(move |path| fits(path::name(path))), true)
+                }
+                "-path" | "-wholename" => (Box::new(fits(value)), true),
+                "-maxdepth" => {
+                    let most = value.parse::<usize>();
+                    (Box::new(move |path| most.as_ref().is_ok_and(|it| depth(path) <= *it)), false)
+                }
+                "-mindepth" => {
+                    let least = value.parse::<usize>();
+                    (Box::new(move |path| least.as_ref().is_ok_and(|it| depth(path) >= *it)), false)
+                }
+                _ => continue,
+            };
+            if at > 0 && matches!(words[at - 1].as_str(), "!" | "-not") {
+                found.all.push(Box::new(move |path| !holds(path)));
+            } else if is_name && has_choice {
+                found.any.push(holds);
+            } else {
+                found.all.push(holds);
+            }
+        }
+        found
+    }
+
+    fn hold(&self, path: &str) -> bool {
+        self.all.iter().all(|it| it(path))
+            && (self.any.is_empty() || self.any.iter().any(|it| it(path)))
+    }
+}
+
+/// Compiles a glob pattern in which `*` also matches `/`.
+fn fits(pattern: &str) -> impl Fn(&str) -> bool + use<> {
+    let pattern = regex::escape(pattern).replace("\\*", ".*").replace("\\?", ".");
+    let pattern = Regex::new(&format!("^{pattern}$"));
+    move |text| pattern.as_ref().is_ok_and(|it| it.is_match(text))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Conditions;
+
+    #[test]
+    fn conditions_match_the_same_paths_as_find() {
+        let paths = ["./a.yml", "./old/a.yml", "./x/y/a.yaml", "./x/b.txt"];
+        for (words, expected) in [
+            ("-name *.yml", vec!["./a.yml", "./old/a.yml"]),
+            ("-name *.yml -not -path ./old/*", vec!["./a.yml"]),
+            ("-name *.yml -o -name *.yaml", vec!["./a.yml", "./old/a.yml", "./x/y/a.yaml"]),
+            ("-maxdepth 1", vec!["./a.yml"]),
+            ("-mindepth 2 -type f ! -name ?.txt", vec!["./old/a.yml", "./x/y/a.yaml"]),
+        ] {
+            let words: Vec<String> = words.split(' ').map(str::to_owned).collect();
+            let conditions = Conditions::new(".", &words);
+            let found = paths.into_iter().filter(|it| conditions.hold(it));
+            assert_eq!(found.collect::<Vec<_>>(), expected, "{words:?}");
+        }
+    }
+}

@@ -1,0 +1,110 @@
+//! Interprets the Docker commands that build an image, or bring it to a service.
+
+use swarm_plan_core::source::SourceId;
+use swarm_plan_core::stack::Object;
+use swarm_plan_core::yaml::{self, Node};
+
+use crate::repository::discovery::builds::BuildCommand;
+use crate::repository::discovery::shell::docker::{options, positionals, subcommand};
+use crate::repository::discovery::shell::run::Runner;
+use crate::repository::discovery::shell::state::State;
+use crate::repository::discovery::{path, placeholder};
+
+/// The options of `docker build` that take no value.
+const SWITCHES: &[&str] = &[
+    "--check",
+    "--compress",
+    "--force-rm",
+    "--load",
+    "--no-cache",
+    "--pull",
+    "--push",
+    "--quiet",
+    "--rm",
+    "--squash",
+    "-q",
+];
+
+impl Runner<'_, '_> {
+    /// Records the images that `docker compose build` leaves on this machine. `words` are its arguments.
+    pub(super) fn record_compose_build(
+        &mut self,
+        state: &State,
+        files: &[String],
+        words: &[String],
+    ) {
+        if self.facts.is_example
+            || words.iter().any(|it| it == "--push" || !placeholder::is_known(it))
+        {
+            return;
+        }
+        let wanted = positionals(
+            words,
+            &["--build-arg", "--builder", "--progress", "--ssh", "-m", "--memory"],
+        );
+        for file in files {
+            let text = self.text(state, file).filter(|it| it.contains("build")).unwrap_or_default();
+            let root = yaml::parse(SourceId::default(), &text).root;
+            let services =
+                root.get("services").and_then(Node::as_map).into_iter().flat_map(|it| &it.entries);
+            let built = services.filter(|it| {
+                it.node.get("build").is_some()
+                    && (wanted.is_empty() || wanted.contains(&&it.key.text))
+            });
+            for image in built
+                .filter_map(|it| it.node.get("image")?.as_text())
+                .filter(|it| !it.contains('$'))
+            {
+                self.facts.builds.build_locally(&self.facts.run, image);
+            }
+        }
+    }
+
+    /// Records a command that builds or pushes an image, updates a service, or creates a secret or a config.
+    pub(super) fn record_images(&mut self, state: &State, words: &[String]) {
+        let facts = &mut *self.facts;
+        for object in [Object::Config, Object::Secret] {
+            let Some(at) = subcommand(words, &[object.word()], &["create"]) else { continue };
+            let with_value = ["-d", "--driver", "-l", "--label", "--template-driver"];
+            if let Some(name) = positionals(&words[at..], &with_value).first() {
+                facts.builds.create(object.word(), name);
+            }
+        }
+        if let Some(at) = subcommand(words, &["docker", "buildx", "image"], &["build"]) {
+            let run = (!facts.is_example).then_some(facts.run.as_str());
+            facts.builds.build(&build_command(&words[at..]), self.world, &state.folders, run);
+        } else if let Some(at) = subcommand(words, &["docker", "image"], &["push"]) {
+            for image in positionals(&words[at..], &["--platform"]) {
+                facts.builds.push(image);
+            }
+        } else if let Some(at) = subcommand(words, &["service"], &["update", "rm", "scale"]) {
+            for word in positionals(&words[at..], &["--image"]) {
+                facts.builds.update(&facts.run, word.split('=').next().unwrap_or_default());
+            }
+        } else if words.iter().any(|it| path::name(it).ends_with("compose"))
+            && words.iter().any(|it| it == "push")
+        {
+            facts.builds.push("*");
+        }
+    }
+}
+
+fn build_command(words: &[String]) -> BuildCommand {
+    let takes_value =
+        |it: &&str| it.starts_with('-') && !it.contains('=') && !SWITCHES.contains(it);
+    let with_value: Vec<&str> = words.iter().map(String::as_str).filter(takes_value).collect();
+    // Next to a known context, a variable holds options.
+    let mut paths = positionals(words, &with_value);
+    let has_unknown_options = paths.len() > 1;
+    paths.retain(|it| placeholder::settled(it).is_some());
+    BuildCommand {
+        images: options(words, &["-t", "--tag"]),
+        context: paths.pop().map_or_else(placeholder::unknown, Clone::clone),
+        file: options(words, &["-f", "--file"]).pop(),
+        target: options(words, &["--target"]).pop(),
+        arguments: options(words, &["--build-arg"]),
+        pushes: has_unknown_options
+            || words.iter().any(|it| it.starts_with("--push"))
+            || !options(words, &["-o", "--output"]).is_empty(),
+    }
+}

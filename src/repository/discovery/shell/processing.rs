@@ -1,0 +1,76 @@
+//! The programs that a stack passes through on its way to Docker.
+
+use crate::deployers::compose::Pipeline;
+use crate::deployers::{Method, Tool};
+use crate::repository::discovery::path;
+use crate::repository::discovery::programs::Action;
+use crate::repository::discovery::shell::Source;
+use crate::repository::discovery::shell::filter::filtered;
+
+/// How an output was produced from its sources.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub(in crate::repository::discovery) struct Processing {
+    /// The Compose command that printed it.
+    pub(in crate::repository::discovery) compose: Option<Box<Pipeline>>,
+    /// Whether `docker stack config` printed it, with its variables replaced.
+    pub(super) is_interpolated: bool,
+    /// The programs that it was piped through, each followed by its arguments.
+    pub(in crate::repository::discovery) filters: Vec<Vec<String>>,
+    /// The names, without directories, of the files in which it was saved.
+    pub(in crate::repository::discovery) saved_as: Vec<String>,
+}
+
+/// A command that can edit a file in place.
+#[derive(Clone, Debug)]
+pub(in crate::repository::discovery) struct FileEdit {
+    /// The run that has the command.
+    pub(in crate::repository::discovery) run: String,
+    pub(in crate::repository::discovery) file: Source,
+    /// Whether the command certainly writes the file. A program that only gets its name may just read it.
+    pub(in crate::repository::discovery) is_in_place: bool,
+    /// The command as it would be written in a pipeline, without the file to edit.
+    pub(in crate::repository::discovery) words: Vec<String>,
+}
+
+impl Processing {
+    /// Appends the steps that follow.
+    pub(in crate::repository::discovery) fn then(&mut self, later: &Self) {
+        self.compose = later.compose.clone().or(self.compose.take());
+        self.is_interpolated |= later.is_interpolated;
+        self.filters.extend_from_slice(&later.filters);
+        self.saved_as.extend_from_slice(&later.saved_as);
+    }
+
+    /// Returns `method` with the Compose pipeline, if the output comes from Compose.
+    pub(in crate::repository::discovery) fn apply(
+        &self,
+        method: &Method,
+        edits: &[FileEdit],
+    ) -> Method {
+        let Some(mut pipeline) = self.compose.as_deref().cloned() else {
+            // A filter may double the dollar signs again.
+            let is_escaped = self
+                .filters
+                .iter()
+                .chain(edits.iter().map(|it| &it.words))
+                .flatten()
+                .any(|it| it.contains('$'));
+            return Method {
+                interpolates_twice: self.is_interpolated && !is_escaped,
+                ..method.clone()
+            };
+        };
+        pipeline.is_saved = !self.saved_as.is_empty();
+        let edits = edits
+            .iter()
+            .filter(|it| self.saved_as.iter().any(|name| name == path::name(&it.file.path)));
+        for words in self.filters.iter().chain(edits.map(|it| &it.words)) {
+            pipeline.add_filter(words, |sample| match words.split_first()? {
+                (program, _) if Action::of(program) == Action::Renders => Some(sample.to_owned()),
+                (program, arguments) => filtered(program, arguments, sample),
+            });
+        }
+        let tool = method.tool.filter(|it| *it != Tool::Docker).or(Some(Tool::ComposeConfig));
+        Method { tool, pipeline: Some(pipeline), ..method.clone() }
+    }
+}

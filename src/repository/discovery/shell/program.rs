@@ -1,0 +1,361 @@
+//! Interprets a simple command: optional assignments, then a program and its arguments.
+
+use swarm_plan_core::shell::command::Simple;
+use swarm_plan_core::shell::{Target, Unwrapped, Variables, is_assignment, without_wrappers};
+
+use crate::repository::discovery::path;
+use crate::repository::discovery::placeholder;
+use crate::repository::discovery::programs::{Action, is_instant, mentions_renderer};
+use crate::repository::discovery::script::budget::COMMAND;
+use crate::repository::discovery::shell::docker::options;
+use crate::repository::discovery::shell::docker::ssh_destination;
+use crate::repository::discovery::shell::run::{Runner, distinct};
+use crate::repository::discovery::shell::state::{Output, State};
+
+impl Runner<'_, '_> {
+    pub(super) fn simple(&mut self, mut state: State, command: &Simple) -> Vec<State> {
+        if self.is_quiet_program(command) {
+            for word in command.words.iter().filter(|it| it.contains(['$', '`', '('])) {
+                self.string(&mut state, word);
+            }
+            return vec![state];
+        }
+        let input = state.input.clone();
+        let (mut state, made) = self.redirected(state, &command.redirects);
+        let assigned = command.words.iter().take_while(|it| is_assignment(it)).count();
+        let (before, rest) = command.words.split_at(assigned);
+        let mut states = match rest.first().map(String::as_str) {
+            None => {
+                for it in before {
+                    self.assign(&mut state, it);
+                }
+                // `$(< FILE)` is the content of the file.
+                if before.is_empty() && made.is_none() {
+                    let content = Output::clone(&state.input);
+                    self.deliver(&mut state, content, None);
+                }
+                vec![state]
+            }
+            Some("export" | "declare" | "typeset" | "readonly" | "local") => {
+                self.declare(state, rest)
+            }
+            Some(_) => self.invoke(&state, before, rest, made.as_deref()),
+        };
+        for it in states.iter_mut().filter(|_| !command.redirects.is_empty()) {
+            it.input.clone_from(&input);
+        }
+        states
+    }
+
+    /// Interprets a command such as `export` or `local`, whose arguments are assignments.
+    fn declare(&mut self, mut state: State, words: &[String]) -> Vec<State> {
+        let mut options = words.iter().filter(|it| it.starts_with('-'));
+        // The value of a local variable ends with its function, and options such as `-i` change it.
+        let is_exact = words[0] != "local"
+            && options.clone().all(|it| it.chars().all(|it| "-xrg".contains(it)));
+        let mut states = if words[0] == "export" || options.any(|it| it.contains('x')) {
+            self.export(state, &words[1..])
+        } else {
+            for word in &words[1..] {
+                self.assign(&mut state, word);
+            }
+            vec![state]
+        };
+        for (name, _) in words.iter().filter(|_| !is_exact).filter_map(|it| it.split_once('=')) {
+            for state in &mut states {
+                state.set_literal(name, None);
+            }
+        }
+        states
+    }
+
+    /// Interprets the unexpanded `words` of a command whose output goes to the file `made`. Its `assignments`, and those
+    /// of `env`, are for this command alone.
+    fn invoke(
+        &mut self,
+        state: &State,
+        assignments: &[String],
+        words: &[String],
+        made: Option<&str>,
+    ) -> Vec<State> {
+        let mut inner = state.clone();
+        let saved = std::mem::take(&mut inner.output);
+        for word in assignments {
+            if let Some(name) = self.assign(&mut inner, word) {
+                inner.give(&name);
+            }
+        }
+        self.facts.budget.spend(inner.copied_size(state.addresses()) / 4);
+        let (ways, command) = self.env(inner, words);
+        self.captures += usize::from(made.is_some());
+        let mut after = Vec::new();
+        for mut way in ways {
+            if let [first, arguments @ ..] = command
+                && first == "eval"
+            {
+                after.extend(self.eval(way, arguments));
+            } else {
+                let words: Vec<_> =
+                    command.iter().flat_map(|it| self.fields(&mut way, it)).collect();
+                after.extend(self.program(way, &words));
+            }
+        }
+        self.captures -= usize::from(made.is_some());
+        // A function or a sourced file can set other variables for good.
+        let is_in_shell = matches!(words[0].as_str(), "." | "source" | "eval")
+            || self.functions.contains_key(&words[0]);
+        for outcome in &mut after {
+            let printed = std::mem::replace(&mut outcome.output, saved.clone());
+            self.deliver(outcome, printed, made);
+            if is_in_shell {
+                for (name, _) in assignments.iter().filter_map(|it| it.split_once('=')) {
+                    outcome.restore_variable(name, state);
+                }
+            } else if !assignments.is_empty() || command.len() < words.len() {
+                outcome.restore_environment(state);
+            }
+            outcome.input.clone_from(&state.input);
+        }
+        after
+    }
+
+    /// Applies the arguments of a leading `env`. Returns the states in which its command runs, and that command.
+    fn env<'c>(&mut self, mut state: State, words: &'c [String]) -> (Vec<State>, &'c [String]) {
+        let Some((_, mut rest)) = words.split_first().filter(|it| path::name(it.0) == "env") else {
+            return (vec![state], words);
+        };
+        loop {
+            rest = match rest {
+                [option, name, rest @ ..] if option == "-u" => {
+                    state.unset(name);
+                    rest
+                }
+                [option, rest @ ..] if option == "-i" || option == "-" => {
+                    state.clear_environment();
+                    rest
+                }
+                _ => break,
+            };
+        }
+        let sets = |it: &&String| {
+            it.contains('=')
+                || it.starts_with('`')
+                || it.starts_with("$(")
+                || **it == placeholder::unknown()
+        };
+        let (settings, command) = rest.split_at(rest.iter().take_while(sets).count());
+        (self.export(state, settings), command)
+    }
+
+    /// Interprets a program, and stores what it prints in the `output` of the returned states.
+    pub(super) fn program(&mut self, mut state: State, words: &[String]) -> Vec<State> {
+        let size: usize = words.iter().map(String::len).sum();
+        let Some(first) = words.first().filter(|_| self.facts.budget.spend(COMMAND + size)) else {
+            return vec![state];
+        };
+
+        // Of all wrappers, only `time` can start a function.
+        if let [name, arguments @ ..] = &words[usize::from(first == "time")..]
+            && self.functions.contains_key(name)
+        {
+            return self.call(state, name, arguments);
+        }
+        if let Some(states) = self.builtin(&state, path::name(first), &words[1..]) {
+            return states;
+        }
+
+        let command = without_wrappers(words);
+        if command.target == Target::Nothing {
+            return vec![state];
+        }
+        if let Some(states) = self.with_loaded_variables(&mut state, words, &command) {
+            return states;
+        }
+
+        let (program, arguments) = match &words[command.start..] {
+            [program, arguments @ ..]
+                if matches!(command.target, Target::Program | Target::ScriptFile) =>
+            {
+                (path::name(program), arguments)
+            }
+            _ => (path::name(first), &words[1..]),
+        };
+        doubt_variables(&mut state, program, words, &command);
+
+        if let Some(states) = self.docker(&state, words) {
+            return states;
+        }
+        if self.follow_call(&mut state, words, &command) {
+            return vec![state];
+        }
+        if let Some((before, script)) = self.inner_script(&state, program, words, &command) {
+            return self.within(state, before, &script);
+        }
+
+        let is_object =
+            |it: &String| matches!(it.as_str(), "stack" | "secret" | "config" | "network");
+        if !is_instant(program) && !arguments.first().is_some_and(is_object) {
+            state.wait();
+        }
+        self.filter(&mut state, program, arguments);
+        vec![state]
+    }
+
+    /// Interprets a command whose first words load env files for the rest. Returns `None` for any other.
+    fn with_loaded_variables(
+        &mut self,
+        state: &mut State,
+        words: &[String],
+        command: &Unwrapped,
+    ) -> Option<Vec<State>> {
+        let is_loader = |it: &String| Action::of(path::name(it)) == Action::LoadsEnvFiles;
+        let has_loader = words[command.start..].iter().take(2).any(is_loader);
+        let mut first_words = words.iter().take(64).enumerate();
+        let output = first_words.find_map(|(at, it)| Some((at, self.output_in(state, it)?)));
+        if !has_loader && output.is_none() {
+            return None;
+        }
+        let receiver = words.iter().position(|it| self.takes_variables(it)).unwrap_or_default();
+
+        // Env files can be arguments of a wrapper, as in `sudo $(xargs < .env) docker …`.
+        if let Some((at, output)) = output
+            && at < receiver
+            && receiver < 64
+        {
+            let ways = self.export_output(state.clone(), &output);
+            let mut words = words.to_vec();
+            words.remove(at);
+            // `sudo` passes the variables that are its arguments.
+            if let Some(sudo) =
+                command.wrappers.iter().find(|it| it.variables == Variables::Dropped)
+            {
+                words.insert(sudo.words.start + 1, "--preserve-env=".to_owned());
+            }
+            return Some(self.with_own_variables(state.clone(), ways, &words));
+        }
+
+        if has_loader && receiver > command.start {
+            return Some(self.with_env_files(
+                state,
+                &words[command.start..receiver],
+                &words[receiver..],
+            ));
+        }
+        state.others |= has_loader;
+        None
+    }
+
+    /// Returns the script that a command gets as its input or as an argument, with the words before it.
+    fn inner_script<'c>(
+        &self,
+        state: &State,
+        program: &str,
+        words: &'c [String],
+        command: &Unwrapped,
+    ) -> Option<(&'c [String], String)> {
+        let is_remote = Action::of(program) == Action::RunsRemotely;
+        let runs = is_remote || matches!(command.target, Target::Script | Target::Input);
+        if runs && let Some(text) = state.input.text.as_ref().filter(|it| is_script(it)) {
+            return Some((words, text.clone()));
+        }
+        if command.target == Target::Script && self.world.has_call(&words[command.start]) {
+            return Some((&words[..command.start], words[command.start].clone()));
+        }
+
+        let gets_stack = |it: &str| runs && it.contains(' ') && it.contains(".y");
+        let at = 1 + words.iter().skip(1).position(|it| is_script(it) || gets_stack(it))?;
+        // `ssh` joins all its arguments into one script, as in `ssh host cd app '&&' docker …`.
+        let end = if is_remote { words.len() } else { at + 1 };
+        Some((&words[..at], words[at..end].join(" ")))
+    }
+
+    /// Interprets a `command` that runs with the env files that the words of a `loader` name.
+    fn with_env_files(
+        &mut self,
+        state: &State,
+        loader: &[String],
+        command: &[String],
+    ) -> Vec<State> {
+        let mut files = options(loader, &["-e", "-f", "--env-file", "--file"]);
+        files.extend(files.is_empty().then(|| ".env".to_owned()));
+        let mut ways = vec![state.clone()];
+        for file in &files {
+            ways = distinct(ways.into_iter().flat_map(|it| self.env_file(it, file)).collect());
+        }
+        // These tools differ in whether a file replaces a variable that is already set.
+        for way in &mut ways {
+            for name in state.given.iter() {
+                if way.literal(name) != state.literal(name) {
+                    way.set_literal(name, None);
+                }
+            }
+        }
+        self.with_own_variables(state.clone(), ways, command)
+    }
+
+    /// Whether a word names a program whose variables can reach a stack.
+    fn takes_variables(&self, word: &str) -> bool {
+        let name = path::name(word);
+        matches!(Action::of(name), Action::Docker | Action::Renders) || self.world.is_command(name)
+    }
+
+    /// Interprets a command in each of `ways`, and then continues with the variables of `state`.
+    fn with_own_variables(
+        &mut self,
+        mut state: State,
+        ways: Vec<State>,
+        command: &[String],
+    ) -> Vec<State> {
+        let after: Vec<State> = ways.into_iter().flat_map(|it| self.program(it, command)).collect();
+        state.resume(&after);
+        state.output = after.into_iter().next().map(|it| it.output).unwrap_or_default();
+        vec![state]
+    }
+
+    /// Interprets a script that is passed as an argument, as in `ssh host '…'`, `bash -c '…'` or
+    /// `sops exec-env FILE '…'`. `words` are those before it.
+    fn within(&mut self, mut state: State, words: &[String], script: &str) -> Vec<State> {
+        let mut ways = vec![state.clone()];
+        ways[0].start_process();
+        if let Some(host) = ssh_destination(words) {
+            let remote = &mut ways[0];
+            remote.clear_environment();
+            remote.trail.host = Some(host);
+            remote.trail.context = None;
+        } else if let [program, command, file, ..] = words
+            && (path::name(program), command.as_str()) == ("sops", "exec-env")
+        {
+            ways = self.env_file(State { others: false, ..state.clone() }, file);
+        }
+        let after = self.nested(ways, script);
+        state.resume(&after);
+        state.output = after.into_iter().next().map(|it| it.output).unwrap_or_default();
+        vec![state]
+    }
+}
+
+/// Makes the variables unknown that a command can set, or change on their way to Docker.
+fn doubt_variables(state: &mut State, program: &str, words: &[String], command: &Unwrapped) {
+    let action = Action::of(program);
+    state.others |= action == Action::ProvidesVariables;
+
+    if matches!(program, "read" | "getopts" | "mapfile") {
+        for name in words {
+            state.set_literal(name, None);
+        }
+    }
+
+    let is_direct = action == Action::Docker && command.variables() == Variables::Kept;
+    if !is_direct
+        && words[1..].iter().any(|it| it.contains("docker ") || path::name(it) == "docker")
+    {
+        let is_opaque = state.is_opaque;
+        state.forget_literals();
+        state.is_opaque = is_opaque;
+    }
+}
+
+/// Returns whether a word looks like a script that runs Docker.
+fn is_script(word: &str) -> bool {
+    word.contains(' ') && (word.contains("docker") || mentions_renderer(word))
+}

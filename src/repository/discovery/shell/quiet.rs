@@ -1,0 +1,54 @@
+//! Recognizes the commands that only print a message or test something. They are most of what long scripts run.
+
+use swarm_plan_core::shell::command::{Command, Redirect, Simple};
+
+use crate::repository::discovery::shell::run::Runner;
+
+/// The most calls of other functions through which a function is still recognized.
+const MAX_DEPTH: usize = 3;
+
+impl Runner<'_, '_> {
+    /// Whether the program of a command has no effect here. Expanding its arguments can still have one.
+    pub(super) fn is_quiet_program(&self, command: &Simple) -> bool {
+        let is_quiet = |it: &String| {
+            matches!(it.as_str(), "echo" | "printf" | "true" | ":" | "[" | "[[" | "test")
+                && !self.functions.contains_key(it)
+        };
+        self.captures == 0 && command.words.first().is_some_and(is_quiet) && is_direct(command)
+    }
+
+    /// Whether the body of a function has no effect here, as that of a function that logs.
+    pub(super) fn is_quiet_function(&self, body: &[Command]) -> bool {
+        self.captures == 0 && self.are_quiet(body, MAX_DEPTH)
+    }
+
+    fn are_quiet(&self, commands: &[Command], depth: usize) -> bool {
+        commands.iter().all(|command| match command {
+            Command::Simple(it) => {
+                let Some(program) = it.words.first().filter(|_| is_direct(it)) else {
+                    return false;
+                };
+                let is_quiet = match self.functions.get(program) {
+                    Some(body) => {
+                        depth > 0 && self.facts.budget.spend(64) && self.are_quiet(body, depth - 1)
+                    }
+                    None => program == "local" || self.is_quiet_program(it),
+                };
+                is_quiet && self.facts.budget.spend(16) && it.words.iter().all(|it| only_reads(it))
+            }
+            Command::Group { body, .. } => self.are_quiet(body, depth),
+            _ => false,
+        })
+    }
+}
+
+/// Whether a command neither reads nor writes a file by redirection.
+fn is_direct(command: &Simple) -> bool {
+    command.redirects.iter().all(|it| matches!(it, Redirect::Other))
+}
+
+/// Whether expanding a word runs no command and assigns no variable.
+fn only_reads(word: &str) -> bool {
+    let assigns = word.split_once("${").is_some_and(|it| it.1.contains('='));
+    !assigns && !word.contains('`') && !word.contains("$(") && !word.contains("<(")
+}

@@ -1,0 +1,93 @@
+//! Finds the variables of a script that can affect what it deploys. Only these are tracked, because
+//! each value that differs between two branches doubles the number of paths to follow.
+
+use std::collections::BTreeSet;
+use std::sync::LazyLock;
+
+use aho_corasick::AhoCorasick;
+use rustc_hash::FxHashSet;
+
+use crate::repository::discovery::programs::renderers;
+
+/// Substrings that mark a line whose variables are relevant.
+const MARKS: [&str; 16] = [
+    "stack", "docker", "compose", "deploy", "cd ", "pushd", "source ", ". ", "cp ", "mv ", "for ",
+    "case ", "eval", "find ", "sed -i", "> ",
+];
+
+/// The maximum number of assignments that are considered in one line.
+const MAX_PER_LINE: usize = 16;
+
+/// The uses of variables in one script.
+#[derive(Debug, Default)]
+pub(super) struct Mentions {
+    /// The variables in marked lines.
+    marked: BTreeSet<String>,
+    /// The assigned variables, each with those in the rest of its line.
+    assignments: Vec<(String, Vec<String>)>,
+}
+
+impl Mentions {
+    pub(super) fn of(text: &str) -> Self {
+        static MARK: LazyLock<Option<AhoCorasick>> =
+            LazyLock::new(|| AhoCorasick::new(MARKS.into_iter().chain(renderers())).ok());
+        let has_mark = |line: &str| MARK.as_ref().is_none_or(|it| it.is_match(line));
+        let (mut found, mut functions) = (Self::default(), BTreeSet::new());
+        let mut is_open = false;
+        for line in text.lines().map(str::trim_start).filter(|it| !it.starts_with('#')) {
+            if let Some((name, _)) = line.split_once("()") {
+                functions.insert(name.trim_start_matches("function ").trim());
+            }
+            let first = line.split_whitespace().next().unwrap_or_default();
+            let is_marked = is_open || has_mark(line) || functions.contains(&first);
+            if is_marked {
+                found.marked.extend(used(line));
+            }
+            is_open = is_marked && line.ends_with('\\');
+            for (at, _) in line.match_indices('=').take(MAX_PER_LINE) {
+                let (left, value) = (line[..at].trim_end_matches('+'), &line[at + 1..]);
+                let before =
+                    left.trim_end_matches(|it: char| it.is_ascii_alphanumeric() || it == '_');
+                let name = &left[before.len()..];
+                if !name.is_empty() && value.contains('$') && found.assignments.len() < 5000 {
+                    found.assignments.push((name.to_owned(), used(value).collect()));
+                }
+            }
+        }
+        found
+    }
+
+    /// Adds the relevant variables of the script to `names`.
+    pub(super) fn add_to(&self, names: &mut FxHashSet<String>) {
+        let add = |names: &mut FxHashSet<String>, name: &String| {
+            if !names.contains(name) {
+                names.insert(name.clone());
+            }
+        };
+        for name in &self.marked {
+            add(names, name);
+        }
+        // A variable that is assigned to a relevant one is relevant too.
+        for _ in 0..6 {
+            let before = names.len();
+            for (name, sources) in &self.assignments {
+                for source in if names.contains(name) { &sources[..] } else { &[] } {
+                    add(names, source);
+                }
+            }
+            if names.len() == before {
+                break;
+            }
+        }
+    }
+}
+
+/// Returns the names of the variables that `text` refers to with `$`.
+pub(in crate::repository::discovery) fn used(text: &str) -> impl Iterator<Item = String> {
+    text.split('$').skip(1).filter_map(|after| {
+        let name = after.trim_start_matches(['{', '!', '#']);
+        let end = name.find(|it: char| !(it.is_ascii_alphanumeric() || it == '_'));
+        let end = end.unwrap_or(name.len());
+        (end > 0).then(|| name[..end].to_owned())
+    })
+}

@@ -1,0 +1,434 @@
+//! The state of a script at one point of its execution.
+
+use std::collections::BTreeMap;
+use std::ops::{Deref, DerefMut};
+use std::rc::Rc;
+
+use crate::deployers::loaded::LoadedFile;
+use crate::deployers::shell_file::Formula;
+use crate::repository::discovery::path;
+use crate::repository::discovery::placeholder;
+use crate::repository::discovery::script::budget::Budget;
+use crate::repository::discovery::shell::table::{ENTRY, Names, Table};
+use crate::repository::discovery::shell::{Processing, Rendering, Trail};
+
+/// The longest value that is recorded as known, in bytes.
+const MAX_LITERAL: usize = 4096;
+
+/// The longest value that replaces an unknown one after a condition or a match, in bytes.
+const MAX_BOUND: usize = 256;
+
+/// The maximum number of variables that are remembered as not exported.
+const MAX_UNEXPORTED: usize = 100;
+
+/// One path through a script. If a condition cannot be decided, there is a state for each branch.
+#[derive(Clone, Debug, Default)]
+pub(in crate::repository::discovery) struct State {
+    /// The variables that can affect a deploy command. Their values can contain placeholders.
+    pub(in crate::repository::discovery) variables: Table,
+    /// The variables that programs see, because they are exported or come from outside.
+    pub(in crate::repository::discovery) given: Names,
+    /// The variables that the shell has assigned. Those that are not in `given` reach no program.
+    pub(super) unexported: Names,
+    /// The variables whose exact values are written in the script.
+    pub(super) literals: Table,
+    /// Whether the environment may have variables other than those in `given`.
+    pub(in crate::repository::discovery) others: bool,
+    /// Files that were read into the environment.
+    pub(in crate::repository::discovery) env_files: Shared<Vec<String>>,
+    /// All files that were read for their variables, even if these are not exported.
+    pub(super) loaded_files: Shared<Vec<LoadedFile>>,
+    /// The variables that env files have set. Each has the path of its file, a NUL, and its [`Formula`].
+    pub(super) from_files: Table,
+    /// Whether a command that was not understood may have set or exported variables.
+    pub(in crate::repository::discovery) is_opaque: bool,
+    /// The env files that were to be read into the environment, but that the repository lacks.
+    pub(in crate::repository::discovery) absent_env_files: Shared<Vec<String>>,
+    /// The possible working directories, the most likely first.
+    pub(in crate::repository::discovery) folders: Shared<Vec<String>>,
+    /// Whether `set -a` is in effect, which exports every assignment.
+    pub(super) exports_all: bool,
+    pub(super) input: Shared<Output>,
+    pub(super) output: Output,
+    pub(super) flow: Flow,
+    pub(in crate::repository::discovery) trail: Shared<Trail>,
+}
+
+/// A value that states share until one of them changes it.
+#[derive(Clone, Debug, Default)]
+pub(in crate::repository::discovery) struct Shared<T>(Rc<T>);
+
+impl<T: PartialEq> PartialEq for Shared<T> {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.0, &other.0) || self.0 == other.0
+    }
+}
+
+impl<T> From<T> for Shared<T> {
+    fn from(value: T) -> Self {
+        Self(Rc::new(value))
+    }
+}
+
+impl<T> Deref for Shared<T> {
+    type Target = T;
+
+    fn deref(&self) -> &T {
+        &self.0
+    }
+}
+
+impl<T: Clone> DerefMut for Shared<T> {
+    fn deref_mut(&mut self) -> &mut T {
+        Rc::make_mut(&mut self.0)
+    }
+}
+
+/// The control flow of a state, which determines whether the next command runs.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) enum Flow {
+    #[default]
+    On,
+    /// After `continue` or `break`: commands are skipped until the next iteration.
+    Next,
+    /// After `return`: commands are skipped until the function ends.
+    Returned,
+    /// After `exit`: no more commands run.
+    Ended,
+}
+
+/// The output of a program.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub(in crate::repository::discovery) struct Output {
+    /// The text, if it is known.
+    pub(in crate::repository::discovery) text: Option<String>,
+    /// Whether a program has filtered or changed the content of the sources.
+    pub(in crate::repository::discovery) is_changed: bool,
+    /// The files from which the output was produced.
+    pub(in crate::repository::discovery) sources: Vec<Source>,
+    /// The env files whose values were interpolated.
+    pub(in crate::repository::discovery) env_files: Vec<String>,
+    /// Whether values may come from an env file that is not in the repository.
+    pub(in crate::repository::discovery) others: bool,
+    /// The commands that replaced its variables, in order.
+    pub(in crate::repository::discovery) renderings: Vec<Rc<Rendering>>,
+    /// The programs that produced it from its sources.
+    pub(in crate::repository::discovery) processing: Processing,
+}
+
+/// A path as a script writes it, with the working directories that it may be relative to.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub(in crate::repository::discovery) struct Source {
+    pub(in crate::repository::discovery) path: String,
+    pub(in crate::repository::discovery) folders: Vec<String>,
+}
+
+impl State {
+    /// Returns the value of a variable, or a placeholder if it is not set.
+    pub(super) fn value(&self, name: &str) -> String {
+        self.variables.get(name).map_or_else(|| placeholder::variable(name, None), str::to_owned)
+    }
+
+    /// Replaces the placeholders in `text` with the values of this state's variables.
+    pub(in crate::repository::discovery) fn resolve(&self, text: &str, budget: &Budget) -> String {
+        placeholder::resolve(text, |name| {
+            self.variables.get(name).filter(|it| budget.spend(it.len())).map(str::to_owned)
+        })
+    }
+
+    pub(super) fn set(&mut self, name: &str, value: &str) {
+        if self.exports_all {
+            self.give(name);
+        }
+        self.set_literal(name, None);
+        self.variables.insert(name, value);
+    }
+
+    /// Records that the shell assigns a variable.
+    pub(super) fn declare(&mut self, name: &str) {
+        if self.unexported.len() < MAX_UNEXPORTED && !self.given.contains(name) {
+            self.unexported.insert(name);
+        }
+    }
+
+    /// Makes a variable visible to programs.
+    pub(super) fn give(&mut self, name: &str) {
+        self.given.insert(name);
+    }
+
+    /// Sets and exports a variable. An empty value counts as unknown, because it is usually overridden.
+    pub(in crate::repository::discovery) fn export(&mut self, name: &str, value: &str) {
+        let known =
+            if value.is_empty() { placeholder::variable(name, None) } else { value.to_owned() };
+        self.variables.insert(name, &known);
+        self.give(name);
+        // The absolute path of the repository is not known.
+        let literal = placeholder::settled(value).filter(|it| !it.contains(path::ROOTED));
+        self.set_literal(name, literal.as_deref());
+    }
+
+    /// Records the exact value of a variable, or that it is not known.
+    pub(in crate::repository::discovery) fn set_literal(
+        &mut self,
+        name: &str,
+        value: Option<&str>,
+    ) {
+        self.from_files.remove(name);
+        match value.filter(|it| (1..=MAX_LITERAL).contains(&it.len())) {
+            Some(value) => self.literals.insert(name, value),
+            None => self.literals.remove(name),
+        }
+    }
+
+    /// Records the value that an env file gives to a variable, or that it is not known.
+    pub(in crate::repository::discovery) fn set_from_file(
+        &mut self,
+        name: &str,
+        path: &str,
+        formula: Option<&Formula>,
+    ) {
+        self.set_literal(name, None);
+        let Some(formula) = formula else { return };
+        self.from_files.insert(name, &format!("{path}\0{}", formula.0));
+        if let Some(value) = formula.value() {
+            self.literals.insert(name, &value);
+        }
+    }
+
+    /// Returns the exact value of a variable, whether or not it is exported.
+    pub(in crate::repository::discovery) fn literal(&self, name: &str) -> Option<&str> {
+        self.literals.get(name).filter(|it| placeholder::is_known(it))
+    }
+
+    /// Fills in the exact values that a formula refers to.
+    pub(super) fn evaluate(&self, formula: &Formula) -> Option<Formula> {
+        formula.with(&|name| self.literal(name).map(str::to_owned))
+    }
+
+    /// Fills in the values that a pipeline has set before it chose a row of its matrix.
+    pub(in crate::repository::discovery) fn settle(&mut self, budget: &Budget) {
+        let before = self.clone();
+        for (name, text) in before.literals.iter().filter(|it| !placeholder::is_known(it.1)) {
+            let value = before.resolve_exactly(text);
+            self.set_literal(name, Some(value.as_str()).filter(|it| placeholder::is_known(it)));
+            let written = before.variables.get(name).unwrap_or(text);
+            self.variables.insert(name, &before.resolve(&before.resolve(written, budget), budget));
+        }
+    }
+
+    /// Like [`Self::resolve`], with exact values only.
+    pub(in crate::repository::discovery) fn resolve_exactly(&self, text: &str) -> String {
+        if text.len() > MAX_LITERAL {
+            return text.to_owned();
+        }
+        placeholder::resolve(text, |name| self.literals.get(name).map(str::to_owned))
+    }
+
+    /// Removes a variable.
+    pub(super) fn unset(&mut self, name: &str) {
+        self.set_literal(name, None);
+        for table in [&mut self.variables, &mut self.given.0, &mut self.unexported.0] {
+            table.remove(name);
+        }
+    }
+
+    /// Gives one variable back the value that it has in `outer`.
+    pub(super) fn restore_variable(&mut self, name: &str, outer: &Self) {
+        for (own, old) in [
+            (&mut self.variables, &outer.variables),
+            (&mut self.given.0, &outer.given.0),
+            (&mut self.unexported.0, &outer.unexported.0),
+            (&mut self.literals, &outer.literals),
+            (&mut self.from_files, &outer.from_files),
+        ] {
+            match old.get(name) {
+                Some(value) => own.insert(name, value),
+                None => own.remove(name),
+            }
+        }
+    }
+
+    /// Keeps only the exact values that a child process inherits.
+    pub(super) fn start_process(&mut self) {
+        self.exports_all = false;
+        self.literals.retain(|name, _| self.given.contains(name));
+        self.from_files.retain(|name, _| self.given.contains(name));
+    }
+
+    /// Starts with an empty environment, as on another machine.
+    pub(super) fn clear_environment(&mut self) {
+        self.restore_environment(&Self { variables: self.variables.clone(), ..Self::default() });
+    }
+
+    /// Goes back to the variables of `outer`, after a command that had its own.
+    pub(super) fn restore_environment(&mut self, outer: &Self) {
+        let Self { folders, exports_all, input, output, flow, trail, .. } =
+            std::mem::replace(self, outer.clone());
+        (self.folders, self.exports_all, self.flow) = (folders, exports_all, flow);
+        (self.input, self.output, self.trail) = (input, output, trail);
+    }
+
+    /// Exports a variable whose value is not known.
+    pub(in crate::repository::discovery) fn forget(&mut self, name: &str) {
+        self.export(name, "");
+    }
+
+    /// Forgets the exact values after a command that can set or export any variable. Those of env files stay:
+    /// such a command usually adds the secrets that they lack.
+    pub(in crate::repository::discovery) fn forget_literals(&mut self) {
+        self.literals.retain(|name, _| self.from_files.get(name).is_some());
+        self.is_opaque = true;
+        self.unexported = Names::default();
+    }
+
+    /// Returns the exact value that programs see for a variable.
+    pub(in crate::repository::discovery) fn known_value(&self, name: &str) -> Option<&str> {
+        self.literal(name).filter(|_| self.given.contains(name))
+    }
+
+    /// Returns all variables that have a [`Self::known_value`].
+    pub(in crate::repository::discovery) fn known_values(&self) -> BTreeMap<String, String> {
+        let exported = self.literals.iter().filter(|(name, _)| self.given.contains(name));
+        exported.map(|(name, value)| (name.to_owned(), value.to_owned())).collect()
+    }
+
+    /// Returns whether two states differ at most in their literals and their past, which affect no command.
+    pub(super) fn is_equivalent(&self, other: &Self) -> bool {
+        (self.flow, self.others, self.exports_all) == (other.flow, other.others, other.exports_all)
+            && self.variables == other.variables
+            && self.given == other.given
+            && self.trail.context == other.trail.context
+            && (&self.env_files, &self.folders) == (&other.env_files, &other.folders)
+            && (&self.input, &self.output) == (&other.input, &other.output)
+    }
+
+    /// Keeps only the literals and the past that another state has too.
+    pub(super) fn intersect(&mut self, other: &Self) {
+        self.unexported.0.intersect(&other.unexported.0);
+        self.is_opaque |= other.is_opaque;
+        // A path with other env files is another deploy.
+        if self.env_files == other.env_files {
+            self.from_files.intersect(&other.from_files);
+        }
+        if self.literals != other.literals {
+            self.literals.retain(|name, value| {
+                other.literals.get(name) == Some(value) || self.from_files.get(name).is_some()
+            });
+        }
+        if self.trail != other.trail {
+            self.trail.intersect(&other.trail);
+        }
+    }
+
+    /// Returns what holds for all paths that reach the end of a script, or else for those that exit.
+    pub(in crate::repository::discovery) fn common_trail(states: &[Self]) -> Option<Trail> {
+        let reaches_end = states.iter().any(|it| it.flow != Flow::Ended);
+        let mut ends = states.iter().filter(|it| !reaches_end || it.flow != Flow::Ended);
+        let mut trail = Trail::clone(&ends.next()?.trail);
+        ends.for_each(|it| trail.intersect(&it.trail));
+        Some(trail)
+    }
+
+    /// Continues after a subshell or another script, which ended in one of `states`.
+    pub(in crate::repository::discovery) fn resume(&mut self, states: &[Self]) {
+        if states.iter().any(|it| !it.trail.resumes_like(&self.trail))
+            && let Some(trail) = Self::common_trail(states)
+        {
+            self.trail.resume(&trail);
+        }
+    }
+
+    /// Records a command that takes time.
+    pub(super) fn wait(&mut self) {
+        if self.trail.is_removing() {
+            self.trail.wait();
+        }
+    }
+
+    /// Returns numbers that change when a shared part of the state is copied.
+    pub(super) fn addresses(&self) -> [usize; 3] {
+        [self.variables.address(), self.given.0.address(), self.literals.address()]
+    }
+
+    /// Returns the approximate number of bytes of the parts that were copied since [`Self::addresses`].
+    pub(super) fn copied_size(&self, before: [usize; 3]) -> usize {
+        let sizes = [self.variables.size(), self.given.0.size(), self.literals.size_of_names()];
+        let now = self.addresses();
+        let copied: usize = (0..3).filter(|it| now[*it] != before[*it]).map(|it| sizes[it]).sum();
+        copied
+            + 8 * self.trail.branches.len()
+            + list_size(&self.folders)
+            + list_size(&self.env_files)
+            + self.input.size()
+            + self.output.size()
+    }
+
+    /// Returns the approximate number of bytes of the whole state.
+    pub(in crate::repository::discovery) fn size(&self) -> usize {
+        self.copied_size([0; 3])
+    }
+
+    /// Pairs a path with the current working directories.
+    pub(in crate::repository::discovery) fn source(&self, path: &str) -> Source {
+        Source { path: path.to_owned(), folders: self.folders.to_vec() }
+    }
+
+    /// Returns the same state with values for some unknown variables.
+    pub(super) fn bound(&self, values: &[(String, String)], budget: &Budget) -> Self {
+        let mut state = self.clone();
+        let is_long = values.iter().any(|(_, value)| value.len() > MAX_BOUND);
+        if values.is_empty() || is_long || !budget.spend(self.size()) {
+            return state;
+        }
+        for (name, value) in self.variables.iter().filter(|it| !placeholder::is_known(it.1)) {
+            state.variables.insert(name, &placeholder::bind(value, values));
+        }
+        if !self.folders.iter().all(|it| placeholder::is_known(it)) {
+            let folders = self.folders.iter().map(|it| placeholder::bind(it, values));
+            state.folders = folders.collect::<Vec<_>>().into();
+        }
+        for (name, value) in values {
+            if !name.is_empty() && state.variables.get(name).is_none() {
+                state.variables.insert(name, value);
+            }
+        }
+        state
+    }
+}
+
+fn list_size(texts: &[String]) -> usize {
+    texts.iter().map(|it| ENTRY + it.len()).sum()
+}
+
+impl Output {
+    /// Returns the approximate number of bytes.
+    pub(in crate::repository::discovery) fn size(&self) -> usize {
+        let sources = self.sources.iter().map(|it| ENTRY + it.path.len() + list_size(&it.folders));
+        let filters = self.processing.filters.iter().map(|it| list_size(it));
+        self.text.as_ref().map_or(0, String::len)
+            + sources.chain(filters).sum::<usize>()
+            + list_size(&self.env_files)
+    }
+
+    pub(super) fn is_empty(&self) -> bool {
+        *self == Self::default()
+    }
+
+    /// Appends the output of a later command.
+    pub(super) fn add(&mut self, more: Self) {
+        if self.is_empty() {
+            *self = more;
+            return;
+        }
+        self.text = match (self.text.take(), more.text) {
+            (Some(a), Some(b)) => Some(a + &b),
+            _ => None,
+        };
+        self.sources.extend(more.sources);
+        self.env_files.extend(more.env_files);
+        self.others |= more.others;
+        self.renderings.extend(more.renderings);
+        self.processing.then(&more.processing);
+        self.is_changed |= more.is_changed;
+    }
+}

@@ -1,0 +1,146 @@
+//! What one path through a run has done so far: its branches, its target, and the stacks that it removed.
+
+use std::fmt::Display;
+use std::rc::Rc;
+
+use crate::deployers::Removal;
+use crate::repository::discovery::placeholder::{self, Part};
+use crate::repository::discovery::route::{Branch, Target};
+
+/// The maximum number of branches, and of removed stacks, that a trail keeps.
+const MAX_ENTRIES: usize = 64;
+
+/// The part of a state that outlives a shell, and passes from one step or command of a run to the next.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(in crate::repository::discovery) struct Trail {
+    pub(in crate::repository::discovery) branches: Vec<Rc<Branch>>,
+    /// The `environment` of the CI job.
+    pub(in crate::repository::discovery) environment: Option<String>,
+    /// The machine on which the commands run, or the server of a tool. `None` for the local machine.
+    pub(in crate::repository::discovery) host: Option<String>,
+    /// The argument of the last `docker context use`.
+    pub(super) context: Option<String>,
+    removed: Vec<Removed>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct Removed {
+    name: String,
+    target: Target,
+    removal: Removal,
+}
+
+impl Trail {
+    /// Records that the path takes one alternative of a condition.
+    pub(in crate::repository::discovery) fn take(
+        &mut self,
+        condition: impl Display,
+        arm: impl Display,
+    ) {
+        if self.branches.len() == MAX_ENTRIES {
+            self.branches.remove(0);
+        }
+        self.branches
+            .push(Rc::new(Branch { condition: condition.to_string(), arm: arm.to_string() }));
+    }
+
+    /// Returns the swarm that a Docker command reaches.
+    pub(in crate::repository::discovery) fn target(&self) -> Target {
+        let context = self.context.as_deref().filter(|it| *it != "default");
+        let host = self.host.as_deref().map(host_name);
+        // A secret or a variable can have another value in each environment.
+        let mut address = host.as_deref().into_iter().chain(context).peekable();
+        let is_known = address.peek().is_some() && address.all(placeholder::is_known);
+        let named = |text: &str| {
+            let parts = placeholder::parts(text).into_iter().map(|it| match it {
+                Part::Known(text) => text.to_owned(),
+                Part::Variable(name, _) | Part::Content(name) | Part::Excerpt(name) => {
+                    format!("${{{name}}}")
+                }
+                Part::Stream(_) => "${}".to_owned(),
+            });
+            parts.collect()
+        };
+        let environment = self.environment.as_deref().filter(|_| !is_known).map(named);
+        Target { environment, host: host.as_deref().map(named), context: context.map(named) }
+    }
+
+    /// Records that a stack is removed from `target`.
+    pub(in crate::repository::discovery) fn remove(
+        &mut self,
+        name: &str,
+        target: Target,
+        removal: Removal,
+    ) {
+        self.removed.retain(|it| it.name != name || it.target != target);
+        if self.removed.len() < MAX_ENTRIES {
+            self.removed.push(Removed { name: name.to_owned(), target, removal });
+        }
+    }
+
+    /// Returns the removal of a stack from the current target.
+    pub(in crate::repository::discovery) fn removal(&self, name: &str) -> Option<Removal> {
+        let found = self.removed.iter().find(|it| it.name == name && it.target == self.target());
+        found.map(|it| it.removal.clone())
+    }
+
+    pub(super) fn has_removals(&self) -> bool {
+        !self.removed.is_empty()
+    }
+
+    /// Returns whether a stack was removed, and nothing has taken time since.
+    pub(in crate::repository::discovery) fn is_removing(&self) -> bool {
+        self.removed.iter().any(|it| !it.removal.waits)
+    }
+
+    /// Records a command that takes enough time for the networks of removed stacks to disappear.
+    pub(in crate::repository::discovery) fn wait(&mut self) {
+        for it in &mut self.removed {
+            it.removal.waits = true;
+        }
+    }
+
+    /// Keeps only what also holds for another path.
+    pub(in crate::repository::discovery) fn intersect(&mut self, other: &Self) {
+        // Two paths usually start with the same branches.
+        let mut counterparts = other.branches.iter();
+        self.branches.retain(|it| counterparts.next() == Some(it) || other.branches.contains(it));
+        self.removed.retain_mut(|own| {
+            let same =
+                other.removed.iter().find(|it| it.name == own.name && it.target == own.target);
+            same.inspect(|it| own.removal.waits |= it.removal.waits).is_some()
+        });
+        if self.context != other.context {
+            self.context = Some(placeholder::unknown());
+        }
+    }
+
+    /// Adds the removals of another path.
+    pub(in crate::repository::discovery) fn add_removals(&mut self, other: &Self) {
+        for it in &other.removed {
+            self.remove(&it.name, it.target.clone(), it.removal.clone());
+        }
+    }
+
+    /// Whether [`Self::resume`] takes the same from both trails.
+    pub(super) fn resumes_like(&self, other: &Self) -> bool {
+        self.removed == other.removed && self.context == other.context
+    }
+
+    /// Continues after a subshell, script or step that ended with `other`.
+    pub(in crate::repository::discovery) fn resume(&mut self, other: &Self) {
+        self.removed.clone_from(&other.removed);
+        if self.host == other.host {
+            self.context.clone_from(&other.context);
+        }
+    }
+}
+
+/// Reduces an address such as `ssh://deploy@Example.org:22` to the name of the machine.
+fn host_name(address: &str) -> String {
+    let rest = address.split_once("://").map_or(address, |it| it.1);
+    let rest = rest.rsplit_once('@').map_or(rest, |it| it.1).trim_end_matches('/');
+    let rest =
+        [":22", ":2375", ":2376"].iter().find_map(|it| rest.strip_suffix(it)).unwrap_or(rest);
+    if placeholder::is_known(rest) { rest.to_lowercase() } else { rest.to_owned() }
+}

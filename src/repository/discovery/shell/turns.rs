@@ -1,0 +1,160 @@
+//! Interprets loops over words, files, directories and the lines of a file.
+
+use swarm_plan_core::shell::command::{Command, Simple};
+
+use crate::repository::discovery::path;
+use crate::repository::discovery::placeholder;
+use crate::repository::discovery::script::budget::SEARCH;
+use crate::repository::discovery::script::read_script;
+use crate::repository::discovery::shell::environment::MAX_PATH;
+use crate::repository::discovery::shell::run::{Runner, distinct};
+use crate::repository::discovery::shell::state::{Flow, State};
+use crate::repository::discovery::world::{Among, Match, has_glob};
+
+impl Runner<'_, '_> {
+    pub(super) fn each(
+        &mut self,
+        mut state: State,
+        name: &str,
+        words: &[String],
+        body: &[Command],
+    ) -> Vec<State> {
+        let mut values = Vec::new();
+        for word in words {
+            for it in self.fields(&mut state, word) {
+                self.values(&state, &it, &mut values);
+            }
+        }
+        self.turns(state, name, &values, body)
+    }
+
+    /// Runs the body of a loop once for each value.
+    fn turns(
+        &mut self,
+        state: State,
+        name: &str,
+        values: &[String],
+        body: &[Command],
+    ) -> Vec<State> {
+        let mut states = vec![state];
+        for value in values {
+            if !self.facts.budget.spend(64 + value.len()) {
+                break;
+            }
+            for it in &mut states {
+                it.set(name, value);
+            }
+            let is_unread = placeholder::settled(path::name(value)).is_none() && !has_glob(value);
+            self.facts.unread_loops += usize::from(is_unread);
+            states = self.list(states, body);
+            self.facts.unread_loops -= usize::from(is_unread);
+            for it in &mut states {
+                it.flow = if it.flow == Flow::Next { Flow::On } else { it.flow };
+            }
+            states = distinct(states);
+        }
+        states
+    }
+
+    /// Adds the values that a word of a `for` list expands to: the words of a file, the matches of
+    /// a glob, or the word itself.
+    pub(super) fn values(&self, state: &State, word: &str, found: &mut Vec<String>) {
+        if let [placeholder::Part::Content(path)] = placeholder::parts(word).as_slice()
+            && let Some(text) = self.text(state, path)
+        {
+            let lines = text.lines().filter(|it| !it.trim_start().starts_with('#'));
+            found.extend(lines.flat_map(str::split_whitespace).map(str::to_owned));
+            return;
+        }
+        if has_glob(word) && placeholder::is_known(word) {
+            let found_here = self.glob(state, word);
+            if !found_here.is_empty() {
+                found.extend(found_here);
+                return;
+            }
+        }
+        found.push(word.to_owned());
+    }
+
+    /// Returns the files or directories that match a glob, in the form in which the shell would
+    /// print them.
+    pub(super) fn glob(&self, state: &State, word: &str) -> Vec<String> {
+        let wants_folders = word.ends_with('/');
+        for folder in &*state.folders {
+            let pattern = path::join(folder, word);
+            let cost = SEARCH + 64 * pattern.len() + self.world.search_cost();
+            if pattern.len() > MAX_PATH || !self.facts.budget.spend(cost) {
+                break;
+            }
+            let mut found = Vec::new();
+            if !wants_folders {
+                found = self.world.matching(&pattern, Among::Files);
+            }
+            if found.is_empty() {
+                found = self.world.matching(&pattern, Among::Folders);
+            }
+            // Globs do not match hidden files.
+            found.retain(|it| word.contains("/.") || !path::name(&it.path).starts_with('.'));
+            if found.is_empty() {
+                continue;
+            }
+            self.facts.budget.spend(128 * found.len());
+            // Make each match relative to the working directory again.
+            let steps = word.split('/').filter(|it| !it.is_empty() && *it != ".").count();
+            let up: String = word.split_inclusive('/').take_while(|it| *it == "../").collect();
+            let written = found.into_iter().map(|file| {
+                if word.starts_with('/') || !up.is_empty() {
+                    return path::rooted(&file.path);
+                }
+                let parts: Vec<&str> = file.path.split('/').collect();
+                let tail = parts[parts.len().saturating_sub(steps)..].join("/");
+                if wants_folders { tail + "/" } else { tail }
+            });
+            return written.collect();
+        }
+        Vec::new()
+    }
+
+    /// Returns the text of a file that the script reads, if it is in the repository.
+    pub(super) fn text(&self, state: &State, path: &str) -> Option<String> {
+        let text = read_script(self.world.tree, &self.find(state, path).first()?.path)?;
+        self.facts.budget.spend(8 * text.len()).then_some(text)
+    }
+
+    /// Interprets a `while` loop. `while read name` runs once per line of its input, and other
+    /// loops run once.
+    pub(super) fn repeat(
+        &mut self,
+        state: State,
+        head: &[Command],
+        body: &[Command],
+    ) -> Vec<State> {
+        let name = head.iter().find_map(|it| match it {
+            Command::Simple(Simple { words, .. }) => {
+                let at = words.iter().position(|it| it == "read")?;
+                words[at + 1..].iter().rev().find(|it| !it.starts_with('-')).cloned()
+            }
+            _ => None,
+        });
+        let Some(name) = name else {
+            let states = self.list(vec![state], head);
+            return self.list(states, body);
+        };
+        let text = state.input.text.clone().or_else(|| {
+            let source = state.input.sources.first()?;
+            // The lines of a stack file are no list of stacks or of variables.
+            let is_stack = |it: &Match| self.world.stack_files.contains_key(&it.path);
+            let is_list = !self.find(&state, &source.path).first().is_some_and(is_stack);
+            is_list.then(|| self.text(&state, &source.path))?
+        });
+        if let Some(text) = text {
+            let lines = text.lines().map(|it| it.trim().to_owned());
+            let lines: Vec<String> =
+                lines.filter(|it| !it.is_empty() && !it.starts_with('#')).collect();
+            self.turns(state, &name, &lines, body)
+        } else {
+            let unknown = placeholder::variable(&name, None);
+            self.turns(state, &name, &[unknown], body)
+        }
+    }
+}

@@ -1,0 +1,145 @@
+//! The files that were not read, and whether a deploy might use them. `check`, `diff` and `init` share this list.
+
+use std::collections::BTreeSet;
+
+use crate::repository::discovery::declared::Declarations;
+use crate::repository::discovery::facts::Discovered;
+use crate::repository::discovery::heuristics::RepositoryContext;
+use crate::repository::discovery::purpose::{Meaning, means};
+use crate::repository::discovery::role::{is_for_production, needs_swarm};
+use crate::repository::discovery::world::World;
+use crate::repository::discovery::{
+    DeployGap, Evidence, LeftOut, Project, Reason, path, resembles_stack, words,
+};
+
+/// A file that resembles a stack file, but belongs to no stack.
+#[derive(Clone, Debug)]
+pub(crate) struct SkippedFile {
+    pub path: String,
+    pub reason: Reason,
+    /// Whether a deploy might use it, so that the effect of changing it is unknown.
+    pub may_be_deployed: bool,
+    /// Whether it might be a stack that the list of `discover = false` lacks.
+    pub is_unlisted: bool,
+}
+
+impl Project {
+    /// Returns the skipped files, with paths relative to the root.
+    pub(crate) fn skipped(&self) -> impl Iterator<Item = SkippedFile> {
+        self.left_out.iter().map(|LeftOut { path, reason }| {
+            let may_be_deployed =
+                *reason != Reason::Excluded && self.possibly_deployed.contains(path);
+            let is_unlisted = may_be_deployed && self.declarations.are_complete_at(path);
+            SkippedFile { path: path.clone(), reason: reason.clone(), may_be_deployed, is_unlisted }
+        })
+    }
+}
+
+/// The results of discovery that decide whether a skipped file is known not to be deployed.
+pub(super) struct Surroundings<'a, 't> {
+    pub(super) world: &'a World<'t>,
+    pub(super) context: &'a RepositoryContext,
+    pub(super) declarations: &'a Declarations,
+    pub(super) stacks: &'a [Discovered],
+    pub(super) gaps: &'a [DeployGap],
+}
+
+impl Surroundings<'_, '_> {
+    /// Returns the paths of the skipped files that are not known to be undeployed.
+    pub(super) fn possibly_deployed(&self, left_out: &[LeftOut]) -> BTreeSet<String> {
+        let has_unknown_source = self.gaps.iter().any(|it| it.reads.is_empty());
+        let knows_all_deploys = !has_unknown_source
+            && !self.stacks.is_empty()
+            && self.stacks.iter().all(|it| it.facts.evidence > Evidence::Resembles);
+        // The base of an overlay is in its directory, or in one above it.
+        let above_overlays: BTreeSet<String> = left_out
+            .iter()
+            .filter(|it| it.reason == Reason::Override && is_for_production(&it.path))
+            .flat_map(|it| path::ancestors(path::folder(&it.path)))
+            .collect();
+
+        let may_be_deployed = |LeftOut { path: file, reason }: &&LeftOut| {
+            let summary = self.world.stack_files.get(file);
+            let is_for_swarm = summary.is_some_and(|it| needs_swarm(file, it));
+            let is_unlisted = self.declarations.are_complete_at(file);
+            match reason {
+                Reason::Excluded | Reason::NoServices => false,
+                Reason::MadeBase(_) => true,
+                _ if is_unlisted && is_for_swarm => true,
+                Reason::Sample => false,
+                Reason::Template | Reason::Unreadable => {
+                    !self.context.purposes.is_illustration(file)
+                        && has_containers(file, &self.world.stack_text(file))
+                }
+                Reason::Override => is_for_swarm || !is_read_by_compose(file),
+                Reason::NoSign => is_unlisted || !(knows_all_deploys && is_read_by_compose(file)),
+                Reason::Development if knows_all_deploys || is_named_local(file) => false,
+                Reason::Development => {
+                    let is_started = self.context.started.contains(file);
+                    let may_be_base = is_read_by_compose(file)
+                        && !file.contains(".override.")
+                        && above_overlays.contains(path::folder(file));
+                    may_be_base || !is_started && (is_for_swarm || has_unknown_source)
+                }
+            }
+        };
+        let mut files: BTreeSet<_> =
+            left_out.iter().filter(may_be_deployed).map(|it| it.path.clone()).collect();
+        self.remove_included(&mut files);
+        files
+    }
+
+    /// Removes the files that are checked as a part of a stack, which extends or includes them through Compose.
+    fn remove_included(&self, files: &mut BTreeSet<String>) {
+        if files.is_empty() {
+            return;
+        }
+
+        let mut pending: Vec<String> =
+            self.stacks.iter().flat_map(|it| it.stack.files.clone()).collect();
+        while let Some(file) = pending.pop() {
+            let text = self.world.stack_text(&file);
+            if text.contains("extends:") || text.contains("include:") {
+                let lines = text.lines().filter_map(|it| it.split('#').next());
+                let words = lines.flat_map(|it| it.split([' ', '"', '\'', ',', '[', ']', '}']));
+                let paths = words.filter(|it| path::is_yaml(it));
+                pending.extend(
+                    paths.filter_map(|it| files.take(&path::join(path::folder(&file), it))),
+                );
+            }
+        }
+    }
+}
+
+fn is_named_local(file: &str) -> bool {
+    words::words(file).iter().any(|it| means(it, Meaning::Local))
+}
+
+/// Whether Compose reads a file without being given its name.
+fn is_read_by_compose(file: &str) -> bool {
+    let name = path::name(file).trim_start_matches("docker-");
+    matches!(name.rsplit_once('.'), Some(("compose" | "compose.override", _)))
+}
+
+/// Whether a file that is not valid YAML describes containers. Other programs have `services` too.
+fn has_containers(file: &str, text: &str) -> bool {
+    let is_image = |line: &str| line.starts_with("   ") && line.trim_start().starts_with("image:");
+    let has_services = text.lines().any(|it| it.starts_with("services:"));
+
+    resembles_stack(file, text) || has_services && text.lines().any(is_image)
+}
+
+/// Whether the name of a file that is neither YAML nor a script suggests the template of a stack, as `stack.yml.in` does.
+pub(super) fn may_be_template(file: &str) -> bool {
+    const WORDS: [&str; 3] = ["compose", "stack", "swarm"];
+
+    let name = path::name(file);
+    let Some((stem, ending)) = name.rsplit_once('.') else { return false };
+    let is_template = ending == "in" || super::is_template(name);
+    path::is_yaml(stem) || is_template && WORDS.iter().any(|it| file.contains(it))
+}
+
+/// Whether a file that is neither YAML nor a script is the template of a stack.
+pub(crate) fn is_stack_template(file: &str, text: &str) -> bool {
+    text.lines().any(|it| it.starts_with("services:")) && has_containers(file, text)
+}

@@ -1,0 +1,352 @@
+//! Extracts the facts from a YAML file that determine whether it is a stack.
+
+use std::collections::BTreeSet;
+
+use memchr::memmem;
+use swarm_plan_core::source::SourceId;
+use swarm_plan_core::stack::assumed_nodes::text_shows_second_node as shows_second_node;
+use swarm_plan_core::stack::keys::SERVICE;
+use swarm_plan_core::yaml::{self, Entry, Map, Node, Value};
+
+use crate::repository::discovery::marks::{marks, template_marks};
+use crate::repository::discovery::resolve::is_stack_name;
+use crate::repository::discovery::role::is_named_for_swarm;
+use crate::repository::discovery::scan::scan;
+use crate::repository::discovery::script;
+use crate::repository::discovery::shell::{options, positionals, used};
+use crate::rules::words::nearest;
+
+/// A summary of a file with services, or of one that only adds networks, volumes, secrets or
+/// configs.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct StackFile {
+    pub(super) has_services: bool,
+    /// The number of signs that the file is meant for Swarm, such as Swarm-only keys.
+    pub(super) signs: usize,
+    /// Whether the file has a key that Compose ignores and only Swarm reads.
+    pub(super) is_for_swarm: bool,
+    /// Whether it declares an overlay network, or an external secret or config. These exist only in a swarm.
+    pub(super) has_swarm_object: bool,
+    /// Whether a service has `build` but no `image`, so that other nodes could not pull it.
+    pub(super) builds: bool,
+    /// Whether a service has neither `image` nor `build`, so that another file must add one.
+    pub(super) is_partial: bool,
+    /// Whether no service has `image` or `build`.
+    pub(super) lacks_images: bool,
+    /// Whether any service has a `deploy` key.
+    pub(super) has_deploy: bool,
+    /// Whether it is a template that cannot be read.
+    pub(super) is_template: bool,
+    /// Whether it is a template that is valid YAML only if its placeholders are taken for words.
+    pub(super) needs_marks: bool,
+    pub(super) is_unreadable: bool,
+    /// Whether the summary comes from [`StackFile::glance`], which sets only `has_services`.
+    pub(super) is_unread: bool,
+    /// The variables that the file uses.
+    pub(super) variables: BTreeSet<String>,
+    /// The paths that the file refers to: the files of configs and secrets, and the env files of
+    /// services.
+    pub(super) files: Vec<String>,
+    /// Whether it shows that the swarm has a second node. [`StackFile::glance`] sets this too.
+    pub(super) shows_second_node: bool,
+    /// The literal deploy commands in its comments.
+    pub(super) comments: Vec<CommentedDeploy>,
+}
+
+/// A `docker stack deploy` in a comment.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct CommentedDeploy {
+    /// Starts at 1.
+    pub(super) line: usize,
+    pub(super) files: Vec<String>,
+    pub(super) name: String,
+}
+
+impl CommentedDeploy {
+    fn read((text, line): (&str, usize)) -> Option<Self> {
+        let (_, arguments) = text.trim_start().strip_prefix('#')?.split_once("stack deploy ")?;
+        let arguments = arguments.split(['`', '#']).next()?.split_whitespace();
+        let words: Vec<String> = arguments.map(str::to_owned).collect();
+        let [name] = positionals(&words, &["-c", "--compose-file", "--resolve-image"])[..] else {
+            return None;
+        };
+        let files = options(&words, &["-c", "--compose-file"]);
+        is_stack_name(name).then(|| Self { line, files, name: name.clone() })
+    }
+}
+
+/// Keys of `deploy` that are signs of Swarm.
+pub(super) const SWARM: [&str; 6] =
+    ["placement", "mode", "update_config", "rollback_config", "endpoint_mode", "labels"];
+
+/// Whether a key of `deploy` is `mode: replicated`. Compose reads it too, but few write it there, so it counts
+/// as two signs of Swarm instead of as proof.
+pub(super) fn is_default_mode(key: &str, value: &str) -> bool {
+    key == "mode" && value.trim_matches(['"', '\'']) == "replicated"
+}
+
+/// Keys that distinguish a Compose service from the `services` of other file formats.
+pub(super) const KEYS: [&str; 18] = [
+    "image",
+    "build",
+    "deploy",
+    "ports",
+    "environment",
+    "env_file",
+    "volumes",
+    "networks",
+    "command",
+    "configs",
+    "secrets",
+    "extends",
+    "container_name",
+    "restart",
+    "depends_on",
+    "healthcheck",
+    "entrypoint",
+    "expose",
+];
+
+impl StackFile {
+    /// Summarizes a file, or returns `None` if it cannot be part of a stack.
+    pub(super) fn read(text: &str) -> Option<Self> {
+        let has_services = has_key(text, "services");
+        let is_part = !has_services
+            && ["networks", "volumes", "secrets", "configs"].iter().any(|it| has_key(text, it));
+        if !has_services && !is_part || is_inventory(text) {
+            return None;
+        }
+        if is_template(text) {
+            let stack_file = Self { has_services, is_template: true, ..Self::default() };
+            return has_services.then_some(stack_file);
+        }
+        // The scanner would take a placeholder for a flow mapping.
+        let has_placeholder = text.contains("{{") && !template_marks(text).is_empty();
+        (!has_placeholder).then(|| scan(text)).flatten().or_else(|| Self::parsed(text)).map(
+            |mut stack_file| {
+                // A deploy command in a comment is strong evidence.
+                if script::mentions_deploy(text) {
+                    stack_file.signs += 2;
+                    stack_file.comments =
+                        text.lines().zip(1..).filter_map(CommentedDeploy::read).collect();
+                }
+                stack_file.shows_second_node = shows_second_node(text);
+                stack_file.variables = used(text).collect();
+                stack_file
+            },
+        )
+    }
+
+    /// Like [`Self::read`], but always uses the YAML parser, and ignores comments and variables.
+    pub(super) fn parsed(text: &str) -> Option<Self> {
+        let has_services = has_key(text, "services");
+        let mut document = yaml::parse(SourceId::default(), text);
+        let placeholders =
+            if document.errors.is_empty() { Vec::new() } else { template_marks(text) };
+        let needs_marks = !placeholders.is_empty();
+        if needs_marks {
+            document =
+                swarm_plan_core::stack::marks::parse(SourceId::default(), text, &placeholders);
+        }
+        let is_unreadable = !document.errors.is_empty();
+        if is_unreadable && needs_marks {
+            let stack_file = Self { has_services, is_template: true, ..Self::default() };
+            return has_services.then_some(stack_file);
+        }
+        let Some(root) = document.root.as_map() else {
+            let stack_file = Self { has_services, is_unreadable, ..Self::default() };
+            return (has_services && is_unreadable).then_some(stack_file);
+        };
+        if !has_services {
+            return root.entries.iter().all(|it| is_top_level(&it.key.text)).then(Self::default);
+        }
+        let services = root.get("services")?.as_map()?;
+        let is_compose = services.entries.iter().any(|entry| {
+            entry.node.as_map().is_some_and(|it| KEYS.iter().any(|key| it.get(key).is_some()))
+        });
+        is_compose.then(|| {
+            let mut stack_file = Self { needs_marks, is_unreadable, ..Self::of(root, services) };
+            if is_unreadable {
+                // A missing key may be in the part that could not be parsed.
+                (stack_file.is_partial, stack_file.builds) = (false, false);
+            }
+            stack_file
+        })
+    }
+
+    /// Recognizes an obvious stack file without parsing it. Returns `None` if the file needs a
+    /// closer look.
+    pub(super) fn glance(text: &str) -> Option<Self> {
+        let is_stack = has_key(text, "services")
+            && Self::names_images(text)
+            && !is_template(text)
+            && !is_inventory(text);
+        is_stack.then(|| Self {
+            has_services: true,
+            is_unread: true,
+            shows_second_node: shows_second_node(text),
+            ..Self::default()
+        })
+    }
+
+    /// Returns the summary of a stack whose `services` key is misspelled or whose YAML is invalid.
+    pub(super) fn broken() -> Self {
+        Self { has_services: true, is_unreadable: true, ..Self::default() }
+    }
+
+    /// Returns whether `text` appears to be intended as a stack, even if it is broken.
+    pub(super) fn is_meant(text: &str) -> bool {
+        has_key(text, "services") || Self::hides_services(text)
+    }
+
+    /// Returns whether `text` has services that a slip hides, and is not the file of another program.
+    pub(super) fn hides_services(text: &str) -> bool {
+        if !Self::names_images(text)
+            || ["apiVersion", "jobs", "stages", "- name", "- hosts"]
+                .iter()
+                .any(|it| has_key(text, it))
+        {
+            return false;
+        }
+        let document = yaml::parse(SourceId::default(), text);
+        let is_service = |it: &Node| {
+            it.get("image").and_then(Node::as_text).is_some()
+                && script::entries(Some(it)).iter().all(|it| SERVICE.key(&it.key.text).is_some())
+        };
+        let has_services = |it: &Entry| {
+            it.key.text == "services"
+                || nearest(&it.key.text, ["services"]).is_some()
+                || is_service(&it.node)
+                || it
+                    .node
+                    .as_map()
+                    .is_some_and(|it| it.entries.iter().all(|it| is_service(&it.node)))
+        };
+        let fits = |it: &Entry| is_top_level(&it.key.text) || has_services(it);
+        !document.errors.is_empty()
+            || document.root.as_map().is_some_and(|it| it.entries.iter().all(fits))
+    }
+
+    /// Returns whether `text` has an indented `image:` key.
+    fn names_images(text: &str) -> bool {
+        memmem::find_iter(text.as_bytes(), "image:").any(|at| {
+            let before = text[..at].trim_end_matches([' ', '\t']);
+            before.len() < at && (before.is_empty() || before.ends_with('\n'))
+        })
+    }
+
+    fn of(root: &Map, services: &Map) -> Self {
+        let mut stack_file = Self { has_services: true, lacks_images: true, ..Self::default() };
+        for it in services.entries.iter().filter_map(|it| it.node.as_map()) {
+            let (image, build) = (it.get("image").is_some(), it.get("build").is_some());
+            stack_file.builds |= build && !image;
+            stack_file.is_partial |= !image && !build && it.get("extends").is_none();
+            stack_file.lacks_images &= !image && !build;
+            stack_file.has_deploy |= it.get("deploy").is_some();
+            stack_file.signs += signs(it);
+            let deploy = it.get("deploy");
+            for (key, value) in SWARM.iter().filter_map(|key| Some((key, deploy?.get(key)?))) {
+                let is_shared = is_default_mode(key, value.as_text().unwrap_or_default());
+                stack_file.is_for_swarm |= !is_shared;
+                stack_file.signs += usize::from(is_shared);
+            }
+            if let Some(files) = it.get("env_file") {
+                texts(files, &mut stack_file.files);
+            }
+        }
+        for kind in ["secrets", "configs"] {
+            for it in entries(root, kind) {
+                stack_file.signs += usize::from(is_true(it.get("external")));
+                stack_file.has_swarm_object |= is_true(it.get("external"));
+                stack_file.files.extend(it.get("file").and_then(Node::as_text).map(str::to_owned));
+            }
+        }
+        for it in entries(root, "networks") {
+            let is_overlay = it.get("driver").and_then(Node::as_text) == Some("overlay");
+            stack_file.has_swarm_object |= is_overlay;
+            stack_file.signs += usize::from(is_overlay || it.get("attachable").is_some());
+        }
+        stack_file
+    }
+}
+
+/// Whether a stack file can have this key next to `services`.
+fn is_top_level(key: &str) -> bool {
+    matches!(key, "version" | "name" | "networks" | "volumes" | "secrets" | "configs")
+        || key.starts_with("x-")
+}
+
+/// Whether a file names an image, and is named like a stack or has a sign of Swarm. It need not be valid YAML.
+pub(crate) fn resembles_stack(path: &str, text: &str) -> bool {
+    const SIGNS: [&str; 5] =
+        ["placement:", "_config:", "mode: global", "mode: replicated", "endpoint_mode:"];
+    let has_sign = || {
+        text.contains("driver: overlay")
+            || text.contains(" deploy:") && SIGNS.iter().any(|it| text.contains(it))
+    };
+    text.contains("image:")
+        && !has_key(text, "apiVersion")
+        && (is_named_for_swarm(path) || has_sign())
+}
+
+/// Returns whether `text` has `key` at the start of a line or directly after a `{`.
+fn has_key(text: &str, key: &str) -> bool {
+    memmem::find_iter(text.as_bytes(), key).any(|at| {
+        let before = text[..at].trim_end_matches(['"', '\'']);
+        let after = text[at + key.len()..].trim_start_matches(['"', '\'']).trim_start_matches(' ');
+        (before.is_empty() || before.ends_with(['\n', '{', '\u{feff}'])) && after.starts_with(':')
+    })
+}
+
+/// Returns whether a file is an inventory, which also lists the services and networks of a swarm.
+fn is_inventory(text: &str) -> bool {
+    has_key(text, "nodes")
+}
+
+/// Returns whether `text` is a template that must be rendered before it is valid YAML.
+fn is_template(text: &str) -> bool {
+    let has = |sign: &str| memmem::find(text.as_bytes(), sign.as_bytes()).is_some();
+    let is_directive =
+        |line: &str| line.starts_with("{{") && line.ends_with("}}") && marks(line).next().is_some();
+    has("{%")
+        || has("{# ") && has(" #}")
+        || has("<%")
+        || has("{{") && text.lines().map(str::trim).any(is_directive)
+}
+
+fn signs(service: &Map) -> usize {
+    let deploy = service.get("deploy").and_then(Node::as_map);
+    let keys = deploy.map_or(0, |it| SWARM.iter().filter(|key| it.get(key).is_some()).count());
+    let replicas = deploy.and_then(|it| it.get("replicas"));
+    // An empty `deploy` is a sign of Swarm. One with only `resources` or `restart_policy` is not,
+    // since Compose reads those too.
+    let is_bare = service
+        .get("deploy")
+        .is_some_and(|it| it.is_null() || it.as_map().is_some_and(Map::is_empty));
+    let scales = replicas.is_some_and(|it| !matches!(it.value, Value::Null | Value::Int(1)));
+    let list = |key: &str| service.get(key).and_then(Node::as_list).unwrap_or_default();
+    keys + usize::from(scales || is_bare) + list("configs").len()
+}
+
+fn entries<'n>(root: &'n Map, kind: &str) -> impl Iterator<Item = &'n Map> {
+    let all = root.get(kind).and_then(Node::as_map).map_or(&[][..], |it| &it.entries);
+    all.iter().filter_map(|it| it.node.as_map())
+}
+
+fn is_true(node: Option<&Node>) -> bool {
+    node.is_some_and(|it| it.as_bool() == Some(true) || it.as_map().is_some())
+}
+
+/// Collects the paths of an `env_file` value, in short or long syntax.
+fn texts(node: &Node, found: &mut Vec<String>) {
+    match &node.value {
+        Value::Text(it) => found.push(it.clone()),
+        Value::List(items) => items.iter().for_each(|it| texts(it, found)),
+        Value::Map(map) => {
+            if let Some(it) = map.get("path") {
+                texts(it, found);
+            }
+        }
+        _ => {}
+    }
+}

@@ -1,0 +1,121 @@
+//! The steps of a deploy that get a stack file before Docker does, and that are not understood.
+
+use rustc_hash::{FxHashMap, FxHashSet};
+
+use crate::repository::discovery::facts::Discovered;
+use crate::repository::discovery::programs::Action;
+use crate::repository::discovery::script_facts::{DeployCommand, Moment, ScriptFacts};
+use crate::repository::discovery::shell::{Processing, Source, substitutions};
+use crate::repository::discovery::world::{World, is_specific};
+use crate::repository::discovery::writes::ByFile;
+use crate::repository::discovery::{path, placeholder};
+
+/// The most deploys without a stack whose steps are searched.
+const MAX_GAPS: usize = 16;
+
+/// A command that gets a file or a directory, and may change it.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(super) struct UnreadStep {
+    pub(super) program: String,
+    pub(super) file: Source,
+    pub(super) moment: Moment,
+}
+
+/// Whether the effect of a filter on a stack file is known: it has none, or replaces marks or variables.
+pub(super) fn is_understood(words: &[String]) -> bool {
+    let Some((program, arguments)) = words.split_first() else { return true };
+    let mut scripts =
+        arguments.iter().filter(|it| !it.starts_with('-') && it.contains(['/', ' ', '|']));
+    match Action::of(program) {
+        Action::Renders | Action::FillsMarks | Action::Recodes | Action::RunsRemotely => true,
+        Action::Edits
+            if program == "sed"
+                && scripts.clone().next().is_some()
+                && scripts.clone().all(|it| replaces_marks(it)) =>
+        {
+            true
+        }
+        _ => {
+            substitutions(program, arguments).is_some()
+                && scripts.all(|it| {
+                    it.starts_with(['s', '.'])
+                        || substitutions(program, std::slice::from_ref(it)).is_some()
+                })
+        }
+    }
+}
+
+/// Whether a script of `sed` has only `s` commands whose pattern is a word or a mark. In a pipeline, a mark such as
+/// `{{DOMAIN}}` looks like a variable.
+fn replaces_marks(script: &str) -> bool {
+    script.split([';', '\n']).map(str::trim).filter(|it| !it.is_empty()).all(|command| {
+        let mut rest = command.chars();
+        let (Some('s'), Some(delimiter)) = (rest.next(), rest.next()) else { return false };
+        let pattern = rest.as_str().split(delimiter).next().unwrap_or_default();
+        let is_mark = matches!(placeholder::parts(pattern)[..], [placeholder::Part::Variable(..)]);
+        delimiter.is_ascii_punctuation()
+            && (is_mark || pattern.chars().all(|it| it.is_alphanumeric() || it == '_'))
+    })
+}
+
+/// The steps of the runs that deploy. One run can have a step for each of a thousand stacks.
+pub(super) struct UnreadSteps<'f> {
+    by_file: ByFile<'f, UnreadStep>,
+    /// By the last part of their paths, as it is written.
+    by_name: FxHashMap<&'f str, Vec<&'f UnreadStep>>,
+}
+
+impl<'f> UnreadSteps<'f> {
+    pub(super) fn of(world: &World, facts: &'f ScriptFacts) -> Self {
+        let runs: FxHashSet<_> = facts.deploys.iter().map(|it| &it.run).collect();
+        let steps = facts.steps.iter().filter(|it| runs.contains(&it.moment.run));
+        let mut by_name: FxHashMap<_, Vec<_>> = FxHashMap::default();
+        for step in steps.clone() {
+            by_name.entry(path::name(&step.file.path)).or_default().push(step);
+        }
+        Self { by_file: ByFile::new(world, steps, |it| std::slice::from_ref(&it.file)), by_name }
+    }
+
+    /// Returns the programs that may change the `files` of a deploy, or their copies, earlier in its run.
+    pub(super) fn before(
+        &self,
+        deploy: &DeployCommand,
+        files: &[String],
+        processing: &Processing,
+    ) -> Vec<String> {
+        let named = |path: &str| self.by_name.get(path::name(path)).into_iter().flatten().copied();
+        let mut steps: Vec<_> = processing.saved_as.iter().flat_map(|it| named(it)).collect();
+        for file in files {
+            let is_above = |UnreadStep { file: own, .. }: &&UnreadStep| {
+                own.folders.iter().any(|it| path::join(it, &own.path) == path::folder(file))
+            };
+            steps.extend(
+                self.by_file
+                    .of(file)
+                    .chain(named(path::folder(file)).chain(named(".")).filter(is_above)),
+            );
+        }
+        for path in deploy.paths().filter(|it| !is_specific(it)) {
+            steps.extend(named(path).filter(|it| it.file.path == *path));
+        }
+        steps.retain(|it| it.moment.before(deploy).is_some());
+        // They are all in one list, in the order in which they run.
+        steps.sort_by_key(|it| std::ptr::from_ref(*it));
+        let filters = processing.filters.iter().filter(|it| !is_understood(it));
+        let programs =
+            filters.filter_map(|it| it.first()).chain(steps.iter().map(|it| &it.program));
+        let mut programs: Vec<_> = programs.map(|it| placeholder::shown(it)).collect();
+        programs.dedup();
+        programs
+    }
+
+    /// Gives the stacks without a command the steps of the deploys that have no stack, which may be made from them.
+    pub(super) fn add_to_guesses(&self, gaps: &[&DeployCommand], stacks: &mut [Discovered]) {
+        for Discovered { stack, facts, processing, .. } in
+            stacks.iter_mut().filter(|it| it.facts.routes.is_empty())
+        {
+            let all = gaps.iter().map(|it| self.before(it, &stack.files, processing));
+            facts.unknown.steps = all.take(MAX_GAPS).find(|it| !it.is_empty()).unwrap_or_default();
+        }
+    }
+}

@@ -1,0 +1,336 @@
+//! Collects the evidence for what is unknown about each discovered stack.
+
+use std::cell::OnceCell;
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use rustc_hash::{FxHashMap, FxHashSet};
+use swarm_plan_core::stack::unknown::{Candidates, Elsewhere, Partial};
+
+use crate::repository::discovery::Evidence;
+use crate::repository::discovery::deployment::{Deployment, LeftOut, Origin, Reason};
+use crate::repository::discovery::facts::Discovered;
+use crate::repository::discovery::gather::{has_sample, missing_files};
+use crate::repository::discovery::kind::Kind;
+use crate::repository::discovery::locate::{copied_paths, is_download};
+use crate::repository::discovery::marks;
+use crate::repository::discovery::path;
+use crate::repository::discovery::programs::is_own_program;
+use crate::repository::discovery::resolve::is_template;
+use crate::repository::discovery::script::Script;
+use crate::repository::discovery::script_facts::ScriptFacts;
+use crate::repository::discovery::world::World;
+use crate::repository::discovery::writes;
+use crate::repository::discovery::writes::Rewrites;
+use crate::rules::words::is_misspelling;
+
+/// The maximum number of commands whose marks are searched in one stack file.
+const MAX_COMMANDS: usize = 64;
+
+/// Records the unknown inputs of each stack.
+pub(super) fn record(
+    world: &World,
+    scripts: &[&Script],
+    script_facts: &ScriptFacts,
+    left_out: &[LeftOut],
+    stacks: &mut [Discovered],
+) {
+    let tree = world.tree;
+    let programs: Vec<_> =
+        scripts.iter().filter(|it| it.kind == Kind::Code && it.text.contains("eplace(")).collect();
+    let submodules = submodules(world);
+    let (candidates, count) = candidates(world, left_out);
+    let shared = shared_files(stacks, left_out);
+    record_namesakes(stacks);
+    let (anchors, rewrites) = (OnceCell::new(), Rewrites::of(world, script_facts));
+    let mut downloads = Downloads::default();
+    for found in stacks {
+        found.facts.unknown.marks = replaced_marks(world, &rewrites, &programs, found);
+        let Discovered { stack, facts, processing, .. } = found;
+        let is_guessed = stack.from == Origin::Look;
+        // A program that generates the deployed file can join it with any other.
+        let is_assembled =
+            processing.filters.iter().filter_map(|it| it.first()).any(|it| is_own_program(it));
+        let may_be_part = is_guessed || is_assembled;
+        let unknown = &mut facts.unknown;
+        unknown.variables = true;
+        unknown.name = stack.name.is_none();
+        unknown.is_undeployed = facts.evidence != Evidence::Deployed;
+        let missing = missing_files(world, stack, &facts.method);
+        let mut created = submodules.clone();
+        created.extend(stack.made.iter().map(|it| tree.path(it)));
+        created.extend(missing.iter().filter(|it| has_sample(world, it)).map(|it| tree.path(it)));
+        let misplaced = written_from_root(world, stack, &missing);
+        created.extend(files_beside_copy(world, scripts, stack, missing));
+        created.retain(|it| !misplaced.contains(it));
+        created.extend(
+            may_be_part.then(|| files_in_other_directory(world, stack)).into_iter().flatten(),
+        );
+        created.extend(runs_elsewhere(scripts, stack, &mut downloads).then(|| tree.root.clone()));
+        unknown.files = Elsewhere { repository: Some(tree.root.clone()), created };
+        // A document can leave out the step that renders a template.
+        let mut placeholders =
+            if facts.evidence == Evidence::Deployed && !renders_in_loop(scripts, stack) {
+                Vec::new()
+            } else {
+                suspected_marks(world, scripts, stack)
+            };
+        placeholders
+            .retain(|it| (is_guessed || it.starts_with("{{")) && !unknown.marks.contains(it));
+        unknown.is_template =
+            !placeholders.is_empty() || unknown.marks.iter().any(|it| it.starts_with("{{"));
+        unknown.marks.append(&mut placeholders);
+        if may_be_part && count > stack.files.len() {
+            unknown.candidates = Some(candidates.clone());
+        }
+        unknown.shared =
+            unknown.candidates.is_some() || stack.files.iter().any(|it| shared.contains(it));
+        let is_broken =
+            |it: &&String| world.stack_files.get(*it).is_some_and(|it| it.is_unreadable);
+        for file in stack.files.iter().filter(|_| may_be_part).filter(is_broken) {
+            // YAML has no anchors across files, so a tool has to concatenate them.
+            let text = tree.text_to_guess(file).unwrap_or_default();
+            let own: FxHashSet<_> = names_after('&', &text).collect();
+            for alias in names_after('*', &text).filter(|it| !own.contains(it)) {
+                if let Some(path) = anchors.get_or_init(|| shared_anchors(world)).get(alias) {
+                    unknown.partial.get_or_insert_with(|| Partial::SuppliedBy(path.clone()));
+                    unknown.marks.push(format!("*{alias}"));
+                }
+            }
+        }
+    }
+}
+
+/// Returns the strings in the stack's files that are replaced before Docker reads them. `programs` are the
+/// scripts in other languages that replace text.
+fn replaced_marks(
+    world: &World,
+    rewrites: &Rewrites,
+    programs: &[&&Script],
+    found: &Discovered,
+) -> Vec<String> {
+    let mut all = BTreeSet::new();
+    for file in &found.stack.files {
+        let commands = writes::rewriters(world, rewrites, found, file);
+        let mut code = programs.iter().filter(|it| it.text.contains(path::name(file))).peekable();
+        let summary = world.stack_files.get(file);
+        let is_rendered = is_template(file)
+            || summary.map_or(found.facts.method.inline.is_some(), |it| it.needs_marks);
+        // The tool that has a values file renders the template itself.
+        let is_rendered = is_rendered && found.facts.method.values_file.is_none();
+        if commands.is_empty() && code.peek().is_none() && !is_rendered {
+            continue;
+        }
+        let text = world.stack_text(file);
+        for (words, is_in_deploy) in commands.into_iter().take(MAX_COMMANDS) {
+            // Another script may just maintain the file, for example by raising its versions.
+            let replaced = marks::replaced_by(words, &text).into_iter();
+            all.extend(replaced.filter(|it| is_in_deploy || marks::looks_like_mark(it)));
+        }
+        all.extend(code.flat_map(|it| marks::replaced_in_code(&it.text, &text)));
+        if is_rendered {
+            all.extend(marks::template_marks(&text));
+        }
+    }
+    all.into_iter().collect()
+}
+
+/// The lines that download something, by the path of their script. Many stacks share one script.
+type Downloads<'s> = FxHashMap<&'s str, Vec<&'s str>>;
+
+/// Returns whether the deploy downloads the stack file, and so does not run in this repository.
+fn runs_elsewhere<'s>(
+    scripts: &[&'s Script],
+    stack: &Deployment,
+    known: &mut Downloads<'s>,
+) -> bool {
+    let (Origin::Deployed { path, .. }, Some(file)) = (&stack.from, stack.files.first()) else {
+        return false;
+    };
+    let Some(script) = scripts.iter().find(|it| it.path == *path) else { return false };
+    let read = || script.text.lines().filter(|it| is_download(it)).collect();
+    known.entry(&script.path).or_insert_with(read).iter().any(|it| it.contains(path::name(file)))
+}
+
+/// Returns whether the playbook that deploys a stack renders templates in a loop, which may include its files.
+fn renders_in_loop(scripts: &[&Script], stack: &Deployment) -> bool {
+    let Origin::Deployed { path, .. } = &stack.from else { return false };
+    let playbook = scripts.iter().find(|it| it.kind == Kind::Yaml && it.path == *path);
+    let mut tasks = playbook.into_iter().flat_map(|it| it.text.split("template:").skip(1));
+    tasks.any(|it| it.lines().take(4).any(|it| it.contains("src:") && it.contains("{{ item")))
+}
+
+/// Returns the strings in the stack's files that a deploy outside the repository may replace.
+fn suspected_marks(world: &World, scripts: &[&Script], stack: &Deployment) -> Vec<String> {
+    let mut found = Vec::new();
+    for file in &stack.files {
+        let text = world.stack_text(file);
+        found.extend(marks::suspected_marks(&text).into_iter().map(str::to_owned));
+        let mut keys = marks::variable_keys(&text).peekable();
+        let renders = |line: &str| line.contains(path::name(file)) && line.contains("template");
+        let is_rendered = || scripts.iter().any(|it| it.text.lines().any(renders));
+        if keys.peek().is_some() && (is_template(file) || is_rendered()) {
+            found.extend(keys.map(str::to_owned));
+        }
+    }
+    found
+}
+
+/// Returns the absolute paths of the missing files that exist if their paths start in a directory above the
+/// stack file, as they do for some tools. If no command deploys the stack, a path that starts with a tool's
+/// placeholder can lead anywhere.
+fn files_in_other_directory(world: &World, stack: &Deployment) -> Vec<PathBuf> {
+    let tree = world.tree;
+    let may_exist = |file: &str| tree.has(file) || tree.texts.is_ignored(&tree.path(file));
+    let directory = stack.files.first().map_or("", |it| path::folder(it));
+    let named =
+        stack.files.iter().filter_map(|it| world.stack_files.get(it)).flat_map(|it| &it.files);
+    let found = named.filter_map(|written| {
+        let own = path::join(directory, written);
+        let is_relative = !written.starts_with('/') && !written.starts_with("~/");
+        if !is_relative || written.contains('$') || may_exist(&own) {
+            return None;
+        }
+        // A tool may have its own sign for the root of the project, such as `@/`.
+        let is_sign = |it: &str| {
+            it.starts_with(['@', '%', '<'])
+                || marks::marks(it).next().is_some()
+                || !it.contains(|it: char| it.is_alphanumeric() || it == '.')
+        };
+        let relative = written.split_once('/').filter(|it| is_sign(it.0));
+        if relative.is_some() && stack.from == Origin::Look {
+            return Some(tree.path(&own));
+        }
+        let relative = relative.map_or(written.as_str(), |it| it.1);
+        let ancestors = path::ancestors(directory);
+        let files = ancestors.iter().map(|it| path::join(it, relative));
+        files
+            .take_while(|it| !it.starts_with(".."))
+            .any(|it| may_exist(&it))
+            .then(|| tree.path(&own))
+    });
+    found.collect()
+}
+
+/// Returns the absolute paths of the missing files whose path is right if it starts at the root, and not in the
+/// directory of the stack file. No copy of the tree puts them where Docker looks.
+fn written_from_root(
+    world: &World,
+    stack: &Deployment,
+    missing: &BTreeSet<String>,
+) -> BTreeSet<PathBuf> {
+    let folder = stack.files.first().map_or("", |it| path::folder(it));
+    let is_from_root = |file: &&String| {
+        let written = file.strip_prefix(folder).and_then(|it| it.strip_prefix('/'));
+        written.is_some_and(|it| Path::new(it).starts_with(folder) && world.tree.has(it))
+    };
+    missing.iter().filter(is_from_root).map(|it| world.tree.path(it)).collect()
+}
+
+/// Returns the absolute paths of the missing files that may exist where a script copies the stack file.
+/// A file is left out if the script also copies one of its directories, since it should then be here, or
+/// a file of nearly its name.
+fn files_beside_copy(
+    world: &World,
+    scripts: &[&Script],
+    stack: &Deployment,
+    mut missing: BTreeSet<String>,
+) -> Vec<PathBuf> {
+    let Some(first) = stack.files.first().filter(|_| !missing.is_empty()) else {
+        return Vec::new();
+    };
+    let is_own = |script: &Script| match &stack.from {
+        Origin::Deployed { path, .. } => *path == script.path,
+        _ => script.kind != Kind::Document,
+    };
+    let copies = |script: &Script, file: &str| {
+        let mut paths = script.text.lines().flat_map(copied_paths);
+        paths.any(|it| Path::new(file).ends_with(it))
+    };
+    let Some(script) = scripts.iter().find(|it| is_own(it) && copies(it, first)) else {
+        return Vec::new();
+    };
+    missing.retain(|file| {
+        let directories = path::ancestors(path::folder(file));
+        let is_meant = |it: &str| is_misspelling(path::name(file), it) && copies(script, it);
+        !directories.iter().any(|it| world.has_folder(it) && copies(script, it))
+            && !world.below(path::folder(file), false).any(is_meant)
+    });
+    missing.iter().map(|it| world.tree.path(it)).collect()
+}
+
+/// Returns the anchors of the YAML files, each with its file.
+fn shared_anchors(world: &World) -> FxHashMap<String, String> {
+    let mut anchors = FxHashMap::default();
+    for file in &world.tree.files {
+        let is_yaml = matches!(file.rsplit_once('.'), Some((_, "yml" | "yaml")));
+        if is_yaml {
+            let text = world.tree.text_to_guess(file).unwrap_or_default();
+            anchors.extend(names_after('&', &text).map(|it| (it.to_owned(), file.clone())));
+        }
+    }
+    anchors
+}
+
+/// Returns the names of the anchors (`&`) or aliases (`*`) in `text`.
+fn names_after(sign: char, text: &str) -> impl Iterator<Item = &str> {
+    let words = text.split(|it: char| it.is_whitespace() || "[]{},".contains(it));
+    words
+        .filter_map(move |it| it.strip_prefix(sign))
+        .filter(|it| it.starts_with(char::is_alphabetic))
+}
+
+/// Returns the stack files that are not samples, and their number.
+fn candidates(world: &World, left_out: &[LeftOut]) -> (Arc<Candidates>, usize) {
+    let samples = left_out.iter().filter(|it| it.reason == Reason::Sample);
+    let samples: FxHashSet<&String> = samples.map(|it| &it.path).collect();
+    let paths: Vec<_> =
+        world.stack_files.keys().filter(|it| !samples.contains(it)).cloned().collect();
+    let count = paths.len();
+    (Arc::new(Candidates::new(world.tree.root.clone(), paths)), count)
+}
+
+/// Returns the files that are deployed in several combinations, or are in the same directory as an
+/// overlay.
+fn shared_files(stacks: &[Discovered], left_out: &[LeftOut]) -> FxHashSet<String> {
+    let overlays =
+        left_out.iter().filter(|it| matches!(it.reason, Reason::Override | Reason::MadeBase(_)));
+    let directories: FxHashSet<&str> = overlays.map(|it| path::folder(&it.path)).collect();
+    let mut combinations: FxHashMap<&String, &[String]> = FxHashMap::default();
+    let mut shared = FxHashSet::default();
+    for Discovered { stack, .. } in stacks {
+        for file in &stack.files {
+            let first = *combinations.entry(file).or_insert(&stack.files);
+            if first != stack.files || directories.contains(path::folder(file)) {
+                shared.insert(file.clone());
+            }
+        }
+    }
+    shared
+}
+
+/// Returns the absolute paths of the submodules that are not fetched.
+fn submodules(world: &World) -> Vec<PathBuf> {
+    let text = world.tree.text(".gitmodules").unwrap_or_default();
+    let entries = text.lines().filter_map(|it| it.split_once('='));
+    let paths = entries.filter(|(key, _)| key.trim() == "path");
+    let paths = paths.map(|(_, path)| path::join("", path.trim().trim_matches('"')));
+    paths.filter(|it| !world.has_folder(it)).map(|it| world.tree.path(&it)).collect()
+}
+
+/// Tells each stack of a file that it lacks, and that is deployed under its name.
+fn record_namesakes(stacks: &mut [Discovered]) {
+    let mut files: FxHashMap<String, BTreeSet<String>> = FxHashMap::default();
+    for Discovered { stack, facts, .. } in &*stacks {
+        if let Some(name) = &stack.name
+            && facts.evidence != Evidence::Resembles
+        {
+            files.entry(name.clone()).or_default().extend(stack.files.iter().cloned());
+        }
+    }
+    for Discovered { stack, facts, .. } in stacks {
+        let mut all = stack.name.iter().filter_map(|it| files.get(it)).flatten();
+        facts.unknown.namesake = all.find(|it| !stack.files.contains(it)).cloned();
+    }
+}

@@ -1,0 +1,61 @@
+//! The words in the names of files, stacks and targets, and the environments that they stand for.
+
+use crate::repository::discovery::path;
+use crate::repository::discovery::purpose::stage;
+
+/// Other spellings of a word, each with that word.
+const SPELLINGS: [(&str, &str); 6] = [
+    ("prod", "production"),
+    ("prd", "production"),
+    ("stage", "staging"),
+    ("stg", "staging"),
+    ("dev", "development"),
+    ("develop", "development"),
+];
+
+/// Words in the names of stack files that do not identify a stack.
+pub(super) const GENERIC: &[&str] = &["stack", "compose", "docker", "swarm", "service", "services"];
+
+/// Returns the words of a path or a name, in lowercase.
+pub(crate) fn words(text: &str) -> Vec<String> {
+    let words = text.split(|it: char| !it.is_alphanumeric()).filter(|it| !it.is_empty());
+    words.map(str::to_lowercase).collect()
+}
+
+/// Returns the words in the name of a file, without its extension.
+pub(super) fn stem_words(file: &str) -> Vec<String> {
+    let name = path::name(file);
+    words(name.rsplit_once('.').map_or(name, |it| it.0))
+}
+
+/// Returns a number for the kind of environment that a lowercase word names. It is less than 8.
+pub(super) fn environment(word: &str) -> Option<usize> {
+    stage(word).map(|it| it as usize)
+}
+
+/// The kinds of environments that some names mention, with a bit for each [`environment`].
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct EnvironmentSet(u8);
+
+impl EnvironmentSet {
+    /// Returns the environments among the words of paths or names.
+    pub(crate) fn named_in(texts: impl IntoIterator<Item = impl AsRef<str>>) -> Self {
+        let all = texts.into_iter().flat_map(|it| words(it.as_ref()));
+        Self(all.filter_map(|it| environment(&it)).fold(0, |all, it| all | 1 << it))
+    }
+
+    /// Whether both name environments, and none in common.
+    pub(crate) fn differs_from(self, other: Self) -> bool {
+        self.0 != 0 && other.0 != 0 && self.0 & other.0 == 0
+    }
+
+    /// Whether it has production or staging, which are the first two stages.
+    pub(super) fn has_servers(self) -> bool {
+        self.0 & 0b11 != 0
+    }
+}
+
+/// Returns the usual spelling of a lowercase word, such as `production` for `prod`.
+pub(super) fn spelled_out(word: &str) -> &str {
+    SPELLINGS.iter().find(|it| it.0 == word).map_or(word, |it| it.1)
+}

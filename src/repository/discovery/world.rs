@@ -1,0 +1,532 @@
+//! Matches the paths in scripts, which can contain globs and unknown parts, against the files of a
+//! tree.
+
+use rustc_hash::{FxHashMap, FxHashSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::ops::Bound;
+use std::sync::{Arc, Mutex, OnceLock, PoisonError};
+
+use regex::Regex;
+
+use crate::repository::discovery::path;
+use crate::repository::discovery::pattern::compiled;
+use crate::repository::discovery::placeholder::{self, Part};
+use crate::repository::discovery::script::{calls, command_name};
+use crate::repository::discovery::stack_file::StackFile;
+use crate::repository::discovery::tree::Tree;
+use crate::repository::disk;
+
+pub(super) struct World<'t> {
+    /// Scripts must not use its list of files directly, because [`World::lookups`] would miss that.
+    pub(super) tree: &'t Tree<'t>,
+    /// The stack files and their override files, by path.
+    pub(super) stack_files: BTreeMap<String, StackFile>,
+    /// The texts of those that are already in memory.
+    pub(super) stack_texts: FxHashMap<String, Arc<str>>,
+    /// The contents of the shell scripts and Makefiles whose calls are followed, by path. Scripts must use [`World::script`].
+    pub(super) scripts: BTreeMap<String, String>,
+    /// The words with which `scripts` are called.
+    commands: BTreeSet<String>,
+    /// Matches the names of the files and directories that stack files need and the tree lacks.
+    missing: OnceLock<Option<Regex>>,
+    folders: OnceLock<Vec<String>>,
+    /// The paths of the files, indexed by file name.
+    by_name: OnceLock<HashMap<&'t str, Vec<&'t String>>>,
+    /// The results of earlier searches. Scripts often name the same files repeatedly.
+    cache: Mutex<HashMap<Query, Vec<Match>>>,
+    /// All that was asked, if the caller wants to know.
+    pub(super) lookups: Option<Mutex<FxHashSet<Lookup>>>,
+}
+
+/// A question about the list of files, or about a script.
+#[derive(Debug, PartialEq, Eq, Hash)]
+pub(super) enum Lookup {
+    Has(String, Among),
+    Matching(String, Among),
+    Below(String, bool),
+    Find(Query),
+    Script(String),
+    /// Whether a script is called with this word.
+    Command(String),
+    /// Whether this text has such a word.
+    Call(String),
+    Missing,
+}
+
+/// The arguments of a search: the working directories, the path, and the kind of entry.
+type Query = (Vec<String>, String, Among);
+
+/// The kind of entry that a search can match.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(super) enum Among {
+    StackFiles,
+    Files,
+    Folders,
+}
+
+/// A matching path, with the values that the variables in the pattern must have to match it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Match {
+    pub(super) path: String,
+    pub(super) values: Vec<(String, String)>,
+}
+
+impl<'t> World<'t> {
+    pub(super) fn new(
+        tree: &'t Tree<'t>,
+        stack_files: BTreeMap<String, StackFile>,
+        scripts: BTreeMap<String, String>,
+    ) -> Self {
+        let (folders, by_name, cache) = (OnceLock::new(), OnceLock::new(), Mutex::default());
+        let commands = scripts.keys().map(|it| command_name(it).to_owned()).collect();
+        Self {
+            tree,
+            stack_files,
+            stack_texts: FxHashMap::default(),
+            scripts,
+            commands,
+            missing: OnceLock::new(),
+            folders,
+            by_name,
+            cache,
+            lookups: None,
+        }
+    }
+
+    /// Returns whether another world gives the same answer.
+    pub(super) fn agrees_with(&self, other: &World, lookup: &Lookup) -> bool {
+        match lookup {
+            Lookup::Has(path, among) => self.has(path, *among) == other.has(path, *among),
+            Lookup::Matching(path, among) => {
+                self.matching(path, *among) == other.matching(path, *among)
+            }
+            Lookup::Below(path, folders) => {
+                self.below(path, *folders).eq(other.below(path, *folders))
+            }
+            Lookup::Find((folders, path, among)) => {
+                self.find(folders, path, *among) == other.find(folders, path, *among)
+            }
+            Lookup::Script(path) => self.scripts.get(path) == other.scripts.get(path),
+            Lookup::Command(word) => self.is_command(word) == other.is_command(word),
+            Lookup::Call(text) => {
+                let mut differing = self.commands.symmetric_difference(&other.commands);
+                !differing.any(|it| calls(text, it)) || self.has_call(text) == other.has_call(text)
+            }
+            Lookup::Missing => {
+                self.missing().map(Regex::as_str) == other.missing().map(Regex::as_str)
+            }
+        }
+    }
+
+    fn note(&self, lookup: impl FnOnce() -> Lookup) {
+        if let Some(lookups) = &self.lookups {
+            lookups.lock().unwrap_or_else(PoisonError::into_inner).insert(lookup());
+        }
+    }
+
+    /// Returns the budget that a search of all files takes. It is rounded, so that one more file rarely changes it.
+    pub(super) fn search_cost(&self) -> usize {
+        self.tree.files.len().next_power_of_two()
+    }
+
+    /// Fully reads those of `files` that only have a summary from [`StackFile::glance`].
+    pub(super) fn read_all<'f>(&mut self, files: impl Iterator<Item = &'f String>) {
+        self.cache = Mutex::default();
+        for path in files {
+            let Some(stack_file) = self.stack_files.get_mut(path).filter(|it| it.is_unread) else {
+                continue;
+            };
+            let read = self.tree.text(path).and_then(|it| StackFile::read(&it));
+            *stack_file = read.unwrap_or_else(StackFile::broken);
+        }
+    }
+
+    /// Returns the text of a stack file. It is empty if the file is unreadable, or too large to be searched.
+    pub(super) fn stack_text(&self, path: &str) -> Arc<str> {
+        let known = self.stack_texts.get(path).cloned();
+        known.unwrap_or_else(|| self.tree.text_to_guess(path).unwrap_or_default().into())
+    }
+
+    /// Returns the text of a script whose calls are followed.
+    pub(super) fn script(&self, path: &str) -> Option<&str> {
+        self.note(|| Lookup::Script(path.to_owned()));
+        self.scripts.get(path).map(String::as_str)
+    }
+
+    /// Whether a word calls one of the scripts that are followed.
+    pub(super) fn is_command(&self, word: &str) -> bool {
+        self.note(|| Lookup::Command(word.to_owned()));
+        self.commands.contains(word)
+    }
+
+    /// Whether a text has a word that calls one of them.
+    pub(super) fn has_call(&self, text: &str) -> bool {
+        self.note(|| Lookup::Call(text.to_owned()));
+        self.commands.iter().any(|it| calls(text, it))
+    }
+
+    /// Returns whether `text` has the name of a stack file, or a glob for YAML files.
+    pub(super) fn mentions_stack_file(&self, text: &str) -> bool {
+        let is_name = |it: char| it.is_alphanumeric() || matches!(it, '.' | '_' | '-' | '*');
+        let mut end = 0;
+        let mut names = std::iter::from_fn(|| {
+            let at = end + memchr::memmem::find(&text.as_bytes()[end..], b".y")?;
+            end = text.len() - text[at..].trim_start_matches(is_name).len();
+            Some(&text[text[..at].trim_end_matches(is_name).len()..end])
+        });
+        names.any(|name| {
+            name.contains('*')
+                || self.named(name).iter().any(|it| self.stack_files.contains_key(*it))
+        })
+    }
+
+    /// Returns whether `text` names a file or directory that a stack file needs and the tree lacks.
+    pub(super) fn mentions_missing(&self, text: &str) -> bool {
+        self.note(|| Lookup::Missing);
+        self.missing().is_some_and(|it| it.is_match(text))
+    }
+
+    fn missing(&self) -> Option<&Regex> {
+        let pattern = self.missing.get_or_init(|| {
+            let needed = self
+                .stack_files
+                .iter()
+                .flat_map(|(own, it)| it.files.iter().map(|it| path::join(path::folder(own), it)));
+            let mut names = BTreeSet::new();
+            for file in needed.filter(|it| !self.tree.has(it) && !it.contains('$')) {
+                let absent =
+                    path::ancestors(&file).into_iter().take_while(|it| !self.has_folder(it));
+                names.extend(absent.map(|it| regex::escape(path::name(&it))));
+                // A loop can write the files of a directory without naming them.
+                names.insert(format!("{}/[$]", regex::escape(path::name(path::folder(&file)))));
+            }
+            let names: Vec<_> =
+                names.into_iter().filter(|it| it.starts_with(|it| it != '/')).collect();
+            Regex::new(&names.join("|")).ok().filter(|_| !names.is_empty())
+        });
+        pattern.as_ref()
+    }
+
+    /// Returns every directory that contains a file, sorted.
+    fn folders(&self) -> &[String] {
+        self.folders.get_or_init(|| {
+            let mut seen = FxHashSet::default();
+            let mut found: Vec<String> = Vec::new();
+            for file in &self.tree.files {
+                let mut folder = path::folder(file);
+                while !folder.is_empty() && seen.insert(folder) {
+                    found.push(folder.to_owned());
+                    folder = path::folder(folder);
+                }
+            }
+            found.sort_unstable();
+            found
+        })
+    }
+
+    /// Returns the files with this name, in any directory.
+    fn named(&self, name: &str) -> &[&'t String] {
+        let by_name = self.by_name.get_or_init(|| {
+            let mut found: HashMap<&str, Vec<&String>> = HashMap::default();
+            for file in &self.tree.files {
+                let name = file.rsplit('/').next().unwrap_or_default();
+                found.entry(name).or_default().push(file);
+            }
+            found
+        });
+        by_name.get(name).map_or(&[], Vec::as_slice)
+    }
+
+    pub(super) fn has_file(&self, path: &str) -> bool {
+        self.has(path, Among::Files)
+    }
+
+    pub(super) fn has_folder(&self, path: &str) -> bool {
+        self.has(path, Among::Folders)
+    }
+
+    /// Returns the entries that `wanted` can refer to, relative to one of `folders`. Falls back to
+    /// matching the end of the path, because scripts often run where the files were copied to.
+    pub(super) fn find(&self, folders: &[String], wanted: &str, among: Among) -> Vec<Match> {
+        let query = (folders.to_vec(), wanted.to_owned(), among);
+        self.note(|| Lookup::Find(query.clone()));
+        let cache = || self.cache.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(found) = cache().get(&query) {
+            return found.clone();
+        }
+        let found = self.search(folders, wanted, among);
+        cache().insert(query, found.clone());
+        found
+    }
+
+    /// Like [`Self::find`] for a file. If the path is one of the repository, no file elsewhere takes its place.
+    pub(super) fn find_without_namesakes(&self, folders: &[String], wanted: &str) -> Vec<Match> {
+        let mut found = self.find(folders, wanted, Among::Files);
+        if !placeholder::is_known(wanted) || has_glob(wanted) {
+            return found;
+        }
+        let start = folders.first().map_or("", |it| it);
+        let full = path::join(start, wanted);
+        let folder = path::folder(&full);
+        let is_inside = !full.starts_with(['/', '~']) && !full.starts_with("..");
+        found.retain(|file| {
+            // A checkout on a server has the directories of the repository.
+            let mut ends = folder.match_indices('/').map(|(at, _)| &folder[at + 1..]);
+            folders.iter().any(|it| path::join(it, wanted) == file.path)
+                || !(is_inside
+                    && (self.has_folder(start)
+                        || self.tree.texts.is_ignored(&self.tree.path(&full))))
+                    && ends
+                        .find(|it| self.has_folder(it))
+                        .is_none_or(|it| it == path::folder(&file.path))
+        });
+        found
+    }
+
+    fn search(&self, folders: &[String], wanted: &str, among: Among) -> Vec<Match> {
+        let defaults = placeholder::settled(wanted);
+        // A completely unknown path could be anywhere, so do not match every file of the directory.
+        if among == Among::Files && defaults.is_none() && !is_specific(wanted) {
+            return Vec::new();
+        }
+        if let Some(path) = defaults.filter(|it| !has_glob(it))
+            && let Some(found) = self.exact(folders, &path, among)
+        {
+            return vec![found];
+        }
+        if let Some(rest) = below_unknown(wanted)
+            && let Some(found) = self.exact(folders, rest, among)
+        {
+            return vec![found];
+        }
+        for folder in folders {
+            let found = self.matching(&path::join(folder, wanted), among);
+            if !found.is_empty() {
+                return found;
+            }
+        }
+        self.by_end(folders, wanted, among)
+    }
+
+    fn exact(&self, folders: &[String], wanted: &str, among: Among) -> Option<Match> {
+        let path = folders.iter().map(|it| path::join(it, wanted)).find(|it| self.has(it, among));
+        Some(Match { path: path?, values: Vec::new() })
+    }
+
+    fn has(&self, path: &str, among: Among) -> bool {
+        self.note(|| Lookup::Has(path.to_owned(), among));
+        match among {
+            Among::StackFiles => self.stack_files.contains_key(path),
+            Among::Files => self.tree.has(path) || self.tree.has_link(path),
+            Among::Folders => {
+                path.is_empty()
+                    || self.folders().binary_search_by(|it| it.as_str().cmp(path)).is_ok()
+            }
+        }
+    }
+
+    /// Matches ever shorter suffixes of a path. For `/srv/app/web/stack.yml`, it tries
+    /// `web/stack.yml` before `stack.yml`.
+    fn by_end(&self, folders: &[String], wanted: &str, among: Among) -> Vec<Match> {
+        let joined = path::join(folders.first().map_or("", String::as_str), wanted);
+        if disk::is_left_out(&self.tree.path(&joined)) {
+            return Vec::new();
+        }
+        let parts: Vec<&str> =
+            joined.split('/').filter(|it| !it.is_empty() && *it != "..").collect();
+        for start in 0..parts.len() {
+            let tail = parts[start..].join("/");
+            if !is_specific(&tail) {
+                break;
+            }
+            let near: Vec<String> = folders.iter().flat_map(|it| path::ancestors(it)).collect();
+            if let Some(found) = near.iter().find_map(|folder| {
+                let found = self.matching(&path::join(folder, &tail), among);
+                (!found.is_empty()).then_some(found)
+            }) {
+                return found;
+            }
+            let far = self.matching(&format!("{}/{tail}", placeholder::unknown()), among);
+            let depth = far.iter().map(|it| it.path.matches('/').count()).min();
+            let mut far = far;
+            far.retain(|it| Some(it.path.matches('/').count()) == depth);
+            // A file name alone is weak evidence, so it must be unique.
+            if !far.is_empty() && (start + 1 < parts.len() || far.len() == 1) {
+                return far;
+            }
+        }
+        Vec::new()
+    }
+
+    /// Returns the files under `folder`, or the directories if `folders` is set, relative to
+    /// `folder`.
+    pub(super) fn below(&self, folder: &str, folders: bool) -> impl Iterator<Item = &str> {
+        self.note(|| Lookup::Below(folder.to_owned(), folders));
+        let all = if folders { self.folders() } else { &self.tree.files };
+        let start = if folder.is_empty() { String::new() } else { format!("{folder}/") };
+        let first = all.partition_point(|it| it.as_str() < start.as_str());
+        all[first..].iter().map_while(move |it| it.strip_prefix(&start))
+    }
+
+    /// Returns all entries that match a path with unknown parts or glob characters.
+    pub(super) fn matching(&self, wanted: &str, among: Among) -> Vec<Match> {
+        if placeholder::is_known(wanted) && !has_glob(wanted) {
+            let found = self.has(wanted, among);
+            let only = Match { path: wanted.to_owned(), values: Vec::new() };
+            return if found { vec![only] } else { Vec::new() };
+        }
+        if wanted.starts_with('/') {
+            return Vec::new();
+        }
+        self.note(|| Lookup::Matching(wanted.to_owned(), among));
+        // Filter by the literal prefix and suffix first, so that few paths are tested against the
+        // regular expression.
+        let (start, end) = ends(wanted);
+        // `**/` also matches zero directories.
+        let tail = end.trim_start_matches('/');
+        let is_near = |it: &&String| it.starts_with(start) && it.ends_with(tail);
+        let has_services = |it: &StackFile| it.has_services;
+        let near: Vec<&String> = match (among, end.rsplit_once('/')) {
+            (Among::StackFiles | Among::Files, Some((_, name))) if !name.is_empty() => {
+                let is_wanted = |it: &&String| {
+                    among == Among::Files || self.stack_files.get(*it).is_some_and(has_services)
+                };
+                self.named(name).iter().copied().filter(is_near).filter(is_wanted).collect()
+            }
+            (Among::StackFiles, _) => {
+                let stack_files =
+                    self.stack_files.range::<str, _>((Bound::Included(start), Bound::Unbounded));
+                let stack_files = stack_files.take_while(|it| it.0.starts_with(start));
+                let stack_files = stack_files.filter(|it| has_services(it.1));
+                stack_files.map(|it| it.0).filter(is_near).collect()
+            }
+            (Among::Files, _) => beginning(&self.tree.files, start).filter(is_near).collect(),
+            (Among::Folders, _) => beginning(self.folders(), start).filter(is_near).collect(),
+        };
+        if near.is_empty() {
+            return Vec::new();
+        }
+        let Some((pattern, names)) = compile(wanted) else { return Vec::new() };
+        let found = near.into_iter().filter_map(|file| {
+            let values = values(&pattern, &names, file)?;
+            Some(Match { path: file.clone(), values })
+        });
+        found.collect()
+    }
+}
+
+/// Returns the entries of the sorted `paths` that begin with `start`.
+fn beginning<'p>(paths: &'p [String], start: &str) -> impl Iterator<Item = &'p String> {
+    let first = paths.partition_point(|it| it.as_str() < start);
+    paths[first..].iter().take_while(move |it| it.starts_with(start))
+}
+
+/// Returns the literal prefix and suffix that every match of `wanted` must have.
+fn ends<'w>(wanted: &'w str) -> (&'w str, &'w str) {
+    let parts = placeholder::parts(wanted);
+    let known = |it: Option<&Part<'w>>| if let Some(Part::Known(it)) = it { *it } else { "" };
+    let (first, last) = (known(parts.first()), known(parts.last()));
+    let start = first.find(['*', '?', '[']).map_or(first, |it| &first[..it]);
+    let end = last.rfind(['*', '?', ']']).map_or(last, |it| &last[it + 1..]);
+    (start, end)
+}
+
+/// Returns the rest of a path that starts with a variable for a base directory, such as
+/// `$ROOT_DIR/`.
+fn below_unknown(wanted: &str) -> Option<&str> {
+    let at = wanted.find('/').filter(|_| !has_glob(wanted))?;
+    let parts = placeholder::parts(&wanted[..at]);
+    let [Part::Variable(name, _)] = parts.as_slice() else { return None };
+    let name = name.to_lowercase();
+    let names = ["dir", "path", "root", "home", "base", "folder", "prefix"];
+    let rest = &wanted[at + 1..];
+    (names.iter().any(|it| name.contains(it)) && placeholder::is_known(rest)).then_some(rest)
+}
+
+/// Returns whether `path` matches a path that can have unknown parts and glob characters.
+pub(crate) fn is_match(wanted: &str, path: &str) -> bool {
+    if placeholder::is_known(wanted) && !has_glob(wanted) {
+        return wanted == path;
+    }
+    let (start, end) = ends(wanted);
+    path.starts_with(start)
+        && path.ends_with(end.trim_start_matches('/'))
+        && compile(wanted).is_some_and(|(pattern, names)| values(&pattern, &names, path).is_some())
+}
+
+pub(super) fn has_glob(text: &str) -> bool {
+    text.contains(['*', '?', '['])
+}
+
+/// Returns whether a path is specific enough to search for. It must have a letter outside its
+/// extension, or use a variable twice, as in `$stack/$stack.yml`.
+pub(crate) fn is_specific(path: &str) -> bool {
+    let mut names = FxHashSet::default();
+    placeholder::parts(path).iter().any(|it| match it {
+        Part::Known(it) => {
+            let it = it.trim_end_matches(".yaml").trim_end_matches(".yml");
+            it.contains(|it: char| it.is_alphabetic())
+        }
+        Part::Variable(name, _) => !name.is_empty() && !names.insert(*name),
+        _ => false,
+    })
+}
+
+/// Compiles a path to a regular expression. Also returns the variable of each capture group.
+fn compile(wanted: &str) -> Option<(Arc<Regex>, Vec<String>)> {
+    let (mut pattern, mut names) = ("^".to_owned(), Vec::new());
+    for part in placeholder::parts(wanted) {
+        match part {
+            Part::Known(it) => glob(it, &mut pattern),
+            Part::Variable("", _) | Part::Content(_) | Part::Excerpt(_) | Part::Stream(_) => {
+                // At the start, an unknown part can span directories. Elsewhere it is part of one
+                // name.
+                pattern.push_str(if pattern == "^" { ".+" } else { "[^/]+" });
+            }
+            Part::Variable(name, _) => {
+                pattern.push_str("([^/]+)");
+                names.push(name.to_owned());
+            }
+        }
+    }
+    pattern.push('$');
+    Some((compiled(pattern, 10 << 20)?, names))
+}
+
+fn glob(text: &str, pattern: &mut String) {
+    let mut rest = text.chars();
+    while let Some(it) = rest.next() {
+        match it {
+            '*' if rest.as_str().starts_with("*/") => {
+                rest.next();
+                rest.next();
+                pattern.push_str("(?:.*/)?");
+            }
+            '*' => pattern.push_str("[^/]*"),
+            '?' => pattern.push_str("[^/]"),
+            '[' if rest.as_str().contains(']') => {
+                let inner: String = rest.by_ref().take_while(|it| *it != ']').collect();
+                let inner = inner.replace('\\', "\\\\").replace('[', "\\[");
+                let inner = inner.strip_prefix('!').map_or(inner.clone(), |it| format!("^{it}"));
+                pattern.extend(["[", &inner, "]"]);
+            }
+            _ => pattern.push_str(&regex::escape(it.encode_utf8(&mut [0; 4]))),
+        }
+    }
+}
+
+/// Returns the value of each variable, or `None` if `path` does not match or a variable would need
+/// two different values.
+fn values(pattern: &Regex, names: &[String], path: &str) -> Option<Vec<(String, String)>> {
+    let found = pattern.captures(path)?;
+    let mut values: Vec<(String, String)> = Vec::new();
+    for (at, name) in names.iter().enumerate() {
+        let value = found.get(at + 1)?.as_str();
+        match values.iter().find(|it| it.0 == *name) {
+            Some((_, other)) if other != value => return None,
+            Some(_) => {}
+            None => values.push((name.clone(), value.to_owned())),
+        }
+    }
+    Some(values)
+}

@@ -1,0 +1,205 @@
+//! Matches the files that scripts write against those that a stack needs.
+
+use std::collections::BTreeSet;
+
+use indexmap::IndexMap;
+use rustc_hash::FxHashMap;
+
+use crate::repository::discovery::facts::Discovered;
+use crate::repository::discovery::path;
+use crate::repository::discovery::placeholder;
+use crate::repository::discovery::script_facts::{Made, ScriptFacts};
+use crate::repository::discovery::shell::{FileEdit, Source};
+use crate::repository::discovery::world::{World, has_glob, is_match, is_specific};
+
+/// Returns whether a path is absolute, or in a directory that is not known.
+pub(super) fn is_outside(path: &str) -> bool {
+    path.starts_with(['/', '~']) || !placeholder::is_known(path::folder(path))
+}
+
+fn written(source: &Source) -> String {
+    placeholder::settled(&source.path).map_or_else(|| source.path.clone(), Into::into)
+}
+
+/// The files that a path in a script can refer to.
+enum Referent {
+    /// One file of the repository.
+    Existing(String),
+    /// The files that match one of these patterns: for their paths from the root, and for their names.
+    Like { paths: Vec<String>, name: Option<String> },
+}
+
+impl Referent {
+    /// A path outside the repository, such as one on a server, refers to a file that ends in the same way.
+    fn of(world: &World, source: &Source) -> Self {
+        let written = written(source);
+        let paths: Vec<String> = source.folders.iter().map(|it| path::join(it, &written)).collect();
+        if let Some(existing) = paths.iter().find(|it| world.tree.has(it)) {
+            return Self::Existing(existing.clone());
+        }
+        let is_elsewhere = |first: &&String| {
+            is_outside(first) || source.folders.first().is_some_and(|it| !world.has_folder(it))
+        };
+        let name = paths.first().filter(is_elsewhere).map(|it| path::name(it));
+        let name = name.filter(|it| is_specific(it)).map(str::to_owned);
+        let is_pattern = is_specific(&written) || has_glob(&written);
+        Self::Like { paths: if is_pattern { paths } else { Vec::new() }, name }
+    }
+
+    /// Returns whether it includes `file`, which is relative to the root.
+    fn includes(&self, file: &str) -> bool {
+        match self {
+            Self::Existing(existing) => existing == file,
+            Self::Like { paths, name } => {
+                paths.iter().any(|it| is_match(it, file))
+                    || name.as_ref().is_some_and(|it| is_match(it, path::name(file)))
+            }
+        }
+    }
+}
+
+/// The commands that name each file, so that a stack need not ask all commands of a loop.
+pub(super) struct ByFile<'f, T> {
+    /// By the path of an existing file, or else by the name for the paths that spell it out.
+    named: FxHashMap<String, Vec<Naming<'f, T>>>,
+    others: Vec<Naming<'f, T>>,
+}
+
+/// The commands that have the same path.
+type Naming<'f, T> = (Referent, Vec<&'f T>);
+
+impl<'f, T> ByFile<'f, T> {
+    pub(super) fn new(
+        world: &World,
+        all: impl Iterator<Item = &'f T>,
+        sources: fn(&T) -> &[Source],
+    ) -> Self {
+        let mut by_path: IndexMap<&Source, Vec<&T>> = IndexMap::new();
+        for command in all {
+            for source in sources(command) {
+                by_path.entry(source).or_default().push(command);
+            }
+        }
+        let mut index = Self { named: FxHashMap::default(), others: Vec::new() };
+        for (source, commands) in by_path {
+            let referent = Referent::of(world, source);
+            let name = match &referent {
+                Referent::Existing(file) => Some(file.clone()),
+                Referent::Like { .. } => literal_name(source),
+            };
+            let list = name.map_or(&mut index.others, |it| index.named.entry(it).or_default());
+            list.push((referent, commands));
+        }
+        index
+    }
+
+    /// Returns the commands that refer to a file. One can occur several times.
+    pub(super) fn of(&self, file: &str) -> impl Iterator<Item = &'f T> {
+        let keys = [file].into_iter().chain(file.rsplit_once('/').map(|(_, name)| name));
+        let all = keys.filter_map(|it| self.named.get(it)).flatten().chain(&self.others);
+        all.filter(move |it| it.0.includes(file)).flat_map(|it| &it.1).copied()
+    }
+}
+
+/// Returns the name of the file in a path, unless it has a glob or an unknown part.
+fn literal_name(source: &Source) -> Option<String> {
+    let written = written(source);
+    let name = path::name(&written);
+    (placeholder::is_known(name) && !has_glob(name)).then(|| name.to_owned())
+}
+
+/// The commands of all scripts that edit or filter files.
+pub(super) struct Rewrites<'f> {
+    facts: &'f ScriptFacts,
+    in_place: ByFile<'f, FileEdit>,
+    /// The edits in place of a file with an unknown name, by their run.
+    unnamed: FxHashMap<&'f str, Vec<&'f FileEdit>>,
+    /// The edits in place, by the name of their file.
+    by_name: FxHashMap<&'f str, Vec<&'f FileEdit>>,
+    filtered: ByFile<'f, Made>,
+}
+
+impl<'f> Rewrites<'f> {
+    pub(super) fn of(world: &World, facts: &'f ScriptFacts) -> Self {
+        let edits = || facts.edits.iter().filter(|it| it.is_in_place);
+        let [mut by_name, mut unnamed]: [FxHashMap<_, Vec<_>>; 2] = Default::default();
+        for edit in edits() {
+            let name = path::name(&edit.file.path);
+            by_name.entry(name).or_default().push(edit);
+            // The default of a variable can name the file.
+            let has_default = || {
+                is_specific(path::name(&written(&edit.file)))
+                    && matches!(Referent::of(world, &edit.file), Referent::Existing(_))
+            };
+            if !is_specific(name) && !has_default() {
+                unnamed.entry(edit.run.as_str()).or_default().push(edit);
+            }
+        }
+        let filtered = facts.made.iter().filter(|it| !it.from.processing.filters.is_empty());
+        Self {
+            facts,
+            in_place: ByFile::new(world, edits(), |it| std::slice::from_ref(&it.file)),
+            unnamed,
+            by_name,
+            filtered: ByFile::new(world, filtered, |it| &it.from.sources),
+        }
+    }
+}
+
+/// Returns whether a path in a script refers to `file`, which is relative to the root.
+pub(super) fn refers_to(world: &World, source: &Source, file: &str) -> bool {
+    literal_name(source).is_none_or(|it| it == path::name(file))
+        && Referent::of(world, source).includes(file)
+}
+
+/// Returns whether a command writes `file`, which the repository lacks, or a directory that has it.
+pub(super) fn is_written(world: &World, facts: &ScriptFacts, file: &str) -> bool {
+    let absent = path::ancestors(file).into_iter().take_while(|it| !world.has_folder(it));
+    absent.into_iter().any(|wanted| {
+        facts.made.iter().any(|made| {
+            // A copy of the file needs the file.
+            let is_read = |it: &Source| {
+                !it.path.contains(':')
+                    && it.folders.iter().any(|at| path::join(at, &it.path) == wanted)
+            };
+            refers_to(world, &made.file, &wanted) && !made.from.sources.iter().any(is_read)
+        })
+    })
+}
+
+/// Returns the commands that change `file`, or what the stack deploys from it. Each is a program with its
+/// arguments, and has whether it is a part of the deploy.
+pub(super) fn rewriters<'f>(
+    world: &World,
+    Rewrites { facts, in_place, unnamed, by_name, filtered }: &Rewrites<'f>,
+    found: &'f Discovered,
+    file: &str,
+) -> BTreeSet<(&'f Vec<String>, bool)> {
+    // Filters that follow Compose in a pipeline are modeled separately and do not replace marks.
+    let processing = Some(&found.processing).filter(|_| found.facts.method.pipeline.is_none());
+    let is_own = |edit: &FileEdit| found.facts.routes.iter().any(|it| it.run == edit.run);
+    let runs: BTreeSet<&str> = found.facts.routes.iter().map(|it| it.run.as_str()).collect();
+    let of_runs = runs.iter().filter_map(|it| unnamed.get(it)).flatten().copied();
+    let saved = processing.iter().flat_map(|it| &it.saved_as).filter(|it| *it != path::name(file));
+    let of_saved = saved.filter_map(|it| by_name.get(it.as_str())).flatten().copied();
+    let edits = in_place.of(file).chain(of_runs).chain(of_saved);
+    let mut commands: BTreeSet<_> = edits.map(|it| (&it.words, is_own(it))).collect();
+    commands.extend(processing.iter().flat_map(|it| &it.filters).map(|it| (it, true)));
+    for made in filtered.of(file) {
+        let is_moved_back = |later: &Made| {
+            later.from.sources.contains(&made.file) && refers_to(world, &later.file, file)
+        };
+        // Without a deploy command, any YAML that is made from the file can be the one that is deployed.
+        let may_be_deployed = found.facts.routes.is_empty() && made.file.path.contains(".y");
+        // The result of Ansible's `template` has a path on the server, which is often computed.
+        let is_template = made.from.processing.filters == [["template"]];
+        if may_be_deployed
+            || is_template
+            || refers_to(world, &made.file, file)
+            || facts.made.iter().any(is_moved_back)
+        {
+            commands.extend(made.from.processing.filters.iter().map(|it| (it, false)));
+        }
+    }
+    commands
+}
