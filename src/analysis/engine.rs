@@ -27,7 +27,9 @@ pub(super) fn on_all_nodes(mut swarm: Cow<Cluster>, engine: Option<Version>) -> 
 
 /// Returns `engine` if that is given, or else the newest version on the nodes.
 pub(super) fn newest(swarm: Option<&Cluster>, engine: Option<Version>) -> Option<Version> {
-    engine.or_else(|| swarm?.nodes.iter().filter_map(|it| rules::engines::version(it)).max())
+    engine.or_else(|| {
+        swarm?.nodes.iter().filter_map(|it| crate::rules::shared::engines::version(it)).max()
+    })
 }
 
 /// Runs the rules about versions of Docker on assumed nodes, if a version is given but no node is known.

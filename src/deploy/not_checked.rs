@@ -9,8 +9,9 @@ use crate::analysis::not_checked::{Gap, GivenUp, Kind, NotChecked};
 use crate::deploy::lookups;
 use crate::deploy::{Inputs, relative};
 use crate::repository::discovery::SkippedInventory;
+use crate::rules::calls;
+use crate::rules::shared::engines;
 use crate::rules::traefik;
-use crate::rules::{calls, engines};
 use std::path::PathBuf;
 
 /// The networks that every node has.

@@ -14,7 +14,7 @@ use crate::output::markdown::{plain, with_code};
 use crate::output::plan::escaped_html;
 use crate::output::style::Style;
 use crate::output::text::{padded, shortened, wrap_to};
-use crate::rules::engines;
+use crate::rules::shared::engines;
 
 /// The maximum width of a line in columns, also in a pipe.
 const WIDEST: usize = 100;

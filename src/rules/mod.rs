@@ -30,6 +30,7 @@
 pub(crate) mod advice;
 pub(crate) mod calls;
 pub(crate) mod framework;
+pub(crate) mod shared;
 
 mod compose;
 mod image;
@@ -48,35 +49,20 @@ mod swarm;
 mod variables;
 mod yaml;
 
-mod amounts;
-mod built;
-mod caddy;
 mod causes;
-mod clusters;
 mod constraints;
 mod covered;
-mod data;
-mod dollars;
-pub(crate) mod engines;
 mod entry;
 mod execution;
 mod files;
-mod fixes;
 mod former;
-mod health;
-mod inventory_facts;
 mod levels;
-mod lifetime;
 mod list;
-mod listening;
 mod mounts;
-mod node_agent;
-pub(crate) mod order;
 mod part;
 pub(crate) mod reach;
 mod refusals;
 mod services;
-mod texts;
 pub(crate) mod traefik;
 pub(crate) mod words;
 
@@ -86,11 +72,11 @@ use rustc_hash::FxHashMap;
 
 use crate::rules::framework::rule::{Rule, Subjects, Traits};
 
+pub(crate) use crate::rules::shared::lifetime::ended_server;
 pub use causes::{GUESSING, ONE_CAUSE};
 pub use covered::COVERED;
 pub use entry::Entry;
 pub use former::{GONE, current, is_gone};
-pub(crate) use lifetime::ended_server;
 pub use list::ALL;
 pub use part::{is_of_absence, is_part};
 pub(crate) use placement::placing::eligible;

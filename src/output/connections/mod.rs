@@ -14,8 +14,8 @@ use crate::output::{Checked, place};
 use crate::rules::advice::dependents::{Address, Caller, Dependents};
 use crate::rules::calls::incoming;
 use crate::rules::calls::{Balancing, Call, Calls, Resolution, ServiceId};
-use crate::rules::order::Dependencies;
 use crate::rules::reach::Proxy;
+use crate::rules::shared::order::Dependencies;
 use crate::rules::traefik::route;
 use crate::secrecy::mask::Mask;
 

@@ -13,7 +13,7 @@ use crate::output::views::compare::Options;
 use crate::output::views::step_hazards::{hazard, is_down};
 use crate::output::views::steps;
 use crate::output::{Comparison, Review, WIDTH};
-use crate::rules::order::Dependencies;
+use crate::rules::shared::order::Dependencies;
 
 /// The sections that the user asks for.
 #[derive(Clone, Copy, Debug, Default)]

@@ -9,7 +9,7 @@ use swarm_plan_core::swarm::spec::{Mount, ServiceSpec};
 
 use crate::deployers::command::SwarmSelection;
 use crate::rules::advice::try_again;
-use crate::rules::order::Dependencies;
+use crate::rules::shared::order::Dependencies;
 
 /// Returns the reason to withhold the steps that update these services, and what to do first.
 pub(super) fn hazard(

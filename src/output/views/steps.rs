@@ -16,7 +16,7 @@ use crate::output::views::step_hazards::share_storage;
 use crate::repository::discovery::Origin;
 use crate::repository::disk::is_handed_over;
 use crate::rules::advice::Action;
-use crate::rules::order::Dependencies;
+use crate::rules::shared::order::Dependencies;
 
 /// Stands for a guessed name, under which a deploy could create a second stack. A shell stops if it is unset.
 const SOME_STACK: &str = "\"${STACK:?}\"";

@@ -12,9 +12,9 @@ use swarm_plan_core::value::shared_paths::SharedPaths;
 
 use crate::rules::advice::Loss;
 use crate::rules::constraints::{constraints, pins};
-use crate::rules::data::{DataDirectory, storage};
 use crate::rules::mounts::{ending, host_path, is_read_only, volume, volume_option, volume_source};
 use crate::rules::services::{host_port, known};
+use crate::rules::shared::data::{DataDirectory, storage};
 
 /// A service, as far as it decides the cost of an action.
 #[derive(Clone, Debug)]

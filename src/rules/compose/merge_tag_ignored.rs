@@ -34,7 +34,7 @@ use swarm_plan_core::yaml::Value;
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::texts::{self, Item};
+use crate::rules::shared::texts::{self, Item};
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {

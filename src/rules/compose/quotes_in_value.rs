@@ -44,7 +44,7 @@ use crate::rules::compose::command_in_one_word::shell;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::texts::{self, Item};
+use crate::rules::shared::texts::{self, Item};
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {

@@ -44,10 +44,10 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::built::unchanged_copy;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::known;
+use crate::rules::shared::built::unchanged_copy;
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {

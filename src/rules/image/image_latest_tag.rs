@@ -52,10 +52,10 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::known_items;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::built::is_built;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::services::{image, is_official, known, reference};
+use crate::rules::shared::built::is_built;
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {

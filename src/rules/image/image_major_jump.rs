@@ -57,13 +57,13 @@ use swarm_plan_core::stack::field::has_unknown;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
-use crate::rules::data::{chosen_directory, gets_same_data};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::image::image_data_path_moved::refuses_target;
 use crate::rules::mounts::data_mount;
 use crate::rules::services;
+use crate::rules::shared::data::{chosen_directory, gets_same_data};
 
 pub(crate) const RULE: Rule = Rule {
     id: "image-major-jump",

@@ -39,7 +39,7 @@ use swarm_plan_core::cluster::subnet::{Subnet, overlaps};
 use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
-use crate::rules::inventory_facts::node_in;
+use crate::rules::shared::inventory_facts::node_in;
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {

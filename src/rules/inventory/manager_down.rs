@@ -34,7 +34,7 @@ use swarm_plan_core::plan::Quorum;
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
-use crate::rules::inventory_facts::managers;
+use crate::rules::shared::inventory_facts::managers;
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {

@@ -32,7 +32,7 @@
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
-use crate::rules::inventory_facts::{managers, more_managers};
+use crate::rules::shared::inventory_facts::{managers, more_managers};
 
 pub(crate) const RULE: Rule = Rule {
     id: "single-manager",

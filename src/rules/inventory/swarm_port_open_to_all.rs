@@ -45,7 +45,7 @@ use swarm_plan_core::value::constraint::{Address, Role};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
-use crate::rules::inventory_facts::data_path_port;
+use crate::rules::shared::inventory_facts::data_path_port;
 
 pub(crate) const RULE: Rule = Rule {
     id: "swarm-port-open-to-all",

@@ -51,12 +51,12 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::advice::Action;
-use crate::rules::caddy::{is_label, proxies};
 use crate::rules::execution;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::reach::{Peer, is_called};
 use crate::rules::services::{named, networks, variable};
+use crate::rules::shared::caddy::{is_label, proxies};
 use crate::rules::words::listed;
 
 pub(crate) const RULE: Rule = Rule {

@@ -60,8 +60,8 @@ use crate::rules::advice::for_call;
 use crate::rules::calls::{Answer, Balancing, Call, Program, Source, TASKS};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::node_agent::speaks_for_node;
 use crate::rules::services::{may_skip_virtual_ip, mode, named, replicas};
+use crate::rules::shared::node_agent::speaks_for_node;
 use crate::rules::traefik::{Node, labels_of};
 use crate::rules::words::code;
 

@@ -47,7 +47,6 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 
 use crate::rules::advice::{Action, Workload};
-use crate::rules::amounts::nodes_named;
 use crate::rules::constraints::has_unknown_constraint;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
@@ -55,6 +54,7 @@ use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, 
 use crate::rules::mounts::{data_mount, is_writable, local_volume};
 use crate::rules::placement::placing::eligible;
 use crate::rules::services::{known, replicas};
+use crate::rules::shared::amounts::nodes_named;
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {

@@ -49,7 +49,7 @@ use swarm_plan_core::source::Spanned;
 use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
-use crate::rules::inventory_facts::real_name;
+use crate::rules::shared::inventory_facts::real_name;
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {

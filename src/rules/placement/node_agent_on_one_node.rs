@@ -37,8 +37,8 @@ use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::{bind_source, holds};
-use crate::rules::node_agent::node_mounts;
 use crate::rules::services::{host_port, image, may_be_global};
+use crate::rules::shared::node_agent::node_mounts;
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {

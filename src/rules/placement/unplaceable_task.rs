@@ -48,7 +48,6 @@ use swarm_plan_core::source::{Named, Place};
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::field::known_items;
 
-use crate::rules::amounts::{count, nodes_named};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::Simulated;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
@@ -56,6 +55,7 @@ use crate::rules::placement::placing::first_obstacle;
 use crate::rules::placement::unknown::{
     disturbs_others, has_unknown_count, has_unknown_generic_resource,
 };
+use crate::rules::shared::amounts::{count, nodes_named};
 use crate::rules::words::{code, listed};
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -9,7 +9,6 @@ use swarm_plan_core::yaml::Correction;
 
 use crate::deployers::command::Command;
 use crate::rules::advice::Action;
-use crate::rules::fixes::drop_version;
 use crate::rules::framework::diagnostic::{Edit, Fix};
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
@@ -20,6 +19,7 @@ use crate::rules::refusals::{
     ProblemReporter, Words, amounts, durations, files, images, interpolation, keys, manager,
     merge_keys, schema, types, words,
 };
+use crate::rules::shared::fixes::drop_version;
 use crate::rules::words::{advice, change_to, code, did_you_mean, nearest};
 
 /// Reports a problem under the rule for its kind. Problems that Docker tolerates have their own

@@ -7,10 +7,10 @@ use swarm_plan_core::yaml::{Node, Value};
 use crate::deployers::command::{Command, SwarmSelection};
 use crate::rules::advice::Action;
 use crate::rules::files::is_same_secret;
-use crate::rules::fixes::declare;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
 use crate::rules::refusals::{Words, words};
+use crate::rules::shared::fixes::declare;
 use crate::rules::words::{
     self as word, change_to, code, correct, did_you_mean_of_swarm, guess, nearest_object,
     unreadable,

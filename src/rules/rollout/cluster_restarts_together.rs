@@ -40,10 +40,10 @@
 use rustc_hash::FxHashSet;
 use swarm_plan_core::plan::diff::Diff;
 
-use crate::rules::clusters::clusters;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::rollout::restarts::{Restart, SEE_STEPS};
+use crate::rules::shared::clusters::clusters;
 use crate::rules::words::listed;
 
 pub(crate) const RULE: Rule = Rule {

@@ -43,8 +43,8 @@ use swarm_plan_core::swarm::lifetime::Lifetime;
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::lifetime::{self, JobRecipe, awaited, restarts_on_failure};
 use crate::rules::services::{may_be_job, named, replicas};
+use crate::rules::shared::lifetime::{self, JobRecipe, awaited, restarts_on_failure};
 
 pub(crate) const RULE: Rule = Rule {
     id: "deploy-waits-for-one-shot",

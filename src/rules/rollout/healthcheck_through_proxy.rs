@@ -47,7 +47,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::rules::calls::Resolution;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::health::{HealthCommand, health_calls};
+use crate::rules::shared::health::{HealthCommand, health_calls};
 use crate::rules::traefik::{Object, Section, labels_of};
 use crate::rules::words::code;
 

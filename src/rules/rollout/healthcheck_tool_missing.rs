@@ -41,8 +41,8 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::health::HealthCommand;
 use crate::rules::services::{command_line, head, image};
+use crate::rules::shared::health::HealthCommand;
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {

@@ -43,8 +43,8 @@ use swarm_plan_core::swarm::lifetime::one_shot_word;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{New, Patch};
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::lifetime::{JobRecipe, awaited, policy};
 use crate::rules::services::{command_line, may_be_job, named};
+use crate::rules::shared::lifetime::{JobRecipe, awaited, policy};
 
 pub(crate) const RULE: Rule = Rule {
     id: "one-shot-repeated",

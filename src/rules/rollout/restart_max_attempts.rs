@@ -44,8 +44,8 @@ use swarm_plan_core::swarm::lifetime::Lifetime;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::edit::{New, Patch};
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::lifetime;
 use crate::rules::services::{may_be_job, mode};
+use crate::rules::shared::lifetime;
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {

@@ -50,8 +50,8 @@ use crate::rules::advice::{Action, Workload};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
-use crate::rules::lifetime::{self, ended_server, policy, restarts_on_failure};
 use crate::rules::services::{may_be_job, named};
+use crate::rules::shared::lifetime::{self, ended_server, policy, restarts_on_failure};
 
 pub(crate) const RULE: Rule = Rule {
     id: "server-stays-down",

@@ -52,7 +52,6 @@ use swarm_plan_core::value::constraint::{Key, Operator};
 
 use crate::deployers::command::Command;
 use crate::rules::advice::Action;
-use crate::rules::built::known_or_base;
 use crate::rules::constraints::parsed_constraints;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
@@ -61,6 +60,7 @@ use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, 
 use crate::rules::mounts::{data_mount, has_one_writer};
 use crate::rules::placement::placing::eligible;
 use crate::rules::services::{self, guessed_stack, replicas, start_first};
+use crate::rules::shared::built::known_or_base;
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {

@@ -61,12 +61,12 @@ use swarm_plan_core::image::{file_variable, secret_reference};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::exposure::{Exposure, Section};
 
-use crate::rules::fixes::declare;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{New, Patch};
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::secrets::leak::{other_reader, report, variable_help};
 use crate::rules::services::image;
+use crate::rules::shared::fixes::declare;
 
 pub(crate) const RULE: Rule = Rule {
     id: "secret-in-environment",

@@ -43,7 +43,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::texts;
+use crate::rules::shared::texts;
 use crate::rules::traefik::options;
 use crate::rules::words::code;
 

@@ -41,7 +41,6 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::advice::Action;
-use crate::rules::built::unchanged_copy;
 use crate::rules::execution::commands;
 use crate::rules::files::may_exist;
 use crate::rules::framework::diagnostic::Severity;
@@ -49,6 +48,7 @@ use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits
 use crate::rules::services::{
     has_unknown_option, has_unknown_variable, image, known, published_at,
 };
+use crate::rules::shared::built::unchanged_copy;
 
 pub(crate) const RULE: Rule = Rule {
     id: "database-without-password",

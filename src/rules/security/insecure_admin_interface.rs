@@ -49,7 +49,7 @@ use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::security::routed_without_login::has_no_login;
 use crate::rules::services::{has_unknown_option, image, named, published_at};
-use crate::rules::texts;
+use crate::rules::shared::texts;
 use crate::rules::traefik::{Section, arguments, labels_of, options, proxy_of};
 use crate::rules::words::code;
 

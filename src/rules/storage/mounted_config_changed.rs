@@ -52,11 +52,11 @@ use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::built::known_or_base;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::ending;
 use crate::rules::services::{command_line, named, replicas};
+use crate::rules::shared::built::known_or_base;
 use crate::rules::traefik::proxy_of;
 use crate::rules::words::{path, together};
 

@@ -47,11 +47,11 @@ use swarm_plan_core::stack::nodes::{Holds, Nodes};
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::advice::Action;
-use crate::rules::fixes::version_for;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::mounts::{bound_directory, ending, holds};
 use crate::rules::services::may_be_global;
+use crate::rules::shared::fixes::version_for;
 use crate::rules::words::path;
 
 /// The extensions of files that services rarely write.

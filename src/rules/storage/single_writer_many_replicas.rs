@@ -47,7 +47,6 @@ use swarm_plan_core::stack::model::Mount;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::advice::Action;
-use crate::rules::fixes::version_for;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{New, Patch};
@@ -56,6 +55,7 @@ use crate::rules::mounts::{
     data_mount, has_one_writer, is_writable, local_volume, may_be_per_task, volume,
 };
 use crate::rules::services::{known, may_have_one_per_node, named, replicas};
+use crate::rules::shared::fixes::version_for;
 use crate::rules::storage::replicas_unconnected::has_links;
 
 pub(crate) const RULE: Rule = Rule {

@@ -13,7 +13,7 @@ use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Findings, Stops};
 use crate::rules::framework::subject::{Subject, step};
-use crate::rules::texts;
+use crate::rules::shared::texts;
 use crate::rules::traefik::tables::{faults, table};
 use crate::rules::traefik::version::{Version, shown};
 use crate::rules::words::{change_to, guess};

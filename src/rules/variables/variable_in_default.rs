@@ -37,7 +37,7 @@ use swarm_plan_core::value::interpolation::{Operator, VariableUse};
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::texts;
+use crate::rules::shared::texts;
 use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {

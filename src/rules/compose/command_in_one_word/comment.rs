@@ -4,7 +4,7 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::value::shlex;
 
 use crate::rules::framework::rule::{Findings, Stops};
-use crate::rules::texts::{self, Item};
+use crate::rules::shared::texts::{self, Item};
 
 pub(super) fn check(stack: &Stack, found: &mut Findings) {
     if !texts::hold(stack, b'#', found) {

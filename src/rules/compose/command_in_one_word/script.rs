@@ -7,7 +7,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::rules::execution::{ShellScript, shell_script};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::Findings;
-use crate::rules::texts;
+use crate::rules::shared::texts;
 use crate::rules::words::code;
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {

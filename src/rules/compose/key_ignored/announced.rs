@@ -7,10 +7,10 @@ use swarm_plan_core::yaml::Node;
 
 use crate::rules::advice::Action;
 use crate::rules::compose::key_ignored::{is_default, is_replaced};
-use crate::rules::fixes::version_for;
 use crate::rules::framework::diagnostic::{Fix, Severity};
 use crate::rules::framework::edit::{New, Patch, Site};
 use crate::rules::framework::rule::Findings;
+use crate::rules::shared::fixes::version_for;
 use crate::rules::storage::device_as_bind;
 use crate::rules::words::code;
 

@@ -5,7 +5,7 @@ use swarm_plan_core::stack::Stack;
 use crate::rules::framework::diagnostic::Fix;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
-use crate::rules::texts::{self, Item};
+use crate::rules::shared::texts::{self, Item};
 use crate::rules::words::code;
 
 /// The keys that have an effect, by the mapping that contains them.

@@ -3,7 +3,7 @@
 use swarm_plan_core::stack::Stack;
 
 use crate::rules::framework::rule::Findings;
-use crate::rules::texts::{self, Item};
+use crate::rules::shared::texts::{self, Item};
 use crate::rules::words::{code, did_you_mean};
 
 const KEYS: &[&str] = &["source", "target", "uid", "gid", "mode"];

@@ -5,8 +5,8 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::rule::Findings;
 use crate::rules::image::image_port_not_exposed::routed_ports;
-use crate::rules::listening::has_number;
 use crate::rules::services::{command_line, known};
+use crate::rules::shared::listening::has_number;
 use crate::rules::words::together;
 
 pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {

@@ -9,8 +9,8 @@ use swarm_plan_core::swarm::spec::ServiceSpec;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Deployment, Findings};
 use crate::rules::image::image_port_not_exposed::routed_ports;
-use crate::rules::listening::may_name_port;
 use crate::rules::services::named;
+use crate::rules::shared::listening::may_name_port;
 
 /// The texts, in lowercase, that precede the port on which a program itself listens.
 const BEFORE_PORT: &[&str] = &[

@@ -8,12 +8,12 @@ use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::advice::for_call;
-use crate::rules::built::is_built;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::Findings;
 use crate::rules::image::image_port_not_exposed::routed_ports;
-use crate::rules::listening::{lacks_port, may_name_port, may_use_tls};
 use crate::rules::services::{known, named};
+use crate::rules::shared::built::is_built;
+use crate::rules::shared::listening::{lacks_port, may_name_port, may_use_tls};
 use crate::rules::traefik::{Section, proxy_of, table};
 
 /// The port on which Traefik serves its dashboard with `api.insecure`.

@@ -3,7 +3,7 @@
 use swarm_plan_core::cluster::quorum::{quorum, tolerated};
 
 use crate::rules::framework::rule::{Deployment, Findings};
-use crate::rules::inventory_facts::{managers, more_managers};
+use crate::rules::shared::inventory_facts::{managers, more_managers};
 
 pub(super) fn check(deployment: &Deployment, found: &mut Findings) {
     let managers = managers(deployment.cluster);

@@ -7,9 +7,9 @@ use swarm_plan_core::stack::field::{Field, known_items};
 
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::caddy;
 use crate::rules::calls::Program;
 use crate::rules::calls::config::{ConfigFile, config_files};
+use crate::rules::shared::caddy;
 use crate::rules::traefik::{Definition, View, table};
 
 /// An address in Docker's default ingress network.

@@ -53,13 +53,13 @@ use swarm_plan_core::stack::model::Port;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::advice::Action;
-use crate::rules::caddy;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::network::address_filter_behind_mesh::filters::{Filter, Matches};
 use crate::rules::network::mesh::mesh_ports;
 use crate::rules::reach::{Peer, Proxy};
 use crate::rules::services::named;
+use crate::rules::shared::caddy;
 use crate::rules::traefik::table;
 
 pub(crate) const RULE: Rule = Rule {

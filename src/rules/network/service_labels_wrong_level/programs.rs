@@ -5,9 +5,9 @@ use swarm_plan_core::stack::field::could_start_with;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::fixes::labels_to_deploy;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
+use crate::rules::shared::fixes::labels_to_deploy;
 
 /// Label prefixes, each with the tool that reads them.
 const READERS: &[(&str, &str)] = &[

@@ -4,12 +4,12 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::calls::route::RouteFault;
-use crate::rules::fixes::labels_to_deploy;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
 use crate::rules::services::replicas;
+use crate::rules::shared::fixes::labels_to_deploy;
 use crate::rules::traefik::{Labels, Node, Proxy, Version, arguments, is_label, is_traefik, table};
 
 pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {

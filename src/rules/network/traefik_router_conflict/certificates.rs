@@ -7,7 +7,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::rules::advice::Action;
 use crate::rules::framework::rule::Findings;
 use crate::rules::services::{mode, replicas};
-use crate::rules::texts;
+use crate::rules::shared::texts;
 use crate::rules::traefik::{is_traefik, options};
 use crate::rules::words::code;
 

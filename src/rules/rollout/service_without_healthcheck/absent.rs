@@ -6,10 +6,10 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::Findings;
-use crate::rules::lifetime::restarts_on_failure;
 use crate::rules::services::{
     image, is_official, known, may_be_job, replicas, rolls_back, start_first, update,
 };
+use crate::rules::shared::lifetime::restarts_on_failure;
 use crate::rules::words::code;
 
 pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {

@@ -7,7 +7,7 @@ use swarm_plan_core::value::interpolation::VariableUse;
 
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
-use crate::rules::texts;
+use crate::rules::shared::texts;
 use crate::rules::words::code;
 
 pub(super) fn check(stack: &Stack, found: &mut Findings) {

@@ -20,7 +20,7 @@ use crate::rules::framework::rule::Findings;
 use crate::rules::services::{mode, update};
 
 /// Returns how long a service is meant to run. The table of calls tells whether it has callers.
-pub(super) fn of(service: &Named<Service>, stack: &Stack, found: &Findings) -> Lifetime {
+pub(crate) fn of(service: &Named<Service>, stack: &Stack, found: &Findings) -> Lifetime {
     Lifetime::of_service(service, || is_called(service, stack, found))
 }
 
@@ -37,7 +37,7 @@ fn is_called(service: &Named<Service>, stack: &Stack, found: &Findings) -> bool 
 }
 
 /// Returns the names of the services whose end another service awaits under Compose.
-pub(super) fn awaited(stack: &Stack) -> BTreeSet<&str> {
+pub(crate) fn awaited(stack: &Stack) -> BTreeSet<&str> {
     fn entries(node: Option<&Node>) -> &[Entry] {
         node.and_then(Node::as_map).map_or(&[], |it| &it.entries)
     }
@@ -65,12 +65,12 @@ pub(crate) fn ended_server(service: &RunningService, diff: &Diff) -> Option<Shor
 }
 
 /// Returns `deploy.restart_policy`.
-pub(super) fn policy(service: &Service) -> Option<&RestartPolicy> {
+pub(crate) fn policy(service: &Service) -> Option<&RestartPolicy> {
     service.deploy.as_ref()?.restart_policy.as_ref()
 }
 
 /// Whether Swarm restarts a task only after a failure. Docker reads `restart` if there is no policy.
-pub(super) fn restarts_on_failure(service: &Service) -> bool {
+pub(crate) fn restarts_on_failure(service: &Service) -> bool {
     match policy(service) {
         Some(_) => service.restart_condition().is(|it| it == "on-failure"),
         None => Field::of(&service.restart).is(|it| it.starts_with("on-failure")),
@@ -79,13 +79,13 @@ pub(super) fn restarts_on_failure(service: &Service) -> bool {
 
 /// The advice for a one-shot, such as a migration. A job is repeated only after a failure, runs again with
 /// each deploy, and is the only kind of service whose end `--detach=false` accepts.
-pub(super) struct JobRecipe {
+pub(crate) struct JobRecipe {
     help: String,
     fix: Option<Fix>,
 }
 
 impl JobRecipe {
-    pub(super) fn new(service: &Named<Service>, found: &Findings) -> Self {
+    pub(crate) fn new(service: &Named<Service>, found: &Findings) -> Self {
         let job = if mode(service) == "global" { "global-job" } else { "replicated-job" };
         let help = format!("make it a job: set `deploy.mode` to `{job}`");
         // Swarm refuses a job with an `update_config`.
@@ -101,7 +101,7 @@ impl JobRecipe {
         Self { help, fix: Patch::risky(patch, "make it a job") }
     }
 
-    pub(super) fn add_to(self, finding: &mut Diagnostic) {
+    pub(crate) fn add_to(self, finding: &mut Diagnostic) {
         finding.help(Action::ChangeMode.advise(self.help)).fix(self.fix);
     }
 }

@@ -18,7 +18,7 @@ pub(crate) fn beyond_tables(stack: &Stack) -> Option<Version> {
 }
 
 /// Returns what a finding assumes if it reports a name that is missing from one of the tables.
-pub(super) fn closed_list(stack: &Stack) -> Option<Assumption> {
+pub(crate) fn closed_list(stack: &Stack) -> Option<Assumption> {
     beyond_tables(stack).map(|_| Assumption::NothingAdded)
 }
 
@@ -28,7 +28,7 @@ pub(crate) fn version(node: &Node) -> Option<Version> {
 }
 
 /// Returns the nodes whose version is known and passes `test`.
-pub(super) fn running<'a>(
+pub(crate) fn running<'a>(
     nodes: &[&'a Named<Node>],
     test: impl Fn(Version) -> bool,
 ) -> Vec<&'a Named<Node>> {
@@ -36,7 +36,7 @@ pub(super) fn running<'a>(
 }
 
 /// Names the version and its node, as in "Docker 28.5.2 on node `w1`".
-pub(super) fn described(node: &Named<Node>) -> String {
+pub(crate) fn described(node: &Named<Node>) -> String {
     let version =
         version(node).map(|Version(major, minor, patch)| format!("{major}.{minor}.{patch}"));
     format!("Docker {} on node {}", version.unwrap_or_default(), code(&node.name.value))

@@ -21,13 +21,13 @@ const INTAKE_PORTS: &[u32] =
 const OF_SWARM: &[&str] = &["NODES", "SERVICES", "SWARM", "TASKS"];
 
 /// Returns the sources of the mounts through which a task sees the state of its node.
-pub(super) fn node_mounts(service: &Service) -> impl Iterator<Item = &Text> {
+pub(crate) fn node_mounts(service: &Service) -> impl Iterator<Item = &Text> {
     let sources = service.volumes.iter().filter_map(bind_source);
     sources.filter(|it| OF_NODE.contains(&it.trim_end_matches('/')))
 }
 
 /// Returns the mount because of which the tasks of a global service give different answers on a port.
-pub(super) fn speaks_for_node(service: &Service, port: Option<u32>) -> Option<&Text> {
+pub(crate) fn speaks_for_node(service: &Service, port: Option<u32>) -> Option<&Text> {
     // The socket of each manager gives the same answers about the swarm.
     let may_be_on_managers =
         service.constraints().iter().any(|it| it.contains("manager") || Field::of(it).is_unknown());

@@ -9,7 +9,7 @@ use crate::rules::mounts::is_writable;
 use crate::rules::services::known;
 
 /// Whether the stack, a script or a workflow builds the image of a service.
-pub(super) fn is_built(service: &Service, stack: &Stack) -> bool {
+pub(crate) fn is_built(service: &Service, stack: &Stack) -> bool {
     let Some(image) = &service.image else { return false };
     let image = placeholder::replace(&image.value, "*");
     stack.images.is_built(service) || stack.surroundings.builds.of(&image).next().is_some()
@@ -17,7 +17,7 @@ pub(super) fn is_built(service: &Service, stack: &Stack) -> bool {
 
 /// Returns the product that the Dockerfile of a service starts from, or else the one that its image names,
 /// or else the database that its settings show.
-pub(super) fn known_or_base<'a>(
+pub(crate) fn known_or_base<'a>(
     service: &'a Named<Service>,
     stack: &'a Stack,
 ) -> Option<Known<'a>> {
@@ -41,6 +41,6 @@ fn private_database(service: &Service) -> Option<Known<'static>> {
 }
 
 /// Returns what a finding assumes if it rests on the table of programs, and the image only looks like a copy.
-pub(super) fn unchanged_copy(service: &Service) -> Option<Assumption> {
+pub(crate) fn unchanged_copy(service: &Service) -> Option<Assumption> {
     known(service).filter(Known::is_copy).map(|_| Assumption::Likely)
 }

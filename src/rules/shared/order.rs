@@ -6,7 +6,7 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::swarm::lifetime::is_migration;
 
 use crate::rules::calls::{Balancing, Call, Role, ServiceId, Source, Target};
-use crate::rules::clusters::{clusters, store};
+use crate::rules::shared::clusters::{clusters, store};
 
 /// Which services need which, by their names in the swarm.
 #[derive(Clone, Debug, Default)]

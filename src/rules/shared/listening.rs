@@ -12,12 +12,12 @@ use crate::rules::services::{command_line, has_unknown_variable};
 const OF_PORTS: &[&str] = &["ADDR", "ARGS", "BIND", "FLAGS", "LISTEN", "OPT", "PORT"];
 
 /// Whether a text contains a number, and not only as a part of a longer one.
-pub(super) fn has_number(text: &str, number: u32) -> bool {
+pub(crate) fn has_number(text: &str, number: u32) -> bool {
     text.split(|it: char| !it.is_ascii_digit()).any(|it| it.parse() == Ok(number))
 }
 
 /// Whether the command or a variable may tell the program to listen on a port.
-pub(super) fn may_name_port(service: &Service, port: u32) -> bool {
+pub(crate) fn may_name_port(service: &Service, port: u32) -> bool {
     let in_variable = service.environment.iter().any(|it| match Field::of(&it.value) {
         Field::Known(value) => has_number(value, port),
         Field::Absent | Field::Unknown(_) => OF_PORTS.iter().any(|part| it.name.contains(part)),
@@ -29,7 +29,7 @@ pub(super) fn may_name_port(service: &Service, port: u32) -> bool {
 }
 
 /// Whether the program certainly listens only on its default ports, none of which is `port`.
-pub(super) fn lacks_port(service: &Service, program: &Program, port: u32) -> bool {
+pub(crate) fn lacks_port(service: &Service, program: &Program, port: u32) -> bool {
     let has_all_settings = match program.other_ports {
         None => false,
         Some(Settings::Options) => service.entrypoint.is_none(),
@@ -46,7 +46,7 @@ pub(super) fn lacks_port(service: &Service, program: &Program, port: u32) -> boo
 }
 
 /// Whether the settings of a service may turn on TLS.
-pub(super) fn may_use_tls(service: &Service, program: &Program) -> bool {
+pub(crate) fn may_use_tls(service: &Service, program: &Program) -> bool {
     let is_sign = |text: &str| {
         let text = text.to_ascii_lowercase();
         ["cert", "protocol", "ssl", "tls", "https"].iter().any(|it| text.contains(it))

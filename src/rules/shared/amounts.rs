@@ -1,12 +1,12 @@
 //! Formats lists of nodes for the messages of rules.
 
-pub(super) use swarm_plan_core::plural::count;
+pub(crate) use swarm_plan_core::plural::count;
 use swarm_plan_core::plural::{NAMED, in_column, plural};
 
 use crate::rules::words::code;
 
 /// Returns `node` or `nodes` with the first three names, and counts the rest.
-pub(super) fn nodes_named<'a>(names: impl IntoIterator<Item = &'a str>) -> String {
+pub(crate) fn nodes_named<'a>(names: impl IntoIterator<Item = &'a str>) -> String {
     named(&names.into_iter().collect::<Vec<_>>())
 }
 

@@ -11,7 +11,7 @@ use crate::rules::framework::rule::Findings;
 use crate::rules::services::head;
 
 /// The command of a health check.
-pub(super) struct HealthCommand<'a> {
+pub(crate) struct HealthCommand<'a> {
     service: &'a Named<Service>,
     /// The words after `CMD` or `CMD-SHELL`, joined by spaces.
     pub line: String,
@@ -20,7 +20,7 @@ pub(super) struct HealthCommand<'a> {
 
 impl<'a> HealthCommand<'a> {
     /// Returns the command that the Engine runs for a service, if one is known.
-    pub(super) fn for_service(service: &'a Named<Service>, stack: &Stack) -> Option<Self> {
+    pub(crate) fn for_service(service: &'a Named<Service>, stack: &Stack) -> Option<Self> {
         let check = stack.images.health_check(service)?;
         let (kind, words) = check.test.split_first()?;
 
@@ -30,40 +30,40 @@ impl<'a> HealthCommand<'a> {
     }
 
     /// Returns whether the command comes from the image.
-    pub(super) fn is_inherited(&self) -> bool {
+    pub(crate) fn is_inherited(&self) -> bool {
         self.service.healthcheck.as_ref().is_none_or(|it| it.test.is_empty())
     }
 
     /// Returns the word of `test` that contains `text`, or else the location of the image.
-    pub(super) fn place_of(&self, text: &str) -> Place {
+    pub(crate) fn place_of(&self, text: &str) -> Place {
         let mut words = self.service.healthcheck.iter().flat_map(|it| &it.test);
         words.find(|it| it.value.contains(text)).map_or_else(|| head(self.service), |it| it.place)
     }
 
     /// Returns the words of the command, without quotes and the operators of a shell.
-    pub(super) fn words(&self) -> impl Iterator<Item = &str> {
+    pub(crate) fn words(&self) -> impl Iterator<Item = &str> {
         self.parsed.words().map(|it| it.text.as_str())
     }
 
     /// Returns whether the command names a program, with or without a directory.
-    pub(super) fn runs(&self, program: &str) -> bool {
+    pub(crate) fn runs(&self, program: &str) -> bool {
         self.words().any(|it| program_name(it) == program)
     }
 
     /// Returns the program that the check starts first, without its directory and its wrappers.
-    pub(super) fn program(&self) -> Option<&str> {
+    pub(crate) fn program(&self) -> Option<&str> {
         let mut commands = self.parsed.commands.iter().filter(|it| !it.is_substitution);
         commands.find(|it| it.program() != "set").map(Invocation::program)
     }
 
     /// Returns whether the check may pass although an address in it does not answer.
-    pub(super) fn has_alternative(&self) -> bool {
+    pub(crate) fn has_alternative(&self) -> bool {
         self.has_fallback()
             || self.words().any(|it| matches!(it, "--resolve" | "--connect-to" | "--unix-socket"))
     }
 
     /// Returns whether the check may pass although one of its commands fails.
-    pub(super) fn has_fallback(&self) -> bool {
+    pub(crate) fn has_fallback(&self) -> bool {
         let is_success = |it: &Invocation| {
             it.program() == "exit" && it.words.get(1).is_some_and(|code| code.text == "0")
         };
@@ -77,7 +77,7 @@ impl<'a> HealthCommand<'a> {
 }
 
 /// Returns the addresses in the health check of a service.
-pub(super) fn health_calls<'a>(
+pub(crate) fn health_calls<'a>(
     service: &Named<Service>,
     found: &Findings<'a>,
 ) -> impl Iterator<Item = &'a Call> + use<'a> {

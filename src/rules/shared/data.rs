@@ -15,7 +15,7 @@ const PACKAGES: &[&str] =
     &[".venv", "bower_components", "node_modules", "site-packages", "vendor", "venv"];
 
 /// The directory in which a known program keeps its data.
-pub(super) struct DataDirectory<'a> {
+pub(crate) struct DataDirectory<'a> {
     /// Its path in the container.
     pub path: &'a str,
     /// The volume or bind mount that holds it; `None` if it is in the task.
@@ -24,7 +24,7 @@ pub(super) struct DataDirectory<'a> {
 
 impl<'a> DataDirectory<'a> {
     /// Returns `None` if the program or its directory is not known, or its data can be lost without harm.
-    pub(super) fn of(spec: &'a ServiceSpec) -> Option<Self> {
+    pub(crate) fn of(spec: &'a ServiceSpec) -> Option<Self> {
         let container = &spec.task_template.container_spec;
         let known = image::known(&container.image).filter(Known::is_keeper)?;
         let path = moved_directory(spec, &known).or_else(|| known.data())?.trim_end_matches('/');
@@ -45,7 +45,7 @@ impl<'a> DataDirectory<'a> {
     }
 
     /// Returns the volume or the directory of the node, followed by the path of the data in it.
-    pub(super) fn location(&self) -> Option<String> {
+    pub(crate) fn location(&self) -> Option<String> {
         let mount = self.mount?;
         let inside = self.path.strip_prefix(mount.target.trim_end_matches('/')).unwrap_or_default();
         Some(format!("{}{inside}", storage(mount)))
@@ -70,13 +70,13 @@ fn lasting(spec: &ServiceSpec) -> impl Iterator<Item = &Mount> {
 }
 
 /// Returns the directory or the volume that holds the files of a mount.
-pub(super) fn storage(mount: &Mount) -> &str {
+pub(crate) fn storage(mount: &Mount) -> &str {
     host_directory(mount).unwrap_or(&mount.source).trim_end_matches('/')
 }
 
 /// Returns the mounts with data: all volumes but temporary ones, and the bind mounts of data directories. Most other bind mounts hold
 /// configuration or sockets.
-pub(super) fn data_mounts(spec: &ServiceSpec) -> impl Iterator<Item = &Mount> {
+pub(crate) fn data_mounts(spec: &ServiceSpec) -> impl Iterator<Item = &Mount> {
     let known = image::known(&spec.task_template.container_spec.image);
     let usual = known.iter().flat_map(|it| it.product.data).map(|(_, path)| *path);
     let paths: Vec<&str> =
@@ -89,7 +89,7 @@ pub(super) fn data_mounts(spec: &ServiceSpec) -> impl Iterator<Item = &Mount> {
 }
 
 /// Whether a directory of a container has a name for data, or overlaps the `paths` in which its program keeps it.
-pub(super) fn is_data_directory(target: &str, paths: &[&str]) -> bool {
+pub(crate) fn is_data_directory(target: &str, paths: &[&str]) -> bool {
     let target = target.trim_end_matches('/');
     paths.iter().any(|path| holds(target, path) || holds(path, target) && ending(target).is_none())
         || image::keeping(target).is_some()
@@ -97,7 +97,7 @@ pub(super) fn is_data_directory(target: &str, paths: &[&str]) -> bool {
 }
 
 /// Whether a directory of a container is for temporary files, sockets or packages. Some programs keep data below `/tmp`.
-pub(super) fn is_scratch(target: &str) -> bool {
+pub(crate) fn is_scratch(target: &str) -> bool {
     matches!(target.trim_end_matches('/'), "/tmp" | "/var/tmp")
         || holds("/run", target)
         || holds("/var/run", target)
@@ -105,7 +105,7 @@ pub(super) fn is_scratch(target: &str) -> bool {
 }
 
 /// Whether the program of the `new` spec finds the files that the one of the `old` spec has written.
-pub(super) fn gets_same_data(old: &ServiceSpec, new: &ServiceSpec) -> bool {
+pub(crate) fn gets_same_data(old: &ServiceSpec, new: &ServiceSpec) -> bool {
     let Some((was, is)) = DataDirectory::of(old).zip(DataDirectory::of(new)) else {
         // The directory is not known, so each mount with data has to stay.
         return data_mounts(old).next().is_some()
@@ -123,6 +123,6 @@ pub(super) fn gets_same_data(old: &ServiceSpec, new: &ServiceSpec) -> bool {
 }
 
 /// Returns the data directory that the variables of a known program choose.
-pub(super) fn chosen_directory(spec: &ServiceSpec) -> Option<&str> {
+pub(crate) fn chosen_directory(spec: &ServiceSpec) -> Option<&str> {
     moved_directory(spec, &image::known(&spec.task_template.container_spec.image)?)
 }

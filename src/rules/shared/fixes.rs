@@ -9,7 +9,7 @@ use crate::rules::framework::rule::Findings;
 
 /// Removes `version` from all files together, because their versions must match. Without it, Docker
 /// uses the newest format.
-pub(super) fn drop_version(found: &Findings) -> Option<Patch> {
+pub(crate) fn drop_version(found: &Findings) -> Option<Patch> {
     let versions = found.tops().filter_map(|it| it.child("version"));
     let patches: Vec<_> = versions.map(|it| it.remove()).collect();
     let (first, others) = patches.split_first()?;
@@ -17,7 +17,7 @@ pub(super) fn drop_version(found: &Findings) -> Option<Patch> {
 }
 
 /// Declares an object that a service uses at the top level of its file.
-pub(super) fn declare(
+pub(crate) fn declare(
     found: &Findings,
     source: SourceId,
     section: &str,
@@ -38,7 +38,7 @@ const MOST_LABELS: usize = 100;
 
 /// Moves the labels that `is_meant` selects to a new `deploy.labels`. Returns `None` if the labels
 /// contain comments, which would be lost.
-pub(super) fn labels_to_deploy(
+pub(crate) fn labels_to_deploy(
     found: &Findings,
     service: &Named<Service>,
     is_meant: impl Fn(&str) -> bool,
@@ -77,7 +77,7 @@ pub(super) fn labels_to_deploy(
 }
 
 /// Finds a variable under a service's `environment`, which can be a mapping or a list.
-pub(super) fn variable<'f>(
+pub(crate) fn variable<'f>(
     found: &Findings<'f>,
     service: &Named<Service>,
     name: &str,
@@ -89,7 +89,7 @@ pub(super) fn variable<'f>(
 }
 
 /// Returns a patch that renames an environment variable.
-pub(super) fn rename_variable(
+pub(crate) fn rename_variable(
     found: &Findings,
     service: &Named<Service>,
     name: &str,
@@ -104,7 +104,7 @@ pub(super) fn rename_variable(
 }
 
 /// Returns the end of a help that advises a key of version 3.`minor`. It is empty unless the file has an older `version`.
-pub(super) fn version_for(minor: u8, found: &Findings) -> String {
+pub(crate) fn version_for(minor: u8, found: &Findings) -> String {
     let own = found.stack().and_then(|it| it.version.strip_prefix("3.")?.parse::<u8>().ok());
     if own.is_some_and(|it| it < minor) {
         format!(", and raise `version` to 3.{minor}")

@@ -14,7 +14,7 @@ use crate::rules::words::code;
 const SHORTEST: usize = 20;
 
 /// A hashed password whose dollar signs are not doubled.
-pub(super) struct Hash {
+pub(crate) struct Hash {
     pub span: Span,
     /// The prefix of the hash, with its dollar signs doubled.
     scheme: String,
@@ -25,7 +25,7 @@ pub(super) struct Hash {
 impl Hash {
     /// Returns the hash that contains `at`. It extends to the end of the word, so it covers the
     /// rest of a comma-separated list of users.
-    pub(super) fn around(at: Span, found: &Findings) -> Option<Self> {
+    pub(crate) fn around(at: Span, found: &Findings) -> Option<Self> {
         let text = found.whole_text(at);
         let is_end = |c: char| c.is_whitespace() || matches!(c, '"' | '\'' | '`' | '{' | '}');
         let start = text[..at.start()].rfind(is_end).map_or(0, |it| it + 1);
@@ -44,7 +44,7 @@ impl Hash {
     }
 
     /// Returns advice that shows only the prefix, because the rest of the hash is secret.
-    pub(super) fn help(&self) -> String {
+    pub(crate) fn help(&self) -> String {
         let file = if self.is_of_traefik {
             "use `basicauth.usersfile`, and give Traefik that file as a Docker secret; until then, "
         } else {
@@ -55,7 +55,7 @@ impl Hash {
 }
 
 /// Returns a patch that doubles each dollar sign in `span` that is not escaped.
-pub(super) fn doubled(span: Span, found: &Findings) -> Option<Patch> {
+pub(crate) fn doubled(span: Span, found: &Findings) -> Option<Patch> {
     let bytes = found.whole_text(span).as_bytes();
     let is_odd =
         |at: usize| bytes[..=at].iter().rev().take_while(|it| **it == b'$').count() % 2 == 1;
@@ -66,7 +66,7 @@ pub(super) fn doubled(span: Span, found: &Findings) -> Option<Patch> {
 
 /// Returns whether an unset variable is really part of a password hash, or a variable of the
 /// container.
-pub(super) fn is_meant_for_container(it: &VariableUse, stack: &Stack, found: &Findings) -> bool {
+pub(crate) fn is_meant_for_container(it: &VariableUse, stack: &Stack, found: &Findings) -> bool {
     if it.is_set || it.has_default || it.is_required {
         return false;
     }

@@ -13,21 +13,21 @@ const DEPTH: usize = 64;
 
 /// A key or a string value in a stack file.
 #[derive(Clone, Copy)]
-pub(super) enum Item<'a> {
+pub(crate) enum Item<'a> {
     Key(&'a Entry),
     Text(&'a str, &'a Node),
 }
 
 /// Calls `each` for every key and string, before interpolation, with the path of keys that leads to
 /// it. Content that is included through an alias or merge key is visited only at its anchor.
-pub(super) fn each<'a>(stack: &'a Stack, each: &mut dyn FnMut(&[&'a str], Item<'a>)) {
+pub(crate) fn each<'a>(stack: &'a Stack, each: &mut dyn FnMut(&[&'a str], Item<'a>)) {
     for file in &stack.files {
         walk(&file.document.root, &mut Vec::new(), each);
     }
 }
 
 /// Like [`each`], but visits only the values of the given keys of each service.
-pub(super) fn of_services<'a>(
+pub(crate) fn of_services<'a>(
     stack: &'a Stack,
     keys: &[&str],
     each: &mut dyn FnMut(&[&'a str], Item<'a>),
@@ -49,18 +49,18 @@ pub(super) fn of_services<'a>(
 
 /// A fast pre-check: returns whether a stack file contains the byte `sign`, or a backslash that
 /// could be an escape for it.
-pub(super) fn hold(stack: &Stack, sign: u8, found: &Findings) -> bool {
+pub(crate) fn hold(stack: &Stack, sign: u8, found: &Findings) -> bool {
     is_any(stack, found, |it| memchr::memchr2(sign, b'\\', it.as_bytes()).is_some())
 }
 
 /// Returns whether the text of any stack file satisfies a predicate.
-pub(super) fn is_any(stack: &Stack, found: &Findings, is_so: impl Fn(&str) -> bool) -> bool {
+pub(crate) fn is_any(stack: &Stack, found: &Findings, is_so: impl Fn(&str) -> bool) -> bool {
     stack.files.iter().any(|it| is_so(found.whole_text(it.document.root.span())))
 }
 
 /// Calls `each` for every variable in a string that may contain a default or an error message. It
 /// receives the variable, the string and the string's location.
-pub(super) fn each_variable(
+pub(crate) fn each_variable(
     stack: &Stack,
     found: &mut Findings,
     each: impl Fn(&VariableUse, &str, Place, &mut Findings),
@@ -81,7 +81,7 @@ pub(super) fn each_variable(
 
 /// Returns the location of one word of a command. Words that were split from a string all have the
 /// string's span, so this narrows it if the word occurs exactly once.
-pub(super) fn word(word: &Text, found: &Findings) -> Place {
+pub(crate) fn word(word: &Text, found: &Findings) -> Place {
     let (written, text) = (found.text(word.place.span), word.value.trim());
     let is_edge = |it: Option<char>| it.is_none_or(|c| c.is_whitespace() || "\"'\\".contains(c));
     let mut all = written.match_indices(text).filter(|(at, _)| {

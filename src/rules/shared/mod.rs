@@ -1,0 +1,17 @@
+//! What the rules of several groups share.
+
+pub(crate) mod amounts;
+pub(crate) mod built;
+pub(crate) mod caddy;
+pub(crate) mod clusters;
+pub(crate) mod data;
+pub(crate) mod dollars;
+pub(crate) mod engines;
+pub(crate) mod fixes;
+pub(crate) mod health;
+pub(crate) mod inventory_facts;
+pub(crate) mod lifetime;
+pub(crate) mod listening;
+pub(crate) mod node_agent;
+pub(crate) mod order;
+pub(crate) mod texts;
