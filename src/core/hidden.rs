@@ -213,7 +213,8 @@ impl Clues {
         for file in &self.files {
             let whole = &sources.get(file.source).text;
             let shown = file.shown.as_ref().map_or(0..whole.len(), |it| within(whole, it));
-            let (start, text) = (shown.start, &whole[shown]);
+            let start = shown.start;
+            let text = &whole[shown];
             let mut found = secret::suspects(text);
             found.extend(secret::shapes(text));
             if file.is_misread {
@@ -256,7 +257,8 @@ impl Clues {
 /// Whether a `value` that looks like a credential only names or describes Docker secrets, as in `secrets: [api_key]` or
 /// `api_key: {external: true}`.
 fn is_declaration(text: &str, value: &Range<usize>) -> bool {
-    let (before, value) = (text[..value.start].trim_end(), &text[value.clone()]);
+    let before = text[..value.start].trim_end();
+    let value = &text[value.clone()];
     let is_list = before.rsplit([' ', '\n', '{', ',']).next() == Some("secrets:")
         && value.starts_with(['[', '{', '*', '&']);
     let first_key = value.strip_prefix('{').and_then(|it| it.split(':').next());
@@ -324,7 +326,9 @@ fn inline_secrets_by_line(text: &str) -> Vec<Range<usize>> {
     if !text.contains("secrets:") {
         return Vec::new();
     }
-    let (mut found, mut end, mut is_inside) = (Vec::new(), 0, false);
+    let mut found = Vec::new();
+    let mut end = 0;
+    let mut is_inside = false;
     // The indentation of the enclosing property, such as `labels`, whose children are skipped.
     let mut described = None;
     for line in text.split_inclusive(['\n', '\r']) {
@@ -405,7 +409,8 @@ pub fn is_unmistakable(text: &str) -> bool {
 /// Returns where the lines `NAME=value` of a file give one of the `secrets` to a variable. A value that two variables have may be
 /// a name too.
 fn assignments(text: &str, secrets: &BTreeSet<&str>) -> Vec<Range<usize>> {
-    let (mut found, mut start) = (BTreeMap::new(), 0);
+    let mut found = BTreeMap::new();
+    let mut start = 0;
     for line in text.split_inclusive('\n') {
         let assigned =
             line.split(" #").next().unwrap_or(line).trim_end().trim_end_matches(['"', '\'']);

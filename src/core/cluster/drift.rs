@@ -137,7 +137,8 @@ fn objects(
 }
 
 fn properties(named: &Named<Node>, live: &Node, report: &mut impl FnMut(Drift, Span)) {
-    let (node, file) = (&named.name.value, &named.value);
+    let node = &named.name.value;
+    let file = &named.value;
     let own = named.name.place.span;
     let role = |it: Role| if it == Role::Manager { "manager" } else { "worker" };
     let platform = |it: &Node| it.platform.clone().unwrap_or_default();
@@ -156,7 +157,8 @@ fn properties(named: &Named<Node>, live: &Node, report: &mut impl FnMut(Drift, S
     let text = |it: &str| Some(it.to_owned()).filter(|it| !it.is_empty());
     let place = |span: Span| if span.range().is_empty() { own } else { span };
     let at = |it: &Option<Spanned<i64>>| it.as_ref().map_or(own, |it| it.place.span);
-    let (ours, theirs) = (platform(file), platform(live));
+    let ours = platform(file);
+    let theirs = platform(live);
     let pairs = [
         (
             Property::Role,
@@ -202,8 +204,8 @@ fn properties(named: &Named<Node>, live: &Node, report: &mut impl FnMut(Drift, S
     }
     if kinds(file) != kinds(live) {
         let nothing = || "none".to_owned();
-        let (file, live) =
-            (kinds(file).unwrap_or_else(nothing), kinds(live).unwrap_or_else(nothing));
+        let file = kinds(file).unwrap_or_else(nothing);
+        let live = kinds(live).unwrap_or_else(nothing);
         report(
             Drift::Node { node: node.clone(), what: Property::GenericResources, file, live },
             own,
@@ -226,7 +228,8 @@ fn labels(entry: &Named<Node>, live: &Node, report: &mut impl FnMut(Drift, Span)
     {
         let names: BTreeSet<&String> = ours.keys().chain(theirs.keys()).collect();
         for label in names {
-            let (file_has, live_has) = (ours.get(label), theirs.get(label));
+            let file_has = ours.get(label);
+            let live_has = theirs.get(label);
             if file_has == live_has {
                 continue;
             }

@@ -97,7 +97,8 @@ impl Ports {
             let digits = text.bytes().all(|it| it.is_ascii_digit());
             text.parse::<u16>().ok().filter(|it| digits && *it > 0)
         };
-        let (first, last) = (port(first)?, port(last)?);
+        let first = port(first)?;
+        let last = port(last)?;
         (first <= last).then_some(Self::Of(transport, first..=last))
     }
 

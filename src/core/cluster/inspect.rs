@@ -40,7 +40,8 @@ pub(super) fn unusable_output(source: SourceId, text: &str) -> Option<Problem> {
 
 /// Reads the list of nodes, and reports items that are not nodes.
 pub(super) fn nodes(root: &yaml::Node) -> (Cluster, Vec<Problem>) {
-    let (mut cluster, mut problems) = (Cluster::default(), Vec::new());
+    let mut cluster = Cluster::default();
+    let mut problems = Vec::new();
     for item in root.as_list().unwrap_or_default() {
         if item.get("Spec").is_some() || item.get("Description").is_some() {
             cluster.nodes.push(named(item));

@@ -89,7 +89,8 @@ pub fn may_equal(one: &str, other: &str) -> bool {
         (true, false) => fits(one, other),
         (false, true) => fits(other, one),
         (true, true) => {
-            let (one, other) = (ends(one), ends(other));
+            let one = ends(one);
+            let other = ends(other);
             (one.0.starts_with(other.0) || other.0.starts_with(one.0))
                 && (one.1.ends_with(other.1) || other.1.ends_with(one.1))
         }

@@ -256,7 +256,8 @@ fn instructions(text: &str) -> Vec<String> {
     let mut directives = text.lines().map_while(|it| it.strip_prefix('#'));
     let has_backtick = directives.any(|it| it.replace(' ', "").eq_ignore_ascii_case("escape=`"));
     let escape = if has_backtick { '`' } else { '\\' };
-    let (mut instructions, mut current) = (Vec::new(), String::new());
+    let mut instructions = Vec::new();
+    let mut current = String::new();
     let mut lines = text.lines().map(str::trim_end);
     while let Some(line) = lines.next() {
         if line.is_empty() || line.trim_start().starts_with('#') {

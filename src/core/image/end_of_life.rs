@@ -44,7 +44,8 @@ pub fn checked() -> Day {
 /// Returns the last day of support for the version in the image's tag, if it is before `today`.
 /// `today` defaults to the date on which the table was checked.
 pub fn ended_by(image: &str, today: Option<Day>) -> Option<&'static str> {
-    let (name, found) = (public_name(image), version(tag(image)?));
+    let name = public_name(image);
+    let found = version(tag(image)?);
     let product = table().product.iter().find(|it| it.images.iter().any(|it| it == name))?;
     // The most specific matching version wins.
     let fits = |row: &str| Some(version(row)).filter(|it| found.starts_with(it)).map(|it| it.len());

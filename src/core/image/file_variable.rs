@@ -138,7 +138,8 @@ impl Rows {
 /// Returns the rows that apply to an image, exact matches before patterns. An image without rows has those
 /// of the first name of its program, or of the image that it is like.
 fn rows_of(image: &str) -> impl Iterator<Item = &'static Row> + Clone {
-    let (table, known) = (table(), known(image));
+    let table = table();
+    let known = known(image);
     let name = known.map_or_else(|| upstream(image), |it| it.name());
     let program = known.map(|it| it.program());
     let others = program.into_iter().flat_map(|it| it.names.iter().take(1).chain(&it.like));

@@ -101,7 +101,8 @@ const MAX_ANSWERS: usize = 1024;
 
 /// Like [`known`], but leaves out the tag.
 fn look_up(image: &str) -> Option<Known<'static>> {
-    let (written, tag) = (upstream(image), name_and_tag(image).1);
+    let written = upstream(image);
+    let tag = name_and_tag(image).1;
     let public = table::named(written);
     let (name, rows) = public.or_else(|| possible_originals(written).find_map(table::named))?;
     let Row { program, product } = rows.for_tag(tag);
@@ -117,7 +118,8 @@ fn look_up(image: &str) -> Option<Known<'static>> {
         is_followed && !is_copy && program.names[0] == name && !image.contains('@')
     });
     let is_open = tag.map_or_else(|| image.contains('@'), |it| it.contains('$'));
-    let (newest, open_variants) = (newest.map(|it| it.major), is_open.then_some(rows));
+    let newest = newest.map(|it| it.major);
+    let open_variants = is_open.then_some(rows);
     Some(Known { product, program, tag: None, newest, name, is_copy, open_variants })
 }
 

@@ -244,7 +244,8 @@ pub fn unknown_option(label: &str) -> Option<Unknown> {
     if !["http.", "tcp.", "udp."].iter().any(|it| rest.starts_with(it)) {
         return None;
     }
-    let (mut key, mut start) = (Key::routes(), root.len() + 1);
+    let mut key = Key::routes();
+    let mut start = root.len() + 1;
     for word in rest.split('.') {
         let Some(child) = key.child(word).filter(|it| !it.is_for_files()) else {
             let unknown = Unknown { range: start..start + word.len(), known: &key.names };

@@ -46,7 +46,8 @@ pub struct Jump {
 impl Upgrade {
     /// Returns why version `new` certainly does not start with the data of version `old`. Both are the numbers of tags.
     pub fn jump(&self, old: &[u32], new: &[u32]) -> Option<Jump> {
-        let (from, written) = (self.series_of(old)?, self.series_of(new)?);
+        let from = self.series_of(old)?;
+        let written = self.series_of(new)?;
         // The tag `8` now means the last series of 8. What runs under that tag can be any of them.
         let to = self.last_of(written);
         let latest_old = self.last_of(from);

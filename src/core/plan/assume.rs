@@ -111,7 +111,8 @@ fn assume_service(
     old_unknown: &Unknowns,
 ) -> Option<(ServiceSpec, Unknowns)> {
     let names = written.names.and(&old_unknown.names);
-    let (before, old) = (to_json(spec), to_json(&comparable(old, spec)));
+    let before = to_json(spec);
+    let old = to_json(&comparable(old, spec));
     let mut json = before.clone();
     fill(&mut json, &old, &names);
     let mut rest = Vec::new();
@@ -120,7 +121,8 @@ fn assume_service(
         if old_unknown.parts.contains(part) || !part.is_item && old_unknown.has(part.pointer) {
             rest.push(part.clone());
         } else if part.is_item {
-            let (olds, own) = (items(value), json.pointer(part.pointer));
+            let olds = items(value);
+            let own = json.pointer(part.pointer);
             let mut free =
                 olds.iter().filter(|it| !items(own).iter().any(|own| is_within(own, it)));
             match free.find(|it| may_equal(&part.value, it, &names)).cloned() {

@@ -43,7 +43,8 @@ pub(super) struct Conditions<'a> {
 impl Conditions<'_> {
     /// Like [`usual`], with the health check of the image.
     pub(super) fn usual(self, spec: &ServiceSpec) -> Behaviour {
-        let (it, container) = (self.assumptions, &spec.task_template.container_spec);
+        let it = self.assumptions;
+        let container = &spec.task_template.container_spec;
         let grace = container.stop_grace_period.map_or(10_000, |it| (it / 1_000_000).max(0) as u64);
         let check = self.facts.of(spec).health_check.as_ref().or(container.healthcheck.as_ref());
         let start = check.map_or(it.start, |check| healthy(check, it.start));

@@ -296,7 +296,8 @@ mod tests {
         assert!(paths.len() > 55, "{paths:?}");
         for path in paths.iter().filter(|it| *it != "Name") {
             let row = find(SERVICE, path).unwrap_or_else(|| panic!("no row for {path}"));
-            let (old, new) = (spec(full()), spec(changed(path)));
+            let old = spec(full());
+            let new = spec(changed(path));
             assert_ne!(old, new, "{path} is not in the spec");
             let expected = match rollout::effect(&old, &new) {
                 rollout::Effect::Replace => &[Effect::Restart][..],

@@ -35,7 +35,8 @@ impl ExistingService {
         };
         let is_other_mode = std::mem::discriminant(&old.mode) != std::mem::discriminant(&new.mode);
         let refused = is_other_mode.then_some("service mode change is not allowed");
-        let (before, after) = (as_replaced(&old, new, facts), as_stored(new, new));
+        let before = as_replaced(&old, new, facts);
+        let after = as_stored(new, new);
         let effect = effect(&before, &after);
         let fields = changed_keys(&before, &after);
         let spec = match effect {
@@ -68,7 +69,8 @@ fn complete_partial_spec(partial: &ServiceSpec, new: &ServiceSpec) -> ServiceSpe
     let omits_replicas = matches!(&partial.mode, Mode::Replicated(it) if it.replicas.is_none());
     let mode = if omits_replicas { new.mode.clone() } else { partial.mode.clone() };
     let mut spec = ServiceSpec { mode, ..new.clone() };
-    let (given, task) = (&partial.task_template, &mut spec.task_template);
+    let given = &partial.task_template;
+    let task = &mut spec.task_template;
     if !given.container_spec.image.is_empty() {
         task.container_spec.image.clone_from(&given.container_spec.image);
     }
@@ -94,8 +96,10 @@ fn complete_partial_spec(partial: &ServiceSpec, new: &ServiceSpec) -> ServiceSpe
 
 /// Returns the stack file keys whose values differ between two specs.
 fn changed_keys(old: &ServiceSpec, new: &ServiceSpec) -> Vec<&'static str> {
-    let (a, b) = (&old.task_template, &new.task_template);
-    let (one, other) = (&a.container_spec, &b.container_spec);
+    let a = &old.task_template;
+    let b = &new.task_template;
+    let one = &a.container_spec;
+    let other = &b.container_spec;
     let is_scaled = match (&old.mode, &new.mode) {
         (Mode::Replicated(a), Mode::Replicated(b)) => {
             a.replicas.unwrap_or(1) != b.replicas.unwrap_or(1)

@@ -263,7 +263,8 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
         let Some(&(index, _)) = tasks.first() else { return };
         let service = &self.services[index];
         let LossFacts { running: before, left_behind } = &self.facts[index];
-        let (mut moved, mut hit) = (0, 0);
+        let mut moved = 0;
+        let mut hit = 0;
         for task in tasks.iter().map(|it| &service.tasks[it.1]) {
             let Some(from) = task.node else { continue };
             let mut is_limited = false;

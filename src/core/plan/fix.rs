@@ -277,7 +277,8 @@ impl<'a> PendingFixes<'a> {
 /// Suggests lowering the replicas to the number that runs. This fix needs no simulation.
 pub(super) fn fewer_replicas(service: &Service) -> Option<Remedy> {
     let is_own = service.key.is_some() && matches!(service.spec.mode, Mode::Replicated(_));
-    let (now, most) = (service.wanted(), service.running() as u64);
+    let now = service.wanted();
+    let most = service.running() as u64;
     let fix = Fix::Replicas { now, most };
     (is_own && (1..now).contains(&most)).then_some(Remedy { fix, leaves: 0 })
 }
@@ -285,7 +286,8 @@ pub(super) fn fewer_replicas(service: &Service) -> Option<Remedy> {
 /// Returns the largest multiple of `step` below `now` that `fits`, or `None` if even one step does
 /// not. The binary search assumes that if an amount fits, every smaller one does.
 pub(super) fn largest_fitting(now: i64, step: i64, fits: impl Fn(i64) -> bool) -> Option<i64> {
-    let (mut low, mut high) = (1, now / step);
+    let mut low = 1;
+    let mut high = now / step;
     if high <= low || !fits(low * step) {
         return None;
     }

@@ -178,7 +178,8 @@ pub fn full<'a>(
     watch(Progress { stage: Stage::Placing, done: 0, of: 0 });
     let Request { stack, specs, cluster, policy, what_if, assumptions } = *request;
     let conditions = Conditions { assumptions, facts };
-    let (wanted, options) = (stacks.specs(), stacks.options(specs, cluster));
+    let wanted = stacks.specs();
+    let options = stacks.options(specs, cluster);
     let mut placed = place::of_stacks(stacks, cluster, &wanted, &options, conditions);
     let size = placed.size();
     let is_abridged = size > MAX_FULL_PLAN_SIZE;
@@ -192,7 +193,8 @@ pub fn full<'a>(
     let order_remedies = order.as_ref().map(|it| order::remedies(&wanted, cluster, &options, it));
     if placed.timeline.is_some() && !is_abridged {
         let Placed { services, existing, .. } = &mut placed;
-        let (wanted, options) = (&wanted, &options);
+        let wanted = &wanted;
+        let options = &options;
         placed.random_timelines = DeployInput { wanted, existing, cluster, options, conditions }
             .simulate_random_orders(services, size);
     }
@@ -274,10 +276,12 @@ pub fn deployed(specs: &Specs, cluster: Cluster) -> Cluster {
 /// Like [`deployed`] for several stacks. `specs` has their networks.
 #[doc(hidden)]
 pub fn after_deploys(stacks: &Stacks, specs: &Specs, cluster: Cluster) -> Cluster {
-    let (wanted, options) = (stacks.specs(), stacks.options(specs, &cluster));
+    let wanted = stacks.specs();
+    let options = stacks.options(specs, &cluster);
     let conditions = Conditions { assumptions: Assumptions::default(), facts: SpecFacts::NONE };
     let placed = place::place(&wanted, &cluster, &options, conditions);
-    let (services, tasks) = (placed.settled.services, placed.settled.tasks);
+    let services = placed.settled.services;
+    let tasks = placed.settled.tasks;
     Cluster { services, tasks, ..cluster }
 }
 
@@ -309,7 +313,8 @@ pub fn brief<'a>(request: &Request<'a>) -> Plan<'a> {
 pub fn brief_with<'a>(request: &Request<'a>, facts: &SpecFacts, stacks: &Stacks<'a>) -> Plan<'a> {
     let Request { stack, specs, cluster, assumptions, .. } = *request;
     let conditions = Conditions { assumptions, facts };
-    let (wanted, options) = (stacks.specs(), stacks.options(specs, cluster));
+    let wanted = stacks.specs();
+    let options = stacks.options(specs, cluster);
     let placed = place::of_stacks(stacks, cluster, &wanted, &options, conditions);
     let all = placed.specs();
     let schedule = scheduler::schedule(&all, &placed.settled, &options);

@@ -149,7 +149,8 @@ impl OrderFixes<'_> {
             }
             self.fits_with(affected, &spec)
         };
-        let (mut low, mut high) = (1, now / amount.step);
+        let mut low = 1;
+        let mut high = now / amount.step;
         if high <= low || !fits(low) {
             return None;
         }

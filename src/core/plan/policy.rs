@@ -126,14 +126,16 @@ pub(super) fn breaches(
     for (index, service) in services.iter().enumerate() {
         let runs = service.running() as u64;
         if let Some(wanted) = least(service).filter(|it| runs < *it) {
-            let (service, least) = (index, runs);
+            let service = index;
+            let least = runs;
             found.push(Breach::Available { service, wanted, least, failure: None, lasts: None });
         }
     }
     for it in updates {
         let runs = it.course.min_running;
         if let Some(wanted) = services.get(it.service).and_then(least).filter(|it| runs < *it) {
-            let (service, lasts) = (it.service, it.below(wanted));
+            let service = it.service;
+            let lasts = it.below(wanted);
             found.push(Breach::Update { service, wanted, least: runs, lasts });
         }
     }
@@ -147,7 +149,8 @@ pub(super) fn breaches(
             let runs = hit.at_once as u64;
             let wanted = services.get(hit.service).and_then(least);
             if let Some(wanted) = wanted.filter(|it| runs < *it) {
-                let (service, failure) = (hit.service, Some(number));
+                let service = hit.service;
+                let failure = Some(number);
                 let lasts = hit.back_after.filter(|_| hit.after as u64 >= wanted);
                 found.push(Breach::Available { service, wanted, least: runs, failure, lasts });
             }

@@ -17,11 +17,13 @@ use crate::value::image;
 pub(super) fn as_stored(spec: &ServiceSpec, new: &ServiceSpec) -> ServiceSpec {
     let mut spec = spec.clone();
     without_defaults(&mut spec, new);
-    let (task, wanted) = (&mut spec.task_template, &new.task_template);
+    let task = &mut spec.task_template;
+    let wanted = &new.task_template;
     // A deploy preserves the `ForceUpdate` counter.
     task.force_update = wanted.force_update;
     "container".clone_into(&mut task.runtime);
-    let (image, next) = (&mut task.container_spec.image, &wanted.container_spec.image);
+    let image = &mut task.container_spec.image;
+    let next = &wanted.container_spec.image;
     if is_same_image(image, next) {
         image.clone_from(next);
     }
@@ -70,8 +72,10 @@ fn default_if_empty(text: &mut String, default: &str) {
 /// Removes the defaults that `docker service inspect` inserts. It inserts all of them together, so
 /// a spec that lacks any of these fields is left unchanged.
 fn without_defaults(spec: &mut ServiceSpec, new: &ServiceSpec) {
-    let (task, wanted) = (&mut spec.task_template, &new.task_template);
-    let (container, next) = (&mut task.container_spec, &wanted.container_spec);
+    let task = &mut spec.task_template;
+    let wanted = &new.task_template;
+    let container = &mut task.container_spec;
+    let next = &wanted.container_spec;
     let is_filled_in = container.stop_grace_period.is_some()
         && container.dns_config.is_some()
         && task.restart_policy.is_some()
@@ -222,7 +226,8 @@ mod tests {
         let spec = |task: &Value| -> ServiceSpec {
             serde_json::from_value(json!({ "TaskTemplate": task })).expect("a spec")
         };
-        let (old, new) = (spec(old), spec(new));
+        let old = spec(old);
+        let new = spec(new);
         effect(&as_stored(&old, &new), &as_stored(&new, &new))
     }
 

@@ -39,7 +39,8 @@ fn nodes() -> Cluster {
 /// Plans a deploy and returns how many groups of tasks the scheduler placed.
 fn work(specs: &Specs, cluster: &Cluster, waiting: usize) -> u64 {
     let before = groups_so_far();
-    let (policy, what_if) = (Policy::default(), WhatIf::default());
+    let policy = Policy::default();
+    let what_if = WhatIf::default();
     let plan = plan(&Request {
         stack: "shop",
         specs,
@@ -56,12 +57,13 @@ fn work(specs: &Specs, cluster: &Cluster, waiting: usize) -> u64 {
 #[test]
 fn work_grows_linearly_with_services() {
     let works = |services| {
-        let (first, second) =
-            (specs(services, "web:1", 10_000_000), specs(services, "web:2", 10_000_000));
+        let first = specs(services, "web:1", 10_000_000);
+        let second = specs(services, "web:2", 10_000_000);
         let running = deployed(&first, Cluster { tasks: Some(Vec::new()), ..nodes() });
         (work(&first, &nodes(), 0), work(&second, &running, 0))
     };
-    let (few, many) = (works(40), works(120));
+    let few = works(40);
+    let many = works(120);
     let grows = |few: u64, many: u64| many as f64 / few as f64;
     assert!(grows(few.0, many.0) < 3.1, "a first deploy: {few:?}, {many:?}");
     assert!(grows(few.1, many.1) < 3.3, "an update: {few:?}, {many:?}");
@@ -70,7 +72,8 @@ fn work_grows_linearly_with_services() {
 #[test]
 fn work_grows_linearly_with_pending_services() {
     let works = |count| work(&specs(count, "web:1", 100_000_000_000 / count), &nodes(), count / 5);
-    let (few, many) = (works(100), works(300));
+    let few = works(100);
+    let many = works(300);
     assert!((many as f64) < 3.3 * few as f64, "{few}, {many}");
 }
 
@@ -84,6 +87,7 @@ fn work_grows_linearly_with_distinct_reservations() {
         }
         work(&specs, &nodes(), count / 5)
     };
-    let (few, many) = (works(100), works(300));
+    let few = works(100);
+    let many = works(300);
     assert!((many as f64) < 3.3 * few as f64, "{few}, {many}");
 }

@@ -75,7 +75,9 @@ impl Update {
     /// Returns the milliseconds during which fewer than `wanted` tasks run, or `None` if the
     /// service does not recover.
     pub fn below(&self, wanted: u64) -> Option<u64> {
-        let (mut running, mut since, mut below) = (self.course.initial_running, 0, 0);
+        let mut running = self.course.initial_running;
+        let mut since = 0;
+        let mut below = 0;
         for it in &self.steps {
             below += if running < wanted { it.at - since } else { 0 };
             (running, since) = (it.running, it.at);

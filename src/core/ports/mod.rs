@@ -126,7 +126,8 @@ pub fn matrix_of<'a>(
 ) -> Matrix<'a> {
     let all: Vec<u32> = (0..cluster.nodes.len() as u32).collect();
     let mut rows = node_ports(specs, cluster);
-    let (mut ingress, mut host) = (Published::new(), Published::new());
+    let mut ingress = Published::new();
+    let mut host = Published::new();
     let mut unforeseen = BTreeSet::new();
     let placed = || schedules.iter().flat_map(|it| &it.services);
     let mut nodes_of: BTreeMap<&str, BTreeSet<u32>> = BTreeMap::new();

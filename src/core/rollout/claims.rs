@@ -33,7 +33,8 @@ struct Claim<'c> {
 
 impl<'c> Claims<'c> {
     pub(super) fn new(vacated: &'c Vacated<'c>) -> Self {
-        let (mut total, mut most) = ([0_i64; 2], [0; 2]);
+        let mut total = [0_i64; 2];
+        let mut most = [0; 2];
         for (_, node) in &vacated.nodes {
             for (at, free) in [node.nano_cpus, node.memory_bytes].into_iter().enumerate() {
                 let free = free.unwrap_or(i64::MAX).max(0);
@@ -76,7 +77,8 @@ impl<'c> Claims<'c> {
         // So each of those services has either placed all its tasks or reached its limit on that
         // node. The former fit in the total capacity, and the latter in the capacity of that node.
         // Each group's fractions therefore add up to at most 1.
-        let (mut unlimited, mut limited) = ([0.0; 2], [0.0; 2]);
+        let mut unlimited = [0.0; 2];
+        let mut limited = [0.0; 2];
         let exceeds_capacity = |claim: &Claim| {
             (0..2).any(|at| {
                 match claim.of_node {

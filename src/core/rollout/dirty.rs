@@ -20,7 +20,8 @@ pub enum Effect {
 /// Returns the effect of an update on running tasks. Changing only the replicas, the service labels
 /// or the update config replaces no task.
 pub fn effect(old: &ServiceSpec, new: &ServiceSpec) -> Effect {
-    let (mut before, after) = (old.task_template.clone(), &new.task_template);
+    let mut before = old.task_template.clone();
+    let after = &new.task_template;
     if before.placement != after.placement {
         before.placement.clone_from(&after.placement);
         if before == *after {
@@ -38,7 +39,8 @@ impl Run<'_> {
     /// Whether `task` must be replaced to reach `version` of its service.
     pub(super) fn is_dirty(&mut self, task: u32, version: u32) -> bool {
         let record = &self.world.tasks[task as usize];
-        let (old, node) = (record.version, record.node);
+        let old = record.version;
+        let node = record.node;
         if old == version {
             return false;
         }

@@ -13,7 +13,8 @@ impl Run<'_> {
     /// run.
     pub(super) fn reconcile_job(&mut self, service: u32) {
         let record = &self.world.services[service as usize];
-        let (spec, version) = (record.spec, record.version);
+        let spec = record.spec;
+        let version = record.version;
         let task = |id: &u32| &self.world.tasks[*id as usize];
         let (current, mut earlier): (Vec<u32>, Vec<u32>) =
             record.places.values().flatten().partition(|&it| task(it).version == version);

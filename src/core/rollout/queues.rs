@@ -85,7 +85,8 @@ impl<'a> Queues<'a> {
                 continue;
             }
             for (service, waiting) in head(others, room) {
-                let (pending, turn) = (&services[service], turn(service, services.len()));
+                let pending = &services[service];
+                let turn = turn(service, services.len());
                 if claims.exclude(turn, demand) {
                     break;
                 }

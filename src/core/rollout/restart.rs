@@ -59,7 +59,8 @@ impl Run<'_> {
             return;
         }
         let old = &self.world.tasks[task as usize];
-        let (service, place) = (old.service, old.place);
+        let service = old.service;
+        let place = old.place;
         if old.is_deleted || !old.is_wanted() || self.world.services[service as usize].is_removed {
             return;
         }
@@ -135,7 +136,8 @@ impl Run<'_> {
         if delay > 0 {
             self.world.clock.after(delay, Timer::RestartDelayOver { task, turn });
         }
-        let (is_delay_over, is_old_stopped) = (delay == 0, old.is_none());
+        let is_delay_over = delay == 0;
+        let is_old_stopped = old.is_none();
         let is_over = before.is_some_and(|it| it.is_over);
         self.restarts
             .delays

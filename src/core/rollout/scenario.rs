@@ -212,7 +212,9 @@ fn listed_as(cluster: &Cluster, is_job: impl Fn(&str) -> bool) -> Vec<Start<'_>>
                 *next += 1;
                 *next - 1
             });
-            let (node, state, desired) = (node as u32, entry.state, entry.desired);
+            let node = node as u32;
+            let state = entry.state;
+            let desired = entry.desired;
             tasks.push(Start { service, slot, node, state, desired });
         }
     }
@@ -229,7 +231,8 @@ pub fn running<'s>(schedule: &'s Schedule) -> Vec<Start<'s>> {
                 return tasks;
             }
             let slot = task.slot.unwrap_or_default();
-            let (state, desired) = (TaskState::Running, TaskState::Running);
+            let state = TaskState::Running;
+            let desired = TaskState::Running;
             tasks.push(Start { service: service.name, slot, node, state, desired });
         }
     }

@@ -131,7 +131,8 @@ impl Run<'_> {
         let failures = failures(&world.failures, version, &world.nodes, world.clock.now);
         let demand = &world.versions[version as usize].demand;
         let count = tasks.len() as u64;
-        let (state, choice) = (&mut world.state, &mut self.choice);
+        let state = &mut world.state;
+        let choice = &mut self.choice;
         let GroupResult { placed, refused, .. } =
             place(state, demand, &mut owner.live, &failures, count, choice, false);
         let is_old = owner.version > version;

@@ -227,7 +227,8 @@ impl SettledService<'_> {
     fn nodes(&self, cluster: &Cluster) -> Option<usize> {
         let mut slots = 0;
         for (node, at) in cluster.nodes.iter().zip(0..) {
-            let (facts, tasks) = (node.facts(), self.live.on(at));
+            let facts = node.facts();
+            let tasks = self.live.on(at);
             let is_lost = is_lost(Some(node));
             let is_allowed =
                 !is_lost && self.demand.constraints.iter().all(|it| it.matches(&facts));

@@ -74,7 +74,8 @@ fn update(nodes: usize, old: &Value, change: &Value, fault: Option<FaultKind>) -
     merge(&mut after, &json!({ "TaskTemplate": { "ContainerSpec": { "Image": "web:2" } } }));
     merge(&mut after, change);
     let after: ServiceSpec = serde_json::from_value(after).unwrap();
-    let (options, networks) = (Options::default(), NetworkDrivers::new());
+    let options = Options::default();
+    let networks = NetworkDrivers::new();
     let schedule = schedule(&[&before], &cluster, &options);
     let fault = fault.map(|kind| Fault { kind, after: 0, first: None });
     let images = [("web:2".to_owned(), Behaviour { fault, ..usual() })].into();
@@ -324,7 +325,8 @@ fn check_accounting(scenario: &Scenario) -> Result<(), TestCaseError> {
         prop_assert_eq!(running, service.running);
         prop_assert_eq!(tasks().filter(|it| it.occupies()).count() as u64, service.alive);
     }
-    let (nodes, live) = (world.state.nodes.clone(), world.services[0].live.clone());
+    let nodes = world.state.nodes.clone();
+    let live = world.services[0].live.clone();
     world.recount();
     prop_assert_eq!(live, world.services[0].live.clone());
     for (believed, counted) in nodes.iter().zip(&world.state.nodes) {
@@ -348,7 +350,8 @@ proptest! {
         nodes in 0..4_usize,
         actions in actions(),
     ) {
-        let (cluster, networks) = (cluster(nodes), NetworkDrivers::new());
+        let cluster = cluster(nodes);
+        let networks = NetworkDrivers::new();
         let scenario = Scenario {
             cluster: &cluster,
             services: vec![&specs[0]],
@@ -370,7 +373,8 @@ fn a_global_task_on_an_ineligible_node_is_not_replaced() {
     let mut spec = serde_json::to_value(spec(&json!({ "TaskTemplate": constraint }))).unwrap();
     spec["Mode"] = json!({ "Global": {} });
     let spec: ServiceSpec = serde_json::from_value(spec).unwrap();
-    let (cluster, networks) = (cluster(2), NetworkDrivers::new());
+    let cluster = cluster(2);
+    let networks = NetworkDrivers::new();
     let mut slow = ready(0);
     slow.value.labels.insert("disk".to_owned(), "hdd".to_owned());
     let timeline = play(&Scenario {
@@ -397,7 +401,8 @@ fn a_node_update_ignores_the_completed_tasks_of_a_job() {
     .unwrap();
     job["Mode"] = json!({ "ReplicatedJob": { "MaxConcurrent": 1, "TotalCompletions": 2 } });
     let job: ServiceSpec = serde_json::from_value(job).unwrap();
-    let (cluster, networks) = (cluster(1), NetworkDrivers::new());
+    let cluster = cluster(1);
+    let networks = NetworkDrivers::new();
     // First while the second task needs the CPUs of the first, then after both have completed.
     for (at, disk) in [(5_000, "ssd"), (30_000, "hdd")] {
         let mut labeled = ready(0);

@@ -207,7 +207,8 @@ impl Run<'_> {
                 updater.phase = UpdatePhase::Over;
             } else {
                 updater.phase = UpdatePhase::Watching;
-                let (service, turn) = (updater.service, updater.turn);
+                let service = updater.service;
+                let turn = updater.turn;
                 self.world.clock.after(updater.monitor, Timer::Watched { service, turn });
             }
             return true;
@@ -412,7 +413,8 @@ impl Run<'_> {
             return;
         }
         updater.worker_states[worker] = Some(WorkerState::Pause);
-        let (service, turn) = (updater.service, updater.turn());
+        let service = updater.service;
+        let turn = updater.turn();
         self.world.clock.after(updater.delay, Timer::Worker { service, turn, worker });
     }
 

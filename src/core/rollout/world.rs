@@ -402,7 +402,8 @@ impl World<'_> {
         if record.desired == desired || record.is_deleted {
             return;
         }
-        let (before, service) = (record.desired, record.service);
+        let before = record.desired;
+        let service = record.service;
         record.desired = desired;
         if before <= TaskState::Complete
             && desired > TaskState::Complete
@@ -416,7 +417,9 @@ impl World<'_> {
 
     pub(super) fn set(&mut self, task: u32, state: TaskState, error: &'static str) {
         let record = &mut self.tasks[task as usize];
-        let (before, service, node) = (record.state, record.service as usize, record.node);
+        let before = record.state;
+        let service = record.service as usize;
+        let node = record.node;
         let held_place = record.occupies();
         record.state = state;
         let holds_place = record.occupies();
@@ -460,8 +463,10 @@ impl World<'_> {
         if record.is_deleted {
             return;
         }
-        let (service, place) = (record.service, record.place);
-        let (runs, occupies) = (record.state == TaskState::Running, record.occupies());
+        let service = record.service;
+        let place = record.place;
+        let runs = record.state == TaskState::Running;
+        let occupies = record.occupies();
         if runs {
             self.services[service as usize].count_running(self.clock.now, false);
         }

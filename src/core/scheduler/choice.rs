@@ -101,13 +101,15 @@ mod tests {
     fn arranging_a_subset_matches_arranging_all_items() {
         for choice in [Choice::ByName, Choice::Reverse, Choice::random(7)] {
             for some in [vec![], vec![3], vec![1, 4, 6]] {
-                let (mut one, mut other) = (choice.clone(), choice.clone());
+                let mut one = choice.clone();
+                let mut other = choice.clone();
                 let mut all: Vec<usize> = (0..8).collect();
                 one.arrange(&mut all);
                 all.retain(|it| some.contains(it));
                 assert_eq!(other.arrange_some(8, some), all);
                 // Both generators must now be in the same state.
-                let (mut next, mut same) = ([1, 2, 3, 4, 5], [1, 2, 3, 4, 5]);
+                let mut next = [1, 2, 3, 4, 5];
+                let mut same = [1, 2, 3, 4, 5];
                 one.arrange(&mut next);
                 other.arrange(&mut same);
                 assert_eq!(next, same);

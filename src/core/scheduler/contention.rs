@@ -102,8 +102,9 @@ impl TotalReservations {
         let other_replicas = mode.replicas.unwrap_or(1).saturating_sub(1);
         let at_replica_limit = other_replicas.checked_div(demand.max_replicas).unwrap_or_default();
         let results = state.filter_results(demand);
-        let (mut usable_nodes, mut min_spare_cpus, mut min_spare_memory) =
-            (0_u32, i64::MAX, i64::MAX);
+        let mut usable_nodes = 0_u32;
+        let mut min_spare_cpus = i64::MAX;
+        let mut min_spare_memory = i64::MAX;
         // A node whose capacity is unknown never runs out.
         let spare = |free: Option<i64>, needed: i64| free.map_or(i64::MAX, |it| it - needed);
         for (node, &failure) in state.nodes.iter().zip(results.first_failure.iter()) {

@@ -32,7 +32,8 @@ impl<'a> EmptyCluster<'a> {
         services: &[&'a ServiceSpec],
         options: &'a Options,
     ) -> Self {
-        let (mut state, mut demands) = (State::new(cluster), FxHashMap::default());
+        let mut state = State::new(cluster);
+        let mut demands = FxHashMap::default();
         for &spec in services {
             let demand = Demand::of(spec, &options.networks);
             state.prepare(&demand);

@@ -238,7 +238,8 @@ impl<'g, 'a> Group<'g, 'a> {
     /// nodes in this order, and resets its counters whenever it accepts one.
     fn count_last_refusals(&mut self, nodes: &[u32]) {
         for &node in nodes.iter().rev() {
-            let (first_rejection, own) = (self.first_rejection(node), self.own[node as usize]);
+            let first_rejection = self.first_rejection(node);
+            let own = self.own[node as usize];
             // A node that has received a task in the meantime was accepted at the start.
             if first_rejection == ADMITTED || own > 0 && own > self.live.on(node) {
                 break;

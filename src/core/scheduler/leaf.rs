@@ -119,7 +119,8 @@ fn assign_tasks(nodes: &[u32], wanted: u64, group: &mut Group) -> u64 {
     // Each turn is a node, and the node that it must not fall behind to keep the turn.
     let rivals = nodes.iter().skip(1).copied().map(Some).chain([None]);
     let mut queue: VecDeque<_> = nodes.iter().copied().zip(rivals).collect();
-    let (most, mut placed) = (wanted.min(group.left), 0);
+    let most = wanted.min(group.left);
+    let mut placed = 0;
     while placed < most
         && let Some((node, rival)) = queue.pop_front()
     {

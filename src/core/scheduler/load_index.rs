@@ -53,7 +53,8 @@ impl State<'_> {
             }
         }
         while let Some(node) = load_index.changed.pop() {
-            let (now, rank) = (self.nodes[node as usize].tasks, self.ranks[node as usize]);
+            let now = self.nodes[node as usize].tasks;
+            let rank = self.ranks[node as usize];
             let before = std::mem::replace(&mut load_index.listed[node as usize], now);
             if before != now {
                 let at = load_index.level(before);

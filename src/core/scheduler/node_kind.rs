@@ -98,7 +98,8 @@ struct KindKey<'a>(&'a Node);
 
 impl PartialEq for KindKey<'_> {
     fn eq(&self, other: &Self) -> bool {
-        let (node, other) = (self.0, other.0);
+        let node = self.0;
+        let other = other.0;
         node.state.value == other.state.value
             && node.availability.value == other.availability.value
             && node.role.value == other.role.value

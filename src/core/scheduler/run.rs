@@ -178,7 +178,8 @@ impl<'a> Run<'a> {
     /// Queues the missing tasks of a service and shuts down its surplus tasks.
     pub(super) fn reconcile(&mut self, index: usize) {
         let service = &mut self.services[index];
-        let (spec, demand) = (service.spec, &service.demand);
+        let spec = service.spec;
+        let demand = &service.demand;
         let work = orchestrate::work(spec, demand, &service.old, self.cluster, self.room);
         self.room -= work.slots.len() as u64;
         for &index in &work.surplus {
@@ -261,7 +262,9 @@ impl<'a> Run<'a> {
     fn place_group(&mut self, index: usize) -> bool {
         let service = &mut self.services[index];
         let count = if service.one_by_one { 1 } else { service.slots.len() as u64 };
-        let (state, choice, counts_ties) = (&mut self.state, &mut self.choice, self.counts_ties);
+        let state = &mut self.state;
+        let choice = &mut self.choice;
+        let counts_ties = self.counts_ties;
         let mut outcome = group::place(
             state,
             &service.demand,

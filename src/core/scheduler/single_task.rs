@@ -47,7 +47,9 @@ impl<'a> State<'a> {
             self.sort_by_tasks();
         }
         let best_key = (u64::MAX, u32::MAX);
-        let (filters, has_skipped_failing, best_node) = (DynamicFilters::of(demand), false, None);
+        let filters = DynamicFilters::of(demand);
+        let has_skipped_failing = false;
+        let best_node = None;
         let mut search = NodeSearch {
             state: self,
             demand,

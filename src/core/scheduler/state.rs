@@ -164,7 +164,9 @@ impl<'a> State<'a> {
     /// Creates the state of `cluster` without any tasks.
     pub fn new(cluster: &'a Cluster) -> Self {
         let mut by_name: Vec<u32> = (0..cluster.nodes.len() as u32).collect();
-        let (mut kinds, mut is_sorted, mut last) = (KindsBuilder::default(), true, "");
+        let mut kinds = KindsBuilder::default();
+        let mut is_sorted = true;
+        let mut last = "";
         // Do everything in one pass, because a large cluster does not fit in the CPU cache.
         let visit = |node: &'a source::Named<Node>| {
             is_sorted &= last <= node.name.value.as_str();

@@ -24,7 +24,8 @@ fn plain<T: Default>(value: T) -> Spanned<T> {
 }
 
 fn node(name: &str, node: Node) -> Named<Node> {
-    let (id, hostname) = (plain(name.to_owned()), plain(name.to_owned()));
+    let id = plain(name.to_owned());
+    let hostname = plain(name.to_owned());
     Named { name: plain(name.to_owned()), value: Node { id, hostname, ..node } }
 }
 
@@ -223,8 +224,11 @@ proptest! {
         schedule.state.rejection_cache = RejectionCache::default();
         for service in &schedule.services {
             let place = |is_general| {
-                let (mut state, mut live) = (schedule.state.clone(), service.live.clone());
-                let (demand, choice, fails) = (&service.demand, &mut choice.clone(), [(failing, 6)]);
+                let mut state = schedule.state.clone();
+                let mut live = service.live.clone();
+                let demand = &service.demand;
+                let choice = &mut choice.clone();
+                let fails = [(failing, 6)];
                 if let Some((node, _)) = service.live.all().next() {
                     state.retire(node, &mut live);
                 }
@@ -315,7 +319,8 @@ fn sized(cpus: &[i64]) -> Cluster {
 #[test]
 fn deploy_order_can_leave_tasks_pending() {
     let cluster = sized(&[3, 2]);
-    let (large, small) = (replicas("large", 1, 3), replicas("small", 1, 2));
+    let large = replicas("large", 1, 3);
+    let small = replicas("small", 1, 2);
     let services = [&large, &small];
     let matters = order_matters(&services, &cluster, &Options::default()).expect("it matters");
     assert_eq!((matters.better_pending, matters.worse_pending), (0, 1));
@@ -335,7 +340,8 @@ fn finds_orders_that_fail_only_with_unlucky_ties() {
     let zones =
         json!({ "Preferences": [{ "Spread": { "SpreadDescriptor": "node.labels.zone" } }] });
     spread.task_template.placement = Some(serde_json::from_value(zones).expect("a placement"));
-    let (large, middle) = (replicas("a", 2, 5120), replicas("b", 4, 1800));
+    let large = replicas("a", 2, 5120);
+    let middle = replicas("b", 4, 1800);
     let services = [&large, &middle, &spread];
     let matters = order_matters(&services, &cluster, &Options::default()).expect("it matters");
     assert_eq!((matters.better_pending, matters.worse_pending), (0, 1));
@@ -348,9 +354,10 @@ fn a_random_order_favors_none_of_many_equal_nodes() {
     // Of 1,100 nodes, 40 in a row have room; the first service takes 20 of them.
     let cpus: Vec<i64> =
         (0..1_100).map(|it| if (110..150).contains(&it) { 9 } else { 0 }).collect();
-    let (cluster, options) = (sized(&cpus), Options::default());
-    let (empty, stack) =
-        (EmptyCluster::new(&cluster), [&replicas("a", 20, 1), &replicas("b", 2, 1)]);
+    let cluster = sized(&cpus);
+    let options = Options::default();
+    let empty = EmptyCluster::new(&cluster);
+    let stack = [&replicas("a", 20, 1), &replicas("b", 2, 1)];
     let mut counts: BTreeMap<u32, u32> = BTreeMap::new();
     for seed in 0..2_000 {
         let run = empty.try_out(&stack, &options, Choice::random(seed));
@@ -366,7 +373,8 @@ fn a_random_order_favors_none_of_many_equal_nodes() {
 #[test]
 fn reports_services_whose_placement_varies() {
     let cluster = sized(&[9, 9, 9]);
-    let (all, one) = (replicas("all", 3, 1), replicas("one", 1, 1));
+    let all = replicas("all", 3, 1);
+    let one = replicas("one", 1, 1);
     let options = Options::default();
     let services = [&all, &one];
     let schedule = schedule(&services, &cluster, &options);

@@ -275,7 +275,8 @@ impl Division {
         let missing = Some(self.offer.count - self.taken).filter(|it| *it != 0)?;
         let total = missing + self.open.iter().map(|&it| tasks[it]).sum::<i64>();
         let width = self.open.len() as i64;
-        let (level, spare) = (total.checked_div(width)?, total % width);
+        let level = total.checked_div(width)?;
+        let spare = total % width;
         let mut order = self.open.clone();
         choice.arrange(&mut order);
         Some(Round { level, spare, waiting: order.into_iter(), full: BTreeSet::new() })

@@ -36,8 +36,8 @@ impl<'a> Vacated<'a> {
     /// Returns an upper bound on the number of tasks that fit on the affected nodes, capped at
     /// `most`.
     pub(crate) fn room(&self, demand: &Demand, live: &Live, most: usize) -> usize {
-        let (filter_results, filters) =
-            (self.state.peek_filter_results(demand), DynamicFilters::of(demand));
+        let filter_results = self.state.peek_filter_results(demand);
+        let filters = DynamicFilters::of(demand);
         let mut room = 0;
         let allowed =
             self.nodes.iter().filter(|it| filter_results.first_failure[it.0 as usize] == ADMITTED);

@@ -125,7 +125,9 @@ fn place_of_password(text: &str) -> Option<Range<usize>> {
         return Some(5..text.len());
     }
     let mut fields = text.split(':');
-    let (user, word, mut id) = (fields.next()?, fields.next()?, fields.next()?);
+    let user = fields.next()?;
+    let word = fields.next()?;
+    let mut id = fields.next()?;
     if id == "e" {
         id = fields.next()?;
     }

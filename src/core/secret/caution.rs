@@ -175,7 +175,8 @@ fn value_after(text: &str, end: usize, is_option: bool) -> Option<Range<usize>> 
         start = gap(start + line[start..].find([' ', '\t', '\n'])?)?;
     }
     // The text around a variable belongs to the value, unless the variable comes first.
-    let (mut last, mut is_in_variable) = (None, false);
+    let mut last = None;
+    let mut is_in_variable = false;
     let is_end = |c: char| {
         is_in_variable |= c == '{' && last == Some('$') && !line[start..].starts_with("${");
         last = Some(c);

@@ -144,6 +144,7 @@ pub(super) fn hit(
         _ => Confidence::Low,
     };
     let range = word.range(part.start, part.end);
-    let (kind, name) = (LeakKind::ProgramOption, Some(name.to_owned()));
+    let kind = LeakKind::ProgramOption;
+    let name = Some(name.to_owned());
     (word.item, RawLeak { range, kind, name, gravity, confidence })
 }

@@ -21,8 +21,10 @@ pub(super) fn find(name: &str, range: &Range<usize>, written: &Written, found: &
     }
     let auth = segments(name).iter().any(|it| it == "auth" || it == "basicauth");
     if (auth && is_user_and_password(value)) || (value.len() >= 24 && holds_credentials(value)) {
-        let (gravity, confidence) = (Gravity::Major, Confidence::High);
-        let (range, name) = (range.clone(), Some(name.to_owned()));
+        let gravity = Gravity::Major;
+        let confidence = Confidence::High;
+        let range = range.clone();
+        let name = Some(name.to_owned());
         found.add(written, RawLeak { range, kind: LeakKind::Named, name, gravity, confidence });
     }
 }

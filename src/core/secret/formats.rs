@@ -26,7 +26,8 @@ pub(super) fn find(line: Range<usize>, written: &Written, found: &mut LeakCollec
     for (format, place) in places.into_iter().flatten() {
         let range = line.start + place.start..line.start + place.end;
         if let Some(gravity) = judge_password(&written.text[range.clone()]) {
-            let (kind, confidence) = (LeakKind::Named, Confidence::Medium);
+            let kind = LeakKind::Named;
+            let confidence = Confidence::Medium;
             let name = Some(format.to_owned());
             found.add(written, RawLeak { range, kind, name, gravity, confidence });
         }

@@ -72,7 +72,8 @@ pub(super) fn find_scheme(
     if let Some(gravity) = gravity.filter(|_| !is_word || name == "Authorization") {
         let start = range.start + scheme.len() + 1 + (rest.len() - rest.trim_start().len());
         let range = start..start + credential.len();
-        let (kind, confidence) = (LeakKind::Authorization, Confidence::High);
+        let kind = LeakKind::Authorization;
+        let confidence = Confidence::High;
         found.add(
             written,
             RawLeak { range, kind, name: Some(name.to_owned()), gravity, confidence },

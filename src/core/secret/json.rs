@@ -108,7 +108,8 @@ mod tests {
             (r#"{"password":"${P}","token":null,"list":["token","abcdef17"]}"#, 0),
             (r#"{"password":"unfinished"#, 0),
         ] {
-            let (written, mut found) = (Written::interpolated(text), LeakCollector::default());
+            let written = Written::interpolated(text);
+            let mut found = LeakCollector::default();
             find(&(0..written.text.len()), &written, &mut found);
             assert_eq!(found.leaks().len(), leaks, "{text}");
         }

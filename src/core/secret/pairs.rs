@@ -73,7 +73,8 @@ fn with_colons(range: &Range<usize>, written: &Written, found: &mut LeakCollecto
 fn pair(text: &str, piece: Range<usize>) -> Option<(&str, Range<usize>)> {
     let (name, value) = text[piece.clone()].split_once('=')?;
     let start = piece.end - value.len();
-    let (name, value) = (name.trim(), value.trim_end());
+    let name = name.trim();
+    let value = value.trim_end();
     let start = start + (value.len() - value.trim_start().len());
     let value = value.trim_start();
     let is_name = name.len() < 60

@@ -28,7 +28,8 @@ impl Segments {
 /// Splits a name at punctuation, case changes and digits.
 pub(super) fn segments(name: &str) -> Segments {
     let mut found = Segments::default();
-    let (mut start, mut length) = (0, 0);
+    let mut start = 0;
+    let mut length = 0;
     let mut before = None;
     let mut letters = name.chars().take(LONGEST_NAME).peekable();
     while let Some(letter) = letters.next() {

@@ -285,7 +285,8 @@ fn report(
         Some(false) => shape.confidence.lowered(),
         _ => shape.confidence,
     };
-    let (provider, kind) = (shape.provider, shape.kind);
+    let provider = shape.provider;
+    let kind = shape.kind;
     let is_key = kind.starts_with("private-key-pem") || kind == "putty-key";
     let (range, gravity) = if kind == "private-key-pem" {
         let Some(key) = pem_key(&written.text, range) else { return };

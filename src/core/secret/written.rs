@@ -175,7 +175,8 @@ impl Builder {
 fn shell_expansions(script: &str) -> Vec<(Range<usize>, bool)> {
     let bytes = script.as_bytes();
     let mut expansions = Vec::new();
-    let (mut quote, mut in_backticks) = (None, false);
+    let mut quote = None;
+    let mut in_backticks = false;
     let mut at = 0;
     while let Some(&byte) = bytes.get(at) {
         let mut end = at + 1;

@@ -115,7 +115,8 @@ impl Parser<'_> {
     }
 
     fn condition(&mut self, start: usize) -> Command {
-        let (mut arms, mut otherwise) = (Vec::new(), Vec::new());
+        let mut arms = Vec::new();
+        let mut otherwise = Vec::new();
         loop {
             let head = self.block(&["then", "fi"]);
             self.expect("then", start);

@@ -211,7 +211,8 @@ impl Parser<'_> {
             self.is_lost |= length == DEPTH;
             self.skip_spaces();
             let rest = self.rest();
-            let (both, either) = (rest.starts_with("&&"), rest.starts_with("||"));
+            let both = rest.starts_with("&&");
+            let either = rest.starts_with("||");
             if !both && !either {
                 break;
             }

@@ -70,7 +70,8 @@ fn deep_step(text: &str, depth: usize) -> usize {
 
 fn until(text: &str, open: u8, close: u8, depth: usize) -> usize {
     let bytes = text.as_bytes();
-    let (mut at, mut open_ones) = (0, 1);
+    let mut at = 0;
+    let mut open_ones = 1;
     while at < bytes.len() {
         match bytes[at] {
             it if it == open => open_ones += 1,

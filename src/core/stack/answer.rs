@@ -92,7 +92,8 @@ impl Problem {
                 Error { kind, range: 0..0 }.message(field)
             }
             Fact::RequiredVariable { name, message } => {
-                let (name, message) = (name.clone(), message.clone());
+                let name = name.clone();
+                let message = message.clone();
                 Error { kind: ErrorKind::Required { name, message }, range: 0..0 }.message(field)
             }
             Fact::Cast { reason, .. } => Cast::message(field, &reason.to_string()),

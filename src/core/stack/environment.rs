@@ -83,7 +83,8 @@ impl Environment {
     /// Returns the same environment with `defaults` for the variables that are unset or only assumed.
     #[doc(hidden)]
     pub fn with_defaults(self, defaults: &BTreeMap<String, String>) -> Self {
-        let (mut values, mut assumed) = (BTreeMap::clone(&self), BTreeSet::clone(&self.assumed));
+        let mut values = BTreeMap::clone(&self);
+        let mut assumed = BTreeSet::clone(&self.assumed);
         for (name, value) in defaults {
             if assumed.remove(name) || !values.contains_key(name) {
                 values.insert(name.clone(), value.clone());

@@ -242,7 +242,8 @@ impl Interpolation<'_> {
     /// Writes `${NAME}` for a mark in a value, or for the whole value if the mark is not found there.
     fn replace_mark(&mut self, value: &str, mark: Span) -> String {
         let written = &self.source[mark.range()];
-        let (name, masked) = (marks::name(written), marks::masked(written));
+        let name = marks::name(written);
+        let masked = marks::masked(written);
         let placeholder = format!("${{{name}}}");
         self.values.names.extend([&name]);
         match value {

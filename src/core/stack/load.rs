@@ -251,7 +251,8 @@ fn decode(
     for (number, violation) in violations.into_iter().enumerate() {
         let span = violation.span;
         reported.insert((span.start(), span.end()));
-        let (service, place) = (service_of(&violation), violation.place);
+        let service = service_of(&violation);
+        let place = violation.place;
         let mut problem = Problem::new(Fact::Shape(Box::new(violation)), place);
         problem.span = span;
         problem.service = service;

@@ -235,7 +235,8 @@ impl Neighborhood {
     /// Returns as much of the stack at this index as is certain, if it is a neighbor.
     fn view(&self, at: usize) -> Option<(&Arc<NeighborStack>, Relation)> {
         let directory = self.directory.as_ref().filter(|_| at != self.own)?;
-        let (relation, stack) = ((directory.relate)(self.own, at)?, &directory.stacks[at]);
+        let relation = (directory.relate)(self.own, at)?;
+        let stack = &directory.stacks[at];
         let copy = || directory.copies[at].get_or_init(|| Arc::new(stack.names_only()));
         Some((if relation.is_copy { copy() } else { stack }, relation))
     }

@@ -92,7 +92,8 @@ impl NeighborStack {
             service: Named { name: it.service.name.clone(), value: Service::default() },
             names: it.names.clone(),
         });
-        let (name, file) = (self.name.clone(), self.file.clone());
+        let name = self.name.clone();
+        let file = self.file.clone();
         Self { name, file, services: services.collect(), ..Self::default() }
     }
 }

@@ -47,7 +47,8 @@ impl Placeholders {
 
     /// Returns the known pieces of a text, which its unknown parts separate.
     fn pieces<'t>(&self, text: &'t str) -> Vec<&'t str> {
-        let (mut pieces, mut start) = (Vec::new(), 0);
+        let mut pieces = Vec::new();
+        let mut start = 0;
         for range in self.ranges(text) {
             pieces.push(&text[start..range.start]);
             start = range.end;
@@ -59,7 +60,8 @@ impl Placeholders {
     /// Whether some values of the unknown parts make two texts equal. A name has the same value in
     /// both.
     pub fn may_equal(&self, one: &str, other: &str) -> bool {
-        let (a, b) = (self.pieces(one), self.pieces(other));
+        let a = self.pieces(one);
+        let b = self.pieces(other);
         match (a.as_slice(), b.as_slice()) {
             _ if self.names_in(one).eq(self.names_in(other)) => one == other,
             _ if self.renewed(one) == other || self.renewed(other) == one => false,
@@ -117,7 +119,8 @@ pub(crate) fn is_filled_by_tool(value: &str) -> bool {
 
 /// Replaces each `${NAME}` in a string that is known to have unknown parts.
 pub fn replace<'t>(text: &'t str, with: &str) -> Cow<'t, str> {
-    let (mut result, mut start) = (String::new(), 0);
+    let mut result = String::new();
+    let mut start = 0;
     for range in ranges(text) {
         result.extend([&text[start..range.start], with]);
         start = range.end;

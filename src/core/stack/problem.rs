@@ -131,7 +131,8 @@ impl Problem {
 
     /// Like [`refused`](Self::refused), with the field name that Docker's message includes.
     pub fn refused_at(mut self, release: Release, step: Step, field: String) -> Self {
-        let (text, group) = (String::new(), String::new());
+        let text = String::new();
+        let group = String::new();
         self.refusal = Some(Refusal { step, release, field, text, weight: 0, group });
         self.with_updated_text()
     }

@@ -37,7 +37,8 @@ fn known(minor: &str) -> Option<u8> {
 
 impl Version {
     pub(super) fn mismatch(&self, first: &Self, file: usize, release: Release) -> Problem {
-        let (first, found) = (first.text.clone(), self.text.clone());
+        let first = first.text.clone();
+        let found = self.text.clone();
         Problem::new(Fact::VersionMismatch { first, found }, self.place)
             .refused(release, Step::File(file, FileStep::Version))
     }

@@ -220,7 +220,8 @@ pub fn calls(caller: &ServiceSpec, server: &ServiceSpec) -> bool {
 fn has_host(setting: &str, host: &str) -> bool {
     let is_name = |it: char| it.is_alphanumeric() || "-_.".contains(it);
     setting.match_indices(host).any(|(at, _)| {
-        let (before, after) = (&setting[..at], &setting[at + host.len()..]);
+        let before = &setting[..at];
+        let after = &setting[at + host.len()..];
         let has_port =
             after.strip_prefix(':').is_some_and(|it| it.starts_with(|c: char| c.is_ascii_digit()));
         let is_address = before.ends_with("//")

@@ -117,7 +117,8 @@ fn clash(stack: &Stack, specs: &Specs, clash: Clash) -> Option<Problem> {
     let (Subject::Service(key), Subject::Service(with)) = (&clash.subject, &clash.with) else {
         return None;
     };
-    let (service, first) = (stack.service(key)?, stack.service(with)?);
+    let service = stack.service(key)?;
+    let first = stack.service(with)?;
     let at = place(stack, service, specs.services.get(key)?, &clash.refusal.field);
     let other = clash.refusal.other?;
     let other = place(stack, first, specs.services.get(with)?, &other);

@@ -60,7 +60,8 @@ impl Amount {
         let (mantissa, suffix) = text.split_at(text.find(is_marker).unwrap_or(text.len()));
         let power = if suffix.is_empty() { 0 } else { i128::from(exponent(&suffix[1..])?) };
         let (whole, fraction) = mantissa.split_once('.').unwrap_or((mantissa, ""));
-        let (whole, fraction) = (plain_digits(whole, radix)?, plain_digits(fraction, radix)?);
+        let whole = plain_digits(whole, radix)?;
+        let fraction = plain_digits(fraction, radix)?;
         let digits = BigUint::parse_bytes((whole + &fraction).as_bytes(), radix)?;
         if digits == BigUint::ZERO {
             return Some(Self::Scaled { digits, twos: 0, fives: 0 });

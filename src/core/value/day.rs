@@ -79,7 +79,8 @@ impl FromStr for Day {
     fn from_str(text: &str) -> Result<Self, NoDay> {
         let numbers: Vec<u16> = text.split('-').map_while(|it| it.parse().ok()).collect();
         let &[year, month @ 1..=12, day] = numbers.as_slice() else { return Err(NoDay) };
-        let (month, day) = (month as u8, day as u8);
+        let month = month as u8;
+        let day = day as u8;
         let found = Self { year, month, day };
         let is_day = (1..=days_in(year, month)).contains(&u64::from(day));
         if is_day && found.to_string() == text { Ok(found) } else { Err(NoDay) }

@@ -55,7 +55,8 @@ mod tests {
     #[test]
     fn digests_need_a_known_algorithm_and_all_their_digits() {
         let hex = "0123456789abcdef".repeat(8);
-        let (hex256, upper) = (&hex[..64], hex[..64].to_uppercase());
+        let hex256 = &hex[..64];
+        let upper = hex[..64].to_uppercase();
         for text in [format!("sha256:{hex256}"), format!("sha512:{hex}")] {
             assert_eq!(check(&text), Ok(()));
         }

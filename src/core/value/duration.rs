@@ -68,7 +68,8 @@ impl Term<'_> {
             Some(next) => Some(start..end - next.len() - 1),
             None => self.unit.is_empty().then_some(start..end),
         };
-        let (name, text) = (&self.text[self.unit.clone()], || self.text.to_owned());
+        let name = &self.text[self.unit.clone()];
+        let text = || self.text.to_owned();
         let invalid = |end: usize| Misfit::new(Reason::Invalid { text: text() }, start..end);
         match (amount(whole), without_unit, unit(name)) {
             _ if whole.is_empty() && fraction.is_empty() => Err(invalid(self.text.len())),
@@ -130,7 +131,8 @@ pub fn format(nanoseconds: i64) -> String {
         1_000_000..SECOND => (1_000_000, "ms"),
         _ => (SECOND, "s"),
     };
-    let (hours, minutes) = (length / (3600 * SECOND), length / (60 * SECOND) % 60);
+    let hours = length / (3600 * SECOND);
+    let minutes = length / (60 * SECOND) % 60;
     let mut out = sign.to_owned();
     // Writing to a string cannot fail.
     if hours > 0 {

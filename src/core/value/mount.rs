@@ -99,7 +99,8 @@ pub fn read(text: &str) -> Result<Mount, Misfit<Reason>> {
 /// Returns the byte ranges between the separators; at least one. Colons and NUL characters separate,
 /// except for the colon of a drive such as `C:`, and in a text of one or two bytes.
 fn sections(text: &str) -> Vec<Range<usize>> {
-    let (mut found, mut start) = (Vec::new(), 0);
+    let mut found = Vec::new();
+    let mut start = 0;
     for (at, separator) in text.match_indices([':', '\0']).filter(|_| text.len() > 2) {
         if separator != ":" || !is_drive(&text[start..at]) {
             found.push(start..at);

@@ -5,7 +5,8 @@ pub fn is_in(text: &str, name: &str) -> bool {
     let is_part = |it: char| it.is_alphanumeric() || matches!(it, '_' | '-' | '.');
     !name.is_empty()
         && text.match_indices(name).any(|(at, found)| {
-            let (before, after) = (&text[..at], &text[at + found.len()..]);
+            let before = &text[..at];
+            let after = &text[at + found.len()..];
             !before.ends_with(is_part) && !after.starts_with(is_part)
         })
 }

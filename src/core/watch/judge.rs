@@ -84,7 +84,8 @@ pub(super) fn observe(
         track(&mut history.alone, busy.iter().all(|it| it == id), now);
         reports.push(views.get(id.as_str()).map_or_else(
             || {
-                let (service, state) = (history.name.clone(), State::Removed);
+                let service = history.name.clone();
+                let state = State::Removed;
                 (Progress { service, state, done: 0, tasks: 0, cause: None }, Details::default())
             },
             |view| view.report(history, now),
@@ -297,7 +298,8 @@ impl<'a> ServiceView<'a> {
             let is_unhealthy = program.has_health_check && !history.lives.has_run(task);
             if is_unhealthy { EndedServer::Unhealthy } else { EndedServer::Stopped }
         });
-        let (images, earlier) = (self.images(), self.context.earlier(self.service));
+        let images = self.images();
+        let earlier = self.context.earlier(self.service);
         let is_rolling_back = self.service.update.starts_with("rollback");
         let details = Details {
             old_tasks,
@@ -454,7 +456,8 @@ impl<'a> ServiceView<'a> {
                 (Some(task), _) => waiting(task, NODE_DOWN),
                 (None, Some(task)) => waiting(task, &task.error),
                 (None, None) => {
-                    let (task, error) = (self.service.name.clone(), NO_NODE.to_owned());
+                    let task = self.service.name.clone();
+                    let error = NO_NODE.to_owned();
                     Cause { task, error, ..Cause::default() }
                 }
             }),

@@ -138,7 +138,8 @@ fn in_command(line: &str) -> Vec<Range<usize>> {
 fn masked(text: &str, mut ranges: Vec<Range<usize>>) -> String {
     ranges.retain(|it| text.get(it.clone()).is_some_and(|it| !it.is_empty()));
     ranges.sort_unstable_by_key(|it| it.start);
-    let (mut out, mut done) = (String::new(), 0);
+    let mut out = String::new();
+    let mut done = 0;
     for range in ranges {
         if range.start > done || done == 0 {
             out.push_str(&text[done..range.start]);
@@ -152,7 +153,8 @@ fn masked(text: &str, mut ranges: Vec<Range<usize>>) -> String {
 /// Returns the output of the task and the errors of the Engine. The log of a task with a terminal has no
 /// frames.
 fn split_frames(mut body: &[u8]) -> (Vec<u8>, Vec<u8>) {
-    let (mut output, mut errors) = (Vec::new(), Vec::new());
+    let mut output = Vec::new();
+    let mut errors = Vec::new();
     while let Some(([stream @ 0..=3, 0, 0, 0, size @ ..], rest)) = body.split_first_chunk::<8>() {
         let (frame, rest) = rest.split_at(rest.len().min(u32::from_be_bytes(*size) as usize));
         if *stream == ERROR_STREAM { &mut errors } else { &mut output }.extend_from_slice(frame);

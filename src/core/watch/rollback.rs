@@ -20,7 +20,8 @@ pub struct Rollback {
 impl Rollback {
     /// Reads an item of `GET /services`. A rollback follows the settings of the spec to which it returns.
     pub(super) fn read(service: &Value) -> Self {
-        let (spec, previous) = (&service["Spec"], &service["PreviousSpec"]);
+        let spec = &service["Spec"];
+        let previous = &service["PreviousSpec"];
         let config = &previous["RollbackConfig"];
         if previous.is_null()
             || spec["UpdateConfig"]["Order"] != "start-first"

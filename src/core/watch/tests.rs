@@ -13,7 +13,8 @@ const POLL_INTERVAL: u64 = 500;
 fn recorded(name: &str) -> Vec<(u64, Answers)> {
     let path = format!("{}/../../fixtures/watch/{name}.jsonl", env!("CARGO_MANIFEST_DIR"));
     let text = std::fs::read_to_string(path).expect("a recording");
-    let (mut tasks, mut answers) = (BTreeMap::new(), Answers::default());
+    let mut tasks = BTreeMap::new();
+    let mut answers = Answers::default();
     let ids = |it: &Value| -> Vec<String> {
         let ids = it.as_array().into_iter().flatten().filter_map(Value::as_str);
         ids.map(str::to_owned).collect()

@@ -231,7 +231,8 @@ fn by_problem(text: &str, failure: &Failure) -> Option<Advice> {
             });
         }
         Problem::OtherVersion | Problem::UnknownDirective => {
-            let (start, end) = (at.min(context), content_end(text, at.min(context)));
+            let start = at.min(context);
+            let end = content_end(text, at.min(context));
             let message = "Docker does not support this directive".to_owned();
             (start, end, message, "remove the line; Docker reads only `%YAML 1.1`".to_owned())
         }
@@ -267,7 +268,8 @@ fn misplaced_colon(text: &str, at: usize) -> Advice {
             "align the line with the key above, or put the whole value in quotes",
         )
     };
-    let (message, help) = (message.to_owned(), Some(help.to_owned()));
+    let message = message.to_owned();
+    let help = Some(help.to_owned());
     Advice { start: at, end: at + 1, message, help, related: None }
 }
 

@@ -97,7 +97,8 @@ pub struct Correction {
 impl Error {
     /// Creates an error for a limit of this parser that Docker does not have.
     fn parser_limit(span: Span, message: impl Into<String>, help: impl Into<String>) -> Self {
-        let (message, help) = (message.into(), Some(help.into()));
+        let message = message.into();
+        let help = Some(help.into());
         let docker = String::new();
         Self { span, message, repeats_value: false, docker, help, related: None, repair: None }
     }
@@ -105,7 +106,9 @@ impl Error {
     /// Creates an error with go-yaml's message.
     fn from_go_yaml(span: Span, problem: String, help: Option<String>) -> Self {
         let docker = format!("yaml: {problem}");
-        let (message, related, repair) = (problem, None, None);
+        let message = problem;
+        let related = None;
+        let repair = None;
         Self { span, message, repeats_value: false, docker, help, related, repair }
     }
 

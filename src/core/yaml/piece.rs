@@ -75,7 +75,9 @@ impl Piece {
     /// Creates a piece without a width or a role.
     #[inline]
     pub(super) fn new(kind: Kind, start: Mark) -> Self {
-        let (may_be_key, is_key, opens_block) = (false, false, false);
+        let may_be_key = false;
+        let is_key = false;
+        let opens_block = false;
         Self { kind, may_be_key, is_key, opens_block, start, end: start.at, link: NO_LINK }
     }
 

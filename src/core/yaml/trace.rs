@@ -58,7 +58,8 @@ fn walk(graph: &Graph, root: Id, steps: &mut Vec<Step>) {
             TraversalStep::Visit(id) => id,
         };
         let node = graph.node(id);
-        let (line, column) = (node.line, node.column);
+        let line = node.line;
+        let column = node.column;
         let properties = node.has_properties;
         let end = match &node.shape {
             Shape::Alias { .. } => {

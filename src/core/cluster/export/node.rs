@@ -34,7 +34,8 @@ fn names(cluster: &Cluster) -> Vec<String> {
         *counts.entry(&node.name.value).or_default() += 1;
     }
     let name = |node: &crate::source::Named<Node>| {
-        let (name, id) = (&node.name.value, &node.value.id.value);
+        let name = &node.name.value;
+        let id = &node.value.id.value;
         match counts.get(name.as_str()) {
             Some(1) if !name.is_empty() => name.clone(),
             _ => format!("{name}-{id}"),

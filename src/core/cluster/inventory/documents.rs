@@ -50,8 +50,8 @@ impl Documents {
                 all.errors.push(problem.with_message(error.message()));
             }
             for duplicate in document.duplicates {
-                let (first, again) =
-                    (shifted(duplicate.first, start), shifted(duplicate.again, start));
+                let first = shifted(duplicate.first, start);
+                let again = shifted(duplicate.again, start);
                 all.duplicates.push((duplicate.key, first, again));
             }
             let mut root = document.root;
@@ -98,7 +98,8 @@ impl Documents {
             self.keys.extend(map.entries.iter().map(|it| (id(&it.key), it.key.span)));
         }
         for entry in more.entries {
-            let (name, span) = (entry.key.text.as_str(), entry.key.span);
+            let name = entry.key.text.as_str();
+            let span = entry.key.span;
             let first = *self.keys.entry(id(&entry.key)).or_insert(span);
             if first == span {
                 map.entries.push(entry);

@@ -210,7 +210,8 @@ pub(super) fn generic(reader: &mut Reader, node: Option<&yaml::Node>) -> Vec<Gen
                 continue;
             }
             _ => {
-                let (wanted, found) = ("a count or a list of names", "something else");
+                let wanted = "a count or a list of names";
+                let found = "something else";
                 let kind = Kind::WrongType { key: kind, wanted, found };
                 reader.report(kind, entry.node.span());
                 continue;

@@ -166,7 +166,9 @@ impl Reader<'_> {
         if let Some(value) = read(&word).or_else(|| read(spelling::word(&word)?)) {
             return Some(Spanned::new(value, text.place));
         }
-        let (key, word, known) = (key.to_owned(), text.value, known.to_vec());
+        let key = key.to_owned();
+        let word = text.value;
+        let known = known.to_vec();
         self.report(Kind::UnknownWord { key, word, known }, text.place.span);
         None
     }

@@ -144,7 +144,8 @@ fn reservations(reader: &mut Reader, record: Record) -> Option<Resources> {
 fn port(reader: &mut Reader, node: &Node) -> PortConfig {
     let record = reader.record("ports", node, &PUBLISHED);
     let mut port = |key| reader.number(record, key, 1..=65535).map_or(0, |it| it.value as u32);
-    let (published_port, target_port) = (port("published"), port("target"));
+    let published_port = port("published");
+    let target_port = port("target");
     let mut word = |key, known: &[&'static str]| {
         let read = |word: &str| known.contains(&word).then(|| word.to_owned());
         reader.word(record, key, known, read).map(|it| it.value).unwrap_or_default()

@@ -84,7 +84,8 @@ impl RunningService {
     pub fn outdated_tasks(&self) -> impl Iterator<Item = &RunningTask> {
         let current = &self.spec.task_template;
         let is_other = move |template: &TaskSpec| {
-            let (placement, runtime) = (current.placement.clone(), current.runtime.clone());
+            let placement = current.placement.clone();
+            let runtime = current.runtime.clone();
             TaskSpec { placement, runtime, ..template.clone() } != *current
         };
         let wanted = self.tasks.iter().flat_map(Tasks::wanted);
@@ -344,8 +345,8 @@ fn tasks(snapshot: &Snapshot, names: &Names) -> Option<BTreeMap<String, Vec<Runn
     values.sort_by_key(|it| (it["CreatedAt"].as_str(), it["Status"]["Err"].is_null()));
 
     for value in values {
-        let (service, mut task) =
-            (text(value, "ServiceID"), task::read(value, &down_nodes, template));
+        let service = text(value, "ServiceID");
+        let mut task = task::read(value, &down_nodes, template);
         let is_older = |at: &&str| times::predates(&text(value, "CreatedAt"), at);
         // The scheduler keeps trying a task that is bound to its node.
         if task.lacks_node()

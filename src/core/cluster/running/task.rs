@@ -145,7 +145,8 @@ pub(super) fn read(
 ) -> RunningTask {
     let text = |path: &str| value.pointer(path).and_then(Value::as_str).unwrap_or_default();
     let read_state = |path: &str| TaskState::read(text(path)).unwrap_or(TaskState::New);
-    let (reported, desired) = (read_state("/Status/State"), read_state("/DesiredState"));
+    let reported = read_state("/Status/State");
+    let desired = read_state("/DesiredState");
     let (state, error) =
         match Activity::new(reported, desired, down_nodes.contains(text("/NodeID"))) {
             Activity::Stranded => (TaskState::Orphaned, NODE_DOWN),

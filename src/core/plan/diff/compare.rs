@@ -87,12 +87,14 @@ impl Comparison<'_> {
     fn values(&mut self, at: &FieldPath, old: Option<&Value>, new: Option<&Value>) {
         let keyed = (self.keyed)(&at.field);
         let is_map = matches!(keyed, Some(Keyed::Map));
-        let (old, new) = (non_empty(old, is_map), non_empty(new, is_map));
+        let old = non_empty(old, is_map);
+        let new = non_empty(new, is_map);
         if old == new {
             return;
         }
         let nothing = Value::Null;
-        let (a, b) = (old.unwrap_or(&nothing), new.unwrap_or(&nothing));
+        let a = old.unwrap_or(&nothing);
+        let b = new.unwrap_or(&nothing);
         match keyed {
             // An empty section differs from an absent one.
             _ if is_empty(a) && b.is_null() || a.is_null() && is_empty(b) => {
@@ -111,7 +113,8 @@ impl Comparison<'_> {
 
     fn objects(&mut self, old: &Value, new: &Value, at: impl Fn(&str) -> FieldPath) {
         let empty = Map::new();
-        let (a, b) = (old.as_object().unwrap_or(&empty), new.as_object().unwrap_or(&empty));
+        let a = old.as_object().unwrap_or(&empty);
+        let b = new.as_object().unwrap_or(&empty);
         for (name, value) in a {
             self.values(&at(name), Some(value), b.get(name));
         }
@@ -121,7 +124,8 @@ impl Comparison<'_> {
     }
 
     fn lists(&mut self, at: &FieldPath, keyed: Keyed, old: &Value, new: &Value) {
-        let (a, b) = (items(old, keyed), items(new, keyed));
+        let a = items(old, keyed);
+        let b = items(new, keyed);
         let (Some(a), Some(b)) = (a, b) else {
             return self.record(
                 at,
@@ -142,7 +146,8 @@ impl Comparison<'_> {
             let keys = them.iter().map(|it| it.0.clone());
             keys.filter(|it| other.contains_key(it.as_str())).collect::<Vec<_>>()
         };
-        let (before, after) = (kept(&a, &in_b), kept(&b, &in_a));
+        let before = kept(&a, &in_b);
+        let after = kept(&b, &in_a);
         if before != after {
             self.record(at, Some(&before.into()), Some(&after.into()), true);
         }
@@ -158,7 +163,8 @@ impl Comparison<'_> {
 
     fn record(&mut self, at: &FieldPath, old: Option<&Value>, new: Option<&Value>, is_order: bool) {
         let FieldPath { path, field, keys } = at.clone();
-        let (old, new) = (old.cloned(), new.cloned());
+        let old = old.cloned();
+        let new = new.cloned();
         self.found.push(Difference { path, field, keys, old, new, is_order });
     }
 }

@@ -79,8 +79,10 @@ fn network_fields(
         // The Engine has not allocated a subnet yet, so assume that it will use the configured one.
         spec.ipam.clone_from(&new.ipam);
     }
-    let (old, new) = (normal::network(&spec, new), normal::network(new, new));
-    let (a, b) = (services::json(&old), services::json(&new));
+    let old = normal::network(&spec, new);
+    let new = normal::network(new, new);
+    let a = services::json(&old);
+    let b = services::json(&new);
     let all = compare(&a, &b, &effect::keyed).into_iter();
     let all = all.map(|it| field(effect::NETWORK, it, span));
     all.map(|it| Field { note: Some(FieldNote::NetworkKept), ..it }).collect()
@@ -101,7 +103,8 @@ pub(super) fn changes(request: &Request, kind: DataKind) -> Vec<Change> {
         for it in own {
             let refused = Change::of(kind.object(), &name(it), Outcome::Fails);
             let refused = refused.with_message(problem.answer());
-            let (key, span) = (Some(it.name.value.clone()), Some(problem.span));
+            let key = Some(it.name.value.clone());
+            let span = Some(problem.span);
             changes.push(Change { key, span, ..refused });
         }
     }
@@ -123,7 +126,8 @@ fn change(
         ..Change::of(object, sent.name, Outcome::Create)
     };
     let refused = |verb: &str, reason: &str| {
-        let (name, word) = (sent.name, object.word());
+        let name = sent.name;
+        let word = object.word();
         let text = format!("failed to {verb} {word} {name}: Error response from daemon: {reason}");
         Some(text.into())
     };

@@ -68,7 +68,8 @@ pub(super) fn taken(
     }
     let request = &context.request;
     let verb = if pair.is_some() { "update" } else { "create" };
-    let (mut taken, mut seen) = (None, BTreeSet::new());
+    let mut taken = None;
+    let mut seen = BTreeSet::new();
     let ports = new.endpoint_spec.iter().flat_map(|it| &it.ports);
     for port in ports.filter(|it| it.published_port != 0) {
         let users = context.ports.get(&(port.published_port, port.transport()));

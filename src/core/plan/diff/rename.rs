@@ -35,7 +35,8 @@ pub(super) fn renamed<'a>(
         }
     }
     pairs.sort_unstable();
-    let (mut renamed, mut taken) = (FxHashMap::default(), FxHashSet::default());
+    let mut renamed = FxHashMap::default();
+    let mut taken = FxHashSet::default();
     for (_, old, new) in pairs {
         if !renamed.contains_key(new) && taken.insert(old) {
             renamed.insert(new, old);
@@ -54,7 +55,8 @@ fn differences(old: &ServiceSpec, new: &ServiceSpec) -> Option<usize> {
     if image(old) != image(new) {
         return None;
     }
-    let (mut a, mut b) = (normal::service(old, new), normal::service(new, new));
+    let mut a = normal::service(old, new);
+    let mut b = normal::service(new, new);
     for it in [&mut a, &mut b] {
         it.name.clear();
         // The aliases include the service's name, so they always differ.

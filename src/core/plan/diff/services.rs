@@ -69,7 +69,8 @@ impl Pair<'_> {
         if old == new {
             return false;
         }
-        let (before, after) = (self.before(), normal::service(self.new, self.new));
+        let before = self.before();
+        let after = normal::service(self.new, self.new);
         let certain = unknown::differences(self, &before, &after).certain;
         rollout::effect(&before, &after) != rollout::Effect::Replace
             && certain.iter().any(|it| effect_of(it) == Effect::Restart)
@@ -174,7 +175,8 @@ impl Pair<'_> {
         if !field.contains("Constraints") {
             return (Outcome::InPlace, Some(FieldNote::NewTasksOnly));
         }
-        let (old, new) = (constraints(&self.old.spec), constraints(self.new));
+        let old = constraints(&self.old.spec);
+        let new = constraints(self.new);
         if new.iter().all(|it| old.contains(it)) {
             return (Outcome::InPlace, Some(FieldNote::NewTasksOnly));
         }

@@ -105,7 +105,8 @@ impl<'a> DiffContext<'a> {
             before: problems(self.request.stack, it.stage).next().is_some(),
         });
         let Request { name, running, specs, .. } = self.request;
-        let (left, volumes) = (leftovers::objects(self), leftovers::volumes(self));
+        let left = leftovers::objects(self);
+        let volumes = leftovers::volumes(self);
         Diff { name, running, specs, steps, halt, left, volumes, tags: tags(specs) }
     }
 
@@ -155,7 +156,9 @@ pub(super) fn unchanged<'a>(name: &'a str, specs: &'a Specs, running: &'a Runnin
         };
         Step { stage, changes }
     };
-    let (steps, left, volumes) = (Stage::ALL.map(step).into(), Vec::new(), Vec::new());
+    let steps = Stage::ALL.map(step).into();
+    let left = Vec::new();
+    let volumes = Vec::new();
     Diff { name, running, specs, steps, halt: None, left, volumes, tags: tags(specs) }
 }
 

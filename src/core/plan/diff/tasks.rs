@@ -67,7 +67,8 @@ fn leaves_all_nodes(pair: &Pair) -> bool {
     let read = |all: &[String]| -> Vec<Constraint> {
         all.iter().filter_map(|it| constraint::read(it).ok()).collect()
     };
-    let (old, new) = (read(shortfall::constraints(&pair.old.spec)), read(&pair.constraints()));
+    let old = read(shortfall::constraints(&pair.old.spec));
+    let new = read(&pair.constraints());
     old.iter().any(|old| new.iter().any(|new| old.contradicts(new)))
 }
 
@@ -104,7 +105,8 @@ pub(super) fn moved(pair: &Pair, constraints: &[String]) -> Option<u64> {
 /// Returns how many tasks of a global service its new constraints start and stop, or `None` if the
 /// nodes or tasks are unknown.
 pub(super) fn started_and_stopped(pair: &Pair) -> Option<(u64, u64)> {
-    let (old, new) = (shortfall::constraints(&pair.old.spec), pair.constraints());
+    let old = shortfall::constraints(&pair.old.spec);
+    let new = pair.constraints();
     let occupied: BTreeSet<*const Node> =
         current_tasks(pair)?.iter().filter_map(|it| it.node.map(std::ptr::from_ref)).collect();
     let gains_task = |node: &&Node| {

@@ -30,7 +30,8 @@ pub(super) fn differences(pair: &Pair, before: &ServiceSpec, after: &ServiceSpec
     }
     let [old, new] = [pair.earlier, pair.facts].map(|it| it.unknown.clone().unwrap_or_default());
     let names = old.names.and(&new.names);
-    let (as_written, after) = (old.complete(before), new.complete(after));
+    let as_written = old.complete(before);
+    let after = new.complete(after);
     // Unknown values of the old version may have been what the new one says.
     let mut before = as_written.clone();
     fill(&mut before, &after, &names);

@@ -52,7 +52,9 @@ fn change(
         tasks: tasks::wanted(new),
         ..Change::of(Object::Service, &new.name, Outcome::Create)
     };
-    let (cluster, nodes, listed) = (request.cluster, &context.nodes, &context.listed);
+    let cluster = request.cluster;
+    let nodes = &context.nodes;
+    let listed = &context.listed;
     let facts = context.facts.of(new);
     let pair = own.as_deref().map(|old| Pair {
         old,
@@ -77,7 +79,8 @@ fn change(
         passed_over.iter().map(|it| Remark::PassedOver { field: it.name, docker: it.docker }),
     );
     if let Some(old) = context.renamed.get(new.name.as_str()) {
-        let (old, runs_on) = ((*old).to_owned(), !request.prune);
+        let old = (*old).to_owned();
+        let runs_on = !request.prune;
         change.remarks.push(Remark::RenamedFrom { old, runs_on });
     }
     let verb = if pair.is_some() { "update" } else { "create" };
@@ -297,7 +300,8 @@ fn not_running(pair: &Pair) -> Option<Remark> {
 fn in_networks_of(old: &RunningService, new: &ServiceSpec) -> RunningService {
     let mut old = old.clone();
     let adopt = |task: &mut TaskSpec| {
-        let (own, wanted) = (&mut task.networks, &new.task_template.networks);
+        let own = &mut task.networks;
+        let wanted = &new.task_template.networks;
         if own.len() == wanted.len() {
             own.iter_mut().zip(wanted).for_each(|it| it.0.target.clone_from(&it.1.target));
         }

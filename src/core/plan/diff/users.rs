@@ -7,7 +7,8 @@ use crate::swarm::spec::ServiceSpec;
 
 /// Returns the kind and name of each object that a service uses. A network can be given by its ID.
 pub(super) fn used(spec: &ServiceSpec) -> impl Iterator<Item = (Object, &str)> {
-    let (task, container) = (&spec.task_template, &spec.task_template.container_spec);
+    let task = &spec.task_template;
+    let container = &spec.task_template.container_spec;
     let networks = task.networks.iter().map(|it| (Object::Network, it.target.as_str()));
     let secrets = container.secrets.iter().map(|it| (Object::Secret, it.name.as_str()));
     let configs = container.configs.iter().map(|it| (Object::Config, it.name.as_str()));

@@ -17,10 +17,8 @@ pub(super) const FILTER: Filter = Filter {
         unmet.map(|it| Lack::Constraint { text: it.to_string() }).collect()
     },
     explain: |nodes| {
-        let (one, before) = (
-            "scheduling constraints not satisfied on 1 node",
-            "scheduling constraints not satisfied on ",
-        );
+        let one = "scheduling constraints not satisfied on 1 node";
+        let before = "scheduling constraints not satisfied on ";
         count(nodes, one, before, " nodes")
     },
     changes: false,

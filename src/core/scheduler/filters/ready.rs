@@ -10,8 +10,8 @@ pub(super) const FILTER: Filter = Filter {
     applies: |_| true,
     admits: |_, it| it.node.node.is_ready(),
     lacks: |_, candidate| {
-        let (state, availability) =
-            (candidate.node.node.state.value, candidate.node.node.availability.value);
+        let state = candidate.node.node.state.value;
+        let availability = candidate.node.node.availability.value;
         let state = (state != NodeStatus::Ready).then(|| Lack::Ready { state: state.as_str() });
         let active = availability == Availability::Active;
         let availability = (!active).then(|| Lack::Active { availability: availability.as_str() });

@@ -33,7 +33,8 @@ fn lacks(demand: &Demand, candidate: &Candidate) -> Vec<Lack> {
     }
     for want in demand.generic.iter().filter(|want| !generic::has(&candidate.node.generic, want)) {
         let pool = candidate.node.generic.iter().find(|it| it.kind == want.kind);
-        let (kind, free) = (want.kind.to_owned(), pool.map_or(0, |it| it.left.count()));
+        let kind = want.kind.to_owned();
+        let free = pool.map_or(0, |it| it.left.count());
         lacks.push(Lack::Generic { kind, wanted: want.count, free });
     }
     lacks

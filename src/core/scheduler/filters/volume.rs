@@ -15,10 +15,8 @@ pub(super) const FILTER: Filter = Filter {
         (!admits(demand, candidate)).then(lack).into_iter().collect()
     },
     explain: |nodes| {
-        let (one, before) = (
-            "cannot fulfill requested CSI volume mounts on 1 node",
-            "cannot fulfill requested CSI volume mounts on ",
-        );
+        let one = "cannot fulfill requested CSI volume mounts on 1 node";
+        let before = "cannot fulfill requested CSI volume mounts on ";
         count(nodes, one, before, " nodes")
     },
     changes: true,

@@ -26,7 +26,8 @@ fn search(root: &Node, is_sorted: bool) -> Vec<(Span, Fact)> {
                 found.push((node.span(), Fact::NotFinite { number: go(*it) }));
             }
             Value::Timestamp(it) if it.rfc3339.get(20..).is_some_and(has_hour_24) => {
-                let (found_is, fault) = ("time.Time".to_owned(), Undecodable::TimeZone);
+                let found_is = "time.Time".to_owned();
+                let fault = Undecodable::TimeZone;
                 found.push((node.span(), Fact::Undecodable { found: found_is, fault }));
             }
             Value::List(items) => waiting.extend(items.iter().rev()),

@@ -192,7 +192,8 @@ impl<'a> Walk<'a> {
                     return 0;
                 }
                 let words: Vec<_> = allowed.iter().map(|it| format!("\"{it}\"")).collect();
-                let (path, words) = (self.field(), words.join(", "));
+                let path = self.field();
+                let words = words.join(", ");
                 let docker = format!("{path} must be one of the following: {words}");
                 self.note(node.place, &docker, ViolationKind::NotInEnum { allowed })
             }

@@ -32,7 +32,8 @@ impl Decoder<'_> {
                 for entry in &map.entries {
                     let value =
                         scalar_text(&entry.node).map(|text| Spanned::new(text, entry.node.place));
-                    let (name, place) = (key_text(entry), entry.node.place);
+                    let name = key_text(entry);
+                    let place = entry.node.place;
                     found.push(Variable { name, value, place, ..Variable::default() });
                 }
             }
@@ -169,7 +170,8 @@ impl Decoder<'_> {
             via: Some(via),
             written: Written::verbatim(start),
         };
-        let (start, end) = (line.range.start, line.range.end);
+        let start = line.range.start;
+        let end = line.range.end;
         let after_name = start + line.name.len();
         let value_start = if from_shell { start } else { (after_name + 1).min(end) };
         Some(Variable {

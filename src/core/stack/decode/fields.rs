@@ -191,7 +191,8 @@ impl Decoder<'_> {
     /// crashes Docker.
     pub(super) fn list_item(&mut self, item: &Node) -> Option<Text> {
         if let Value::Timestamp(_) = item.value {
-            let (found, fault) = ("time.Time".to_owned(), Undecodable::Crash(Crash::Item));
+            let found = "time.Time".to_owned();
+            let fault = Undecodable::Crash(Crash::Item);
             self.refuse(Fact::Undecodable { found, fault }, item.place, "");
         }
         let text = item.as_text()?;

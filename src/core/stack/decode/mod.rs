@@ -97,7 +97,8 @@ impl Decoder<'_> {
     /// is Docker's name for the field.
     pub(super) fn refuse(&mut self, fact: Fact, place: Place, field: impl Into<String>) {
         if !self.is_reported(place) {
-            let (release, step) = (self.environment.release(), Step::File(self.file, self.step));
+            let release = self.environment.release();
+            let step = Step::File(self.file, self.step);
             let mut problem = Problem::new(fact, place);
             problem.service.clone_from(&self.service);
             self.problems.push(problem.refused_at(release, step, field.into()));

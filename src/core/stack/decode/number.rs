@@ -43,7 +43,8 @@ impl Decoder<'_> {
         let wide = self.unsigned_of(of, key, field, 32)?;
         let narrow = wide.value as u32;
         if u64::from(narrow) != wide.value {
-            let (number, becomes) = (wide.value.to_string(), narrow.to_string());
+            let number = wide.value.to_string();
+            let becomes = narrow.to_string();
             self.note(Fact::Wrapped { number, becomes }, wide.place);
         }
         Some(Spanned::new(narrow, wide.place))

@@ -22,7 +22,8 @@ impl Decoder<'_> {
             };
             // The schema does not validate a network whose name is invalid, so any type can get
             // here.
-            let (found, fault) = (found.to_owned(), Undecodable::Mapping);
+            let found = found.to_owned();
+            let fault = Undecodable::Mapping;
             self.refuse(Fact::Undecodable { found, fault }, node.place, path);
             return it;
         };

@@ -47,7 +47,8 @@ impl Decoder<'_> {
         let names = &self.unknown.names;
         let (numbers, protocol) = text.split_once('/').unwrap_or((text, "tcp"));
         let mut numbers = numbers.rsplit(':');
-        let (target, published) = (numbers.next().unwrap_or_default(), numbers.next());
+        let target = numbers.next().unwrap_or_default();
+        let published = numbers.next();
         let known = Place { written: Written::Interpolated { unset: false }, ..place };
         let number =
             |it: &str| it.parse().map_or(Spanned::new(1, place), |it| Spanned::new(it, known));
@@ -87,7 +88,8 @@ impl Decoder<'_> {
         let Ok(short) = port::read_as(&text, self.environment.release()) else { return };
         if let Some(address) = &short.ignored_address {
             let place = item.place.inner(&address.range);
-            let (address, warnings) = (address.text.clone(), short.warnings.clone());
+            let address = address.text.clone();
+            let warnings = short.warnings.clone();
             self.note(Fact::PortAddressIgnored { address, warnings }, place);
         }
         for it in short.ports {

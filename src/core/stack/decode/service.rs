@@ -184,7 +184,8 @@ impl Decoder<'_> {
             }
             Value::Null => it.is_null = true,
             other => {
-                let (found, fault) = (type_name(other).to_owned(), Undecodable::Ulimit);
+                let found = type_name(other).to_owned();
+                let fault = Undecodable::Ulimit;
                 let fact = Fact::Undecodable { found, fault };
                 self.refuse(fact, node.place, format!("Ulimits[{name}]"));
                 return None;

@@ -197,7 +197,8 @@ struct Walk<'a> {
 impl<'a> Walk<'a> {
     /// Searches the value of `entry`. `parent` is the key of the enclosing mapping.
     fn node(&mut self, entry: &Entry, section: Section, parent: &str, depth: usize) {
-        let (key, node) = (entry.key.text.as_str(), &entry.node);
+        let key = entry.key.text.as_str();
+        let node = &entry.node;
         match (parent, key) {
             (_, "environment") => self.pairs(node, Section::Environment),
             (_, "labels") => self.pairs(node, Section::Label),

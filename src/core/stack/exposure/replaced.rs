@@ -24,7 +24,8 @@ pub(super) fn remove(
     let scripts: Vec<&str> = commands.chain(scripts.iter().map(String::as_str)).collect();
     let mut marked: FxHashMap<SourceId, Vec<Range<usize>>> = FxHashMap::default();
     found.retain(|exposure| {
-        let (source, range) = (exposure.span.source, exposure.span.range());
+        let source = exposure.span.source;
+        let range = exposure.span.range();
         let text = &sources.get(source).text;
         let marks = marked.entry(source).or_insert_with(|| marks::find(text, &stack.unknown.marks));
         let from = marks.partition_point(|it| it.end <= range.start);

@@ -148,7 +148,8 @@ fn healthcheck(base: &mut Healthcheck, over: Healthcheck) {
 /// Replaces the logging section if the two sides name different drivers. Otherwise merges the
 /// options, but, like Docker, only if the base already has some.
 fn logging(base: &mut Logging, over: Logging) {
-    let (old, new) = (text(base.driver.as_ref()), text(over.driver.as_ref()));
+    let old = text(base.driver.as_ref());
+    let new = text(over.driver.as_ref());
     if old.is_empty() || new.is_empty() || old == new {
         if let (Some(options), Some(more)) = (&mut base.options, over.options)
             && !options.is_empty()

@@ -176,11 +176,13 @@ fn template(of: &Templated, fault: &TemplateFault, f: &mut fmt::Formatter<'_>) -
             write!(f, "{MOUNTS} mount target {}: {fault}", quote(text))
         }
         Templated::VolumeLabel(key, value) => {
-            let (key, value) = (quote(key), quote(value));
+            let key = quote(key);
+            let value = quote(value);
             write!(f, "{MOUNTS} volume labels: expanding map entry {key}={value}: {fault}")
         }
         Templated::DriverOption(key, value) => {
-            let (key, value) = (quote(key), quote(value));
+            let key = quote(key);
+            let value = quote(value);
             write!(f, "{MOUNTS} volume driver config: expanding map entry {key}={value}: {fault}")
         }
         Templated::Hostname => write!(f, "expanding hostname failed: {fault}"),

@@ -269,7 +269,8 @@ fn environment(service: &Service) -> Vec<String> {
 }
 
 fn dns(service: &Service, release: Release) -> Option<DnsConfig> {
-    let (servers, search) = (service.dns.as_deref(), service.dns_search.as_deref());
+    let servers = service.dns.as_deref();
+    let search = service.dns_search.as_deref();
     let is_sent = match release {
         Release::V28 => servers.is_some() || search.is_some(),
         Release::V29 => [servers, search].into_iter().flatten().any(|it| !it.is_empty()),

@@ -85,7 +85,8 @@ impl Converter<'_> {
         for volume in self.stack.volumes.iter().filter(|it| is_true(&it.external)) {
             let name = self.real_name(volume);
             if !known.contains(&name) {
-                let (object, known) = (Object::Volume, known.clone());
+                let object = Object::Volume;
+                let known = known.clone();
                 let fact = Fact::ExternalMissing { object, name, known, scope: None };
                 self.problems.push(Problem::new(fact, volume.name.place));
             }

@@ -25,7 +25,8 @@ impl Converter<'_> {
         let privileges = self.privileges(service, &configs);
         // Docker accepts a null ulimit until this point, and then crashes on it.
         for limit in service.ulimits.iter().filter(|it| it.is_null) {
-            let (found, fault) = ("null".to_owned(), Undecodable::Crash(Crash::NoLimit));
+            let found = "null".to_owned();
+            let fault = Undecodable::Crash(Crash::NoLimit);
             self.refuse(Fact::Undecodable { found, fault }, limit.place);
         }
 

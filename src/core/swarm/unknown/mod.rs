@@ -66,7 +66,8 @@ impl Unknowns {
 
     /// Returns the ports of which only the target is unknown, and the names that decide the others.
     pub fn ports(&self) -> (Vec<PortConfig>, Vec<String>) {
-        let (mut known, mut names) = (Vec::new(), Vec::new());
+        let mut known = Vec::new();
+        let mut names = Vec::new();
         for part in self.parts.iter().filter(|it| it.pointer == PORTS) {
             let mut port = part.value.clone();
             port["TargetPort"] = 0.into();

@@ -149,8 +149,10 @@ impl<'a> Withdrawal<'a> {
     }
 
     fn port(&mut self, port: &Port, sent: &mut Vec<crate::swarm::spec::PortConfig>) {
-        let (target, published) = (port.target.as_ref(), port.published.as_ref());
-        let (protocol, mode) = (port.protocol.as_ref(), port.mode.as_ref());
+        let target = port.target.as_ref();
+        let published = port.published.as_ref();
+        let protocol = port.protocol.as_ref();
+        let mode = port.mode.as_ref();
         let places = [at(target), at(published), at(protocol), at(mode)];
         if places.iter().all(|it| self.unknown(*it).is_none()) {
             return;

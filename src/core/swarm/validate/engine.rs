@@ -83,8 +83,8 @@ fn differs(word: &str, choice: Choice) -> bool {
 
 fn restart_condition(spec: &ServiceSpec) -> Option<Refusal> {
     let word = &spec.task_template.restart_policy.as_ref()?.condition;
-    let (field, choice) =
-        (Field::of("TaskTemplate.RestartPolicy.Condition"), Choice::RestartCondition);
+    let field = Field::of("TaskTemplate.RestartPolicy.Condition");
+    let choice = Choice::RestartCondition;
     differs(word, choice).then(|| refused(field, choice, word))
 }
 
@@ -99,6 +99,7 @@ fn update_choices(config: &UpdateConfig, [action, order]: [&'static str; 2]) -> 
 
 fn resolution_mode(spec: &ServiceSpec) -> Option<Refusal> {
     let mode = &spec.endpoint_spec.as_ref()?.mode;
-    let (field, choice) = (Field::of("EndpointSpec.Mode"), Choice::EndpointMode);
+    let field = Field::of("EndpointSpec.Mode");
+    let choice = Choice::EndpointMode;
     differs(mode, choice).then(|| refused(field, choice, mode))
 }

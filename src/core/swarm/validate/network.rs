@@ -80,7 +80,8 @@ impl<'a> IpamRange<'a> {
                 Some(it) if self.block?.contains(it) => return None,
                 Some(_) => true,
             };
-            let (subnet, address) = (subnet.clone(), text.clone());
+            let subnet = subnet.clone();
+            let address = text.clone();
             let reason = Refused::Address { subnet, what, address, is_outside };
             Some(Refusal::new(Field::item(path, self.index), reason))
         })

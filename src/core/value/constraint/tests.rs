@@ -28,7 +28,8 @@ impl Node {
             entries.filter_map(pair).collect::<BTreeMap<_, _>>()
         };
         let id = text("id", "");
-        let (platform, described) = (!is("no_platform"), !is("no_description"));
+        let platform = !is("no_platform");
+        let described = !is("no_description");
         let given =
             |known: bool, text: String| if known && described { text } else { String::new() };
         let properties = BTreeMap::from([

@@ -129,7 +129,8 @@ pub fn substitute(text: &str, lookup: &dyn Fn(&str) -> Option<String>) -> Substi
         changed: false,
         unset: false,
     };
-    let (mut result, mut copied) = (String::new(), 0);
+    let mut result = String::new();
+    let mut copied = 0;
     // Docker keeps only the error of the last expression. `$$` is not an expression.
     let mut error: Option<Error> = None;
     let mut whole: Option<Arc<str>> = None;

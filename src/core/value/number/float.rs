@@ -81,7 +81,8 @@ fn assemble(mantissa: u64, lost: bool, exponent: i64) -> f64 {
     if mantissa == 0 {
         return 0.0;
     }
-    let (exact, exponent) = (u128::from(mantissa) << 2 | u128::from(lost), exponent - 2);
+    let exact = u128::from(mantissa) << 2 | u128::from(lost);
+    let exponent = exponent - 2;
     let length = i64::from(u128::BITS - exact.leading_zeros());
     let lowest = (exponent + length - 53).max(-1074);
     let shift = lowest - exponent;
@@ -91,7 +92,8 @@ fn assemble(mantissa: u64, lost: bool, exponent: i64) -> f64 {
     let kept = if shift <= 0 {
         exact << shift.unsigned_abs()
     } else {
-        let (kept, rest) = (exact >> shift, exact & ((1 << shift) - 1));
+        let kept = exact >> shift;
+        let rest = exact & ((1 << shift) - 1);
         let half = 1 << (shift - 1);
         kept + u128::from(rest > half || rest == half && kept & 1 == 1)
     };

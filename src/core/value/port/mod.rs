@@ -170,7 +170,8 @@ impl<'a> Fields<'a> {
 
     /// Returns the target ports, and the published ports if there are any.
     fn numbers(&self, release: Release) -> Result<(Numbers, Option<Numbers>), Misfit<Reason>> {
-        let (target, published) = (self.get(&self.target), self.get(&self.published));
+        let target = self.get(&self.target);
+        let published = self.get(&self.published);
         let Some(targets) = read_numbers(target, release) else {
             let reason = match target {
                 "" => Reason::NoPort { text: self.text.to_owned() },

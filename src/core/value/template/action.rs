@@ -64,7 +64,8 @@ fn comment(template: &str, at: usize) -> (Vec<Word<'_>>, Option<&str>) {
 
 /// Reads the words from `at` to the end of the action, and returns them with the text after it.
 fn words(template: &str, mut at: usize) -> (Vec<Word<'_>>, Option<&str>) {
-    let (mut words, mut parentheses) = (Vec::new(), 0_usize);
+    let mut words = Vec::new();
+    let mut parentheses = 0_usize;
     loop {
         let rest = &template[at..];
         if let Some(after) = after_end(rest) {

@@ -65,7 +65,8 @@ pub enum Problem {
 
 /// Returns the placeholders in `text`, in order.
 pub fn placeholders(text: &str) -> Vec<Placeholder> {
-    let (mut found, mut rebound) = (Vec::new(), false);
+    let mut found = Vec::new();
+    let mut rebound = false;
     for action in actions(text) {
         let range = action.range;
         let mut placeholder = Placeholder { range, fields: Vec::new(), problems: Vec::new() };
@@ -78,7 +79,8 @@ pub fn placeholders(text: &str) -> Vec<Placeholder> {
                 && matches!(left.class, Class::Field | Class::Variable | Class::Close)
         });
         for chain in chains {
-            let (first, last) = (&chain[0], &chain[chain.len() - 1]);
+            let first = &chain[0];
+            let last = &chain[chain.len() - 1];
             let part = || Part::of(text, first.at..last.end());
             match first.class {
                 Class::Field => placeholder.add_field(part(), rebound),

@@ -27,7 +27,8 @@ impl Composer<'_> {
     pub(super) fn fill_collections(&mut self) -> Outcome<()> {
         let mut punctuation = Mark::default();
         while let Some(innermost) = self.open.last_mut() {
-            let (form, ahead) = (innermost.form, self.walk.ahead()?);
+            let form = innermost.form;
+            let ahead = self.walk.ahead()?;
             let next = *self.walk.piece();
             match form.follow(innermost.after, ahead) {
                 Move::Pass(after) => {

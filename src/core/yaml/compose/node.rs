@@ -143,7 +143,8 @@ impl<'t> Composer<'t> {
             return Shape::Scalar { text, style, verbatim };
         }
         let quote = u32::from(style != Style::Plain);
-        let (start, end) = (piece.start.at + quote, piece.end - quote);
+        let start = piece.start.at + quote;
+        let end = piece.end - quote;
         let text = Cow::Borrowed(&self.text[start as usize..end as usize]);
         Shape::Scalar { text, style, verbatim: Some(start) }
     }

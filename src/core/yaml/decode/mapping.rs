@@ -47,7 +47,8 @@ impl Decoder<'_, '_> {
         entries: &mut Vec<Entry>,
         mut is_visible: impl FnMut(&Key) -> bool,
     ) -> Route {
-        let (graph, repeated) = (self.graph, self.find_duplicates(id, route));
+        let graph = self.graph;
+        let repeated = self.find_duplicates(id, route);
         let route = Route { is_muted: route.is_muted || !repeated.is_empty(), ..route };
         let is_entry =
             |key: Id| !is_merge_key(graph.node(key)) && repeated.binary_search(&key).is_err();

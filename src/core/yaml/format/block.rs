@@ -25,7 +25,8 @@ pub(super) fn blocks(pieces: &[Piece], lines: &[Line]) -> Vec<Block> {
     let mut open: Vec<usize> = Vec::new();
     let mut last = 0;
     for piece in pieces {
-        let (line, column) = (piece.start.line as usize, piece.start.column as usize);
+        let line = piece.start.line as usize;
+        let column = piece.start.column as usize;
         if piece.opens_block {
             let begins_line = lines.get(line).is_some_and(|it| it.indent == column);
             found.push(Block {

@@ -175,7 +175,8 @@ impl Columns<'_> {
     }
 
     fn scalar(&mut self, piece: &Piece, style: Style) {
-        let (first, mut last) = (piece.start.line as usize, last_line(piece, self.lines));
+        let first = piece.start.line as usize;
+        let mut last = last_line(piece, self.lines);
         let is_block = matches!(style, Style::Literal | Style::Folded);
         let header = self.lines.get(first).map_or(0, |it| it.end);
         let header = self.text.get(piece.start.at as usize..header).unwrap_or_default();

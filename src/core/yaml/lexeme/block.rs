@@ -22,8 +22,10 @@ pub(in crate::yaml) struct Header {
 
 /// Reads the first line of a block scalar, including its line break.
 pub(in crate::yaml) fn header(cursor: &mut Cursor) -> ParseResult<Header> {
-    let (start, is_folded) = (cursor.mark(), cursor.byte() == b'>');
-    let (mut chomping, mut indentation) = (None, None);
+    let start = cursor.mark();
+    let is_folded = cursor.byte() == b'>';
+    let mut chomping = None;
+    let mut indentation = None;
     loop {
         cursor.advance(1);
         match cursor.byte() {
@@ -53,9 +55,12 @@ pub(in crate::yaml) fn body<'t>(
         Some(given) => margin.saturating_sub(1) + given,
         None => leading_indentation(cursor.clone()).max(margin).max(1),
     };
-    let (mut value, mut first, mut end) = (String::new(), None, header.end);
+    let mut value = String::new();
+    let mut first = None;
+    let mut end = header.end;
     // The lengths of the value without and with the break of its last line of text.
-    let (mut stripped, mut clipped) = (0, 0);
+    let mut stripped = 0;
+    let mut clipped = 0;
     let mut follows_prose = false;
     loop {
         let sets_column = first.is_none() && header.indentation.is_none();

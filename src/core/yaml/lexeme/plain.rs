@@ -35,7 +35,8 @@ pub(in crate::yaml) fn read<'t>(
     in_brackets: bool,
 ) -> ParseResult<Plain<'t>> {
     let first = cursor.clone();
-    let (mut end, mut last_line) = (cursor.at, cursor.line);
+    let mut end = cursor.at;
+    let mut last_line = cursor.line;
     loop {
         let rest = cursor.rest();
         let width = width_on_line(cursor, in_brackets);

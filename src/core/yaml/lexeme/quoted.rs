@@ -32,7 +32,8 @@ pub(in crate::yaml) fn read<'t>(
     cursor: &mut Cursor<'t>,
     is_json: bool,
 ) -> ParseResult<Option<Detail<'t>>> {
-    let (start, quote) = (cursor.mark(), cursor.byte());
+    let start = cursor.mark();
+    let quote = cursor.byte();
     let fail = |problem, cursor: &Cursor| Err(Failure::within(problem, start, cursor));
     cursor.advance(1);
     let inside = cursor.at;

@@ -184,7 +184,8 @@ impl<'t> Outliner<'t> {
     /// Whether Docker's grammar has already passed the piece `index`, at which a key starts.
     #[inline]
     pub(super) fn is_missed(&self, index: usize) -> bool {
-        let (phrase, now) = (&self.outline.pieces[index..], self.progress());
+        let phrase = &self.outline.pieces[index..];
+        let now = self.progress();
         !is_awaited(phrase) && self.checked(now) + steps(phrase) > now.pieces + now.marks
     }
 

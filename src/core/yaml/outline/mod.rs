@@ -130,7 +130,8 @@ impl<'t> Outliner<'t> {
     /// Moves past the text of `piece`, and sets its end and its detail.
     #[inline]
     fn spell(&mut self, piece: &mut Piece) -> ParseResult<()> {
-        let (start, margin) = (piece.start, self.margin());
+        let start = piece.start;
+        let margin = self.margin();
         let cursor = &mut self.cursor;
         let (end, detail) = match piece.kind {
             Kind::Scalar(Style::Plain) => {

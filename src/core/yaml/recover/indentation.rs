@@ -92,7 +92,8 @@ struct Move {
 
 impl Move {
     fn applied<'t>(&self, rows: &[Row<'t>]) -> Vec<Row<'t>> {
-        let (mut moved, old) = (rows.to_vec(), rows[self.rows.start].indent);
+        let mut moved = rows.to_vec();
+        let old = rows[self.rows.start].indent;
         for row in &mut moved[self.rows.clone()] {
             row.indent = row.indent - old + self.width;
         }

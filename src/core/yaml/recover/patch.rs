@@ -81,7 +81,8 @@ impl Patch {
             let original = self.original(*start);
             let original_length = self.original(*end) - original;
             if with.len() != original_length {
-                let (start, length) = (text.len(), with.len());
+                let start = text.len();
+                let length = with.len();
                 changes.push(ResizedRange { start, length, original, original_length });
             }
             text.push_str(with);

@@ -149,7 +149,8 @@ pub(super) fn add_space(line: &Line) -> Option<Candidate> {
     let text = line.text().trim_start();
     let text = text.strip_prefix("- ").unwrap_or(text);
     let width = text.find(':')?;
-    let (key, value) = (text.get(..width)?, text.get(width + 1..)?);
+    let key = text.get(..width)?;
+    let value = text.get(width + 1..)?;
     let fits = !key.is_empty() && is_word(key) && !value.starts_with([' ', '/', ':']);
     let at = line.end - value.len();
     let cause = Cause::MissingSpace { start: at - width - 1, end: line.content_end() };
@@ -160,7 +161,8 @@ pub(super) fn add_space(line: &Line) -> Option<Candidate> {
 /// word.
 pub(super) fn add_colon(line: &Line) -> Option<Candidate> {
     let word = line.text().trim();
-    let (start, end) = (line.content(), line.content_end());
+    let start = line.content();
+    let end = line.content_end();
     let edit = match line.below().next() {
         // The value of a key is never at the start of a line.
         None if line.indent() == 0 => Edit::blank(start, end),

@@ -38,7 +38,8 @@ impl Window {
         let at = (failure.at.at as usize).min(text.len());
         let top = edits().map(|it| it.start).min()?.min(at);
         let bottom = edits().map(|it| it.end).max()?.max(at);
-        let (top, bottom) = (Line::at(text, top), Line::at(text, bottom));
+        let top = Line::at(text, top);
+        let bottom = Line::at(text, bottom);
         let inside = std::iter::successors(Some(top), Line::next)
             .take_while(|it| it.start <= bottom.start)
             .filter(Line::has_content);

@@ -92,7 +92,8 @@ impl Parts {
             return None;
         }
         let two = |high: u8, low: u8| i32::from(high - b'0') * 10 + i32::from(low - b'0');
-        let (hours, minutes) = (two(h1, h2), two(m1, m2));
+        let hours = two(h1, h2);
+        let minutes = two(m1, m2);
         if hours > 24 || minutes > 60 {
             return None;
         }
@@ -109,7 +110,8 @@ impl Parts {
             clock = format!("{clock}.{}", fraction.trim_end_matches('0'));
         }
         let sign = if self.offset < 0 { '-' } else { '+' };
-        let (hours, minutes) = (self.offset.abs() / 60, self.offset.abs() % 60);
+        let hours = self.offset.abs() / 60;
+        let minutes = self.offset.abs() % 60;
         let zone = format!("{sign}{hours:02}{minutes:02}");
         if self.offset == 0 {
             let go = format!("{date} {clock} +0000 UTC");

@@ -144,7 +144,8 @@ impl<'a> Reader<'a> {
 
     /// Opens the `if`, `with` or `range` that `words` start with.
     fn open_control(&mut self, words: &[Word<'a>], is_chained: bool) -> Result<(), Stop> {
-        let (keyword, outer) = (words[0].text, self.scope.branch.clone());
+        let keyword = words[0].text;
+        let outer = self.scope.branch.clone();
         let outer_variables = (self.scope.names.size(), self.scope.values.size());
         let value = self.pipeline(&words[1..], keyword)?;
         // The value of `.` in each of the two branches.

@@ -34,7 +34,8 @@ pub(super) fn read<'w, 'a>(
         let rest = words;
         let term = take_term(&mut words);
         // An action ends with `}}` or an invalid word, and both leave the loop.
-        let (word, fields) = (&term[0], &term[1..]);
+        let word = &term[0];
+        let fields = &term[1..];
         let is_apart = draft.last_word().is_none_or(|it| it.end() < word.at);
         match word.class {
             Class::End => return draft.finish(rest, scope),
@@ -168,7 +169,8 @@ impl<'w, 'a> Draft<'w, 'a> {
 /// Returns the term of a word and its fields, or `None` if the word is not a value. Fails for an
 /// undefined name or an invalid literal.
 fn simple_term<'w>(words: &'w [Word<'w>], scope: &mut Scope) -> Result<Option<Term<'w>>, Stop> {
-    let (word, fields) = (&words[0], &words[1..]);
+    let word = &words[0];
+    let fields = &words[1..];
     let Word { class, at, text } = *word;
     let refuse = |message: String| Stop::syntax(word, message);
     // Docker locates a term with fields at the first of them.

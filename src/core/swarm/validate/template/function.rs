@@ -103,7 +103,8 @@ fn compare(name: &str, first: &Value, others: &[&Value]) -> Result<Value, String
             (Bool(left), Bool(right)) if matches!(name, "eq" | "ne") => left.cmp(right),
             (Bool(_), Bool(_)) => return Err("invalid type for comparison".to_owned()),
             (Bool(_) | Integer(_) | Text(_), Bool(_) | Integer(_) | Text(_)) => {
-                let (left, right) = (first.go_type(), other.go_type());
+                let left = first.go_type();
+                let right = other.go_type();
                 return Err(format!("incompatible types for comparison: {left} and {right}"));
             }
             _ => return Ok(Value::Unknown),

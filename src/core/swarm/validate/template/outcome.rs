@@ -56,7 +56,8 @@ impl<'w> Outcome<'w> {
             let line = 1 + before.matches('\n').count();
             let column = before.rsplit('\n').next().map_or(0, str::len);
             let misuse = if let Problem::Misuse(it, _) = problem { Some(it) } else { None };
-            let (mut expression, problem) = (spell(self.place.words), problem.describe());
+            let mut expression = spell(self.place.words);
+            let problem = problem.describe();
             if misuse == Some(Misuse::UndefinedTemplate) {
                 expression = format!("{{{{{expression}}}}}");
             }
